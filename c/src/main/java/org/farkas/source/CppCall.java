@@ -21,24 +21,59 @@ public record CppCall(
     boolean overloaded,
     String receiver) {
 
+  /** How a call that constructs an instance returns the object. */
+  public enum Yield {
+    OBJECT,
+    REFERENCE,
+    /** Tests do not delete the object. */
+    POINTER,
+    /** A smart pointer. */
+    OWNER
+  }
+
   public enum Form {
-    FUNCTION,
+    FUNCTION(Yield.OBJECT, false),
     /** A function that returns a reference to the object that is wanted, such as a singleton. */
-    ACCESSOR,
+    ACCESSOR(Yield.REFERENCE, false),
+    POINTER_FUNCTION(Yield.POINTER, false),
+    OWNER_FUNCTION(Yield.OWNER, false),
     /** The first argument is the object. */
-    METHOD,
+    METHOD(Yield.OBJECT, true),
+    REFERENCE_METHOD(Yield.REFERENCE, true),
+    POINTER_METHOD(Yield.POINTER, true),
+    OWNER_METHOD(Yield.OWNER, true),
     /** Assigns the second argument to a member of the first. */
-    ASSIGNMENT,
-    CONSTRUCTOR,
+    ASSIGNMENT(Yield.OBJECT, true),
+    CONSTRUCTOR(Yield.OBJECT, false),
     /** Initialises an aggregate. */
-    BRACES,
+    BRACES(Yield.OBJECT, false),
     /** The value of the only argument. */
-    VALUE
+    VALUE(Yield.OBJECT, false);
+
+    private final Yield yields;
+    private final boolean member;
+
+    Form(Yield yields, boolean member) {
+      this.yields = yields;
+      this.member = member;
+    }
+
+    /** The form of a function or method. */
+    public static Form of(Yield yields, boolean member) {
+      return Stream.of(values())
+          .filter(each -> each.yields == yields && each.member == member)
+          .findFirst()
+          .orElseThrow();
+    }
+
+    public Yield yields() {
+      return yields;
+    }
   }
 
   /** Whether the first argument stands before a dot. */
   public boolean hasReceiver() {
-    return form == Form.METHOD || form == Form.ASSIGNMENT;
+    return form.member;
   }
 
   /** Its arguments in the order in which they are built: the object is destroyed first. */
@@ -51,8 +86,9 @@ public record CppCall(
   /** Its text with these expressions as arguments. */
   public String text(List<String> values) {
     return switch (form) {
-      case FUNCTION, ACCESSOR -> callee + parenthesised(values);
-      case METHOD -> member(values) + parenthesised(values.subList(1, values.size()));
+      case FUNCTION, ACCESSOR, POINTER_FUNCTION, OWNER_FUNCTION -> callee + parenthesised(values);
+      case METHOD, REFERENCE_METHOD, POINTER_METHOD, OWNER_METHOD ->
+          member(values) + parenthesised(values.subList(1, values.size()));
       case ASSIGNMENT -> member(values) + " = " + values.getLast();
       case CONSTRUCTOR, BRACES -> callee + initialiser(values);
       case VALUE -> values.getFirst();
@@ -64,7 +100,7 @@ public record CppCall(
     return switch (form) {
       case CONSTRUCTOR -> values.isEmpty() ? "{}" : parenthesised(values);
       case BRACES -> "{" + String.join(", ", values) + "}";
-      case FUNCTION, ACCESSOR, METHOD, ASSIGNMENT, VALUE -> "(" + text(values) + ")";
+      default -> "(" + text(values) + ")";
     };
   }
 

@@ -34,7 +34,7 @@ public record CppEntry(
     Set<Integer> idle,
     Set<Integer> procedures,
     Effects effects) {
-  /** The member with the id of the last call that began. */
+  /** The member with the id of the last call that began, and its place in a {@link CallHistory}. */
   public static final String STEP = "step";
 
   /** The member with 0, or 1 + the index of the exception's type; other types follow the list. */

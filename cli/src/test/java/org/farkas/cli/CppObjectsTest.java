@@ -54,7 +54,7 @@ class CppObjectsTest extends CppFixture {
     assertThat(notCoveredBy("ns::Pump::step", PUMP, "--strategy", "explore"))
         .containsExactly("++steps_ == 5 true open");
 
-    assertThat(words()).contains("at most two public calls");
+    assertThat(words()).contains("none of the tried call sequences");
     assertThat(suite("ns_Pump_step"))
         .contains(
             "ns::Pump object(",

@@ -5,11 +5,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.Ledger;
@@ -22,11 +25,16 @@ import org.farkas.emit.values.InputSpellings;
 import org.farkas.search.Candidate;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.strategy.strengthen.EntryChoices;
+import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
@@ -93,6 +101,7 @@ public final class TestedCalls {
               .flatMap(this::result)
               .or(this::change)
               .or(this::commandCalled)
+              .or(this::effectOnObject)
               .orElse("");
     };
   }
@@ -202,6 +211,81 @@ public final class TestedCalls {
         .findFirst();
   }
 
+  /** What a constructor, destructor or method of C++ does if it returns no number. */
+  private Optional<String> effectOnObject() {
+    CppEntry entry = unit.cpp().flatMap(CppFunction::entry).orElse(null);
+    ObjectValue returned = test.run().returned().orElse(null);
+    if (entry == null || returned == null) {
+      return Optional.empty();
+    }
+    if (entry.unit().form() == CppCall.Form.VALUE) {
+      return Optional.of(unit.qualifiedName().contains("~") ? "destroys" : "constructs");
+    }
+    if (entry.effects().returnsValue()) {
+      return firstNumber(entry.result(), returned, "returns %s %s")
+          .or(() -> Optional.of("returns a result"));
+    }
+    Set<String> written =
+        entry.effects().written().stream().map(TestedCalls::stem).collect(Collectors.toSet());
+    List<CppEntry.View> views =
+        entry.unit().arguments().stream()
+            .flatMap(
+                each ->
+                    each instanceof CppArgument.Instance it ? it.views().stream() : Stream.empty())
+            .filter(view -> written.contains(stem(view.pattern())))
+            .toList();
+    return firstNumber(views, returned, "leaves %s at %s")
+        .or(this::stubCalled)
+        .or(() -> lastPreparation(entry));
+  }
+
+  /** What a member and its getter have in common: {@code count} for {@code m_count}. */
+  private static String stem(String name) {
+    return name.replaceAll("^(@\\.)?(m_|get_?|is_?)?|\\W|_", "").toLowerCase(Locale.ROOT);
+  }
+
+  private Optional<String> firstNumber(
+      List<CppEntry.View> views, ObjectValue returned, String format) {
+    for (CppEntry.View view : views) {
+      CType.Field field = member(view.member());
+      String name = view.pattern().replaceAll("^@\\.|\\(\\)", "");
+      Optional<String> value =
+          returns(
+              field.type(),
+              returned,
+              field.offsetBits() / Byte.SIZE,
+              new ValueSpelling(source.constants(), ValueSlot.NONE, field.type()));
+      if (view.guard().isEmpty() && name.matches("[\\w.]+") && value.isPresent()) {
+        return Optional.of(format.formatted(name, value.get().replaceFirst("^returns ", "")));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> stubCalled() {
+    return test.run().stubCalls().entrySet().stream()
+        .filter(calls -> calls.getValue() > 0 && calls.getKey().startsWith(CppStub.PREFIX))
+        .map(calls -> calls.getKey().substring(CppStub.PREFIX.length()))
+        .filter(name -> name.matches("\\w+") && !name.contains("destroy_"))
+        .filter(name -> !name.matches("(.*_)?(\\w+)_\\2(_\\d+)?") && !CppStub.BEYOND.endsWith(name))
+        .findFirst()
+        .map(name -> "calls " + name);
+  }
+
+  private Optional<String> lastPreparation(CppEntry entry) {
+    if (!entry.unit().hasReceiver()
+        || !(entry.unit().arguments().getFirst() instanceof CppArgument.Instance object)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        object.recipes().getFirst().preparation().stream()
+            .flatMap(step -> HistoryInputs.of(step, test.inputs()).stream())
+            .flatMap(history -> history.made().reversed().stream())
+            .findFirst()
+            .map(made -> "after " + made.call().callee())
+            .orElse("on a new object"));
+  }
+
   private List<String> inputs() {
     List<String> facts = new ArrayList<>();
     for (InputObject object : smallObjects().sorted(Comparator.comparingInt(this::rank)).toList()) {
@@ -247,6 +331,7 @@ public final class TestedCalls {
         .boxed()
         .filter(Predicate.not(PreparedInputs.unused(test.inputs())::contains))
         .map(test.inputs()::object)
+        .filter(new EntryChoices(source, test.inputs())::isArgument)
         .filter(object -> object.sizeBytes() <= MAX_OBJECT_BYTES && !object.holdsInput());
   }
 

@@ -14,8 +14,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.farkas.search.UnitTask;
 import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.BaseAddresses;
+import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -34,6 +36,11 @@ import org.farkas.testcase.ShapeOptions;
  */
 public final class SeedVectors {
   private static final int MOST_ARGUMENTS = 6;
+  private static final int MOST_CALLS = 3;
+
+  /** After so many candidates, a sequence may have one more call. */
+  private static final int CANDIDATES_PER_CALL = 12;
+
   private static final int REGULAR = 4;
   private static final PointerTarget NUMBER = new PointerTarget.Number();
 
@@ -77,6 +84,7 @@ public final class SeedVectors {
   private final long room;
 
   private CursorSeeds cursors;
+  private List<CallHistory> histories = List.of();
   private int produced;
 
   /**
@@ -140,6 +148,7 @@ public final class SeedVectors {
             random -> StreamSeeds.of(task, random),
             seed);
     seeds.cursors = new CursorSeeds(layout, guess.kin());
+    seeds.histories = CallHistory.of(task.function());
     return seeds;
   }
 
@@ -207,7 +216,22 @@ public final class SeedVectors {
             new InputVector(layout, List.of(), values, List.of(), List.of()), this::contents);
     return MainArguments.of(layout)
         .map(arguments -> arguments.with(vector, index == 0 ? 1 : random.nextInt(MOST_ARGUMENTS)))
-        .orElse(vector);
+        .orElseGet(() -> withFewCalls(vector, Math.min(index / CANDIDATES_PER_CALL, MOST_CALLS)));
+  }
+
+  /** Short sequences make short tests. The fuzzer looks for long ones. */
+  private InputVector withFewCalls(InputVector vector, int most) {
+    InputVector result = vector;
+    for (CallHistory history : histories) {
+      int size = random.nextInt(most + 1);
+      HistoryInputs calls = new HistoryInputs(history, result).without(size, history.length());
+      for (int i = 0; i < size; i++) {
+        int choice = 1 + random.nextInt(history.step().choices().size());
+        calls = calls.with(history.calls(), i, choice).with(history.times(), i, 0);
+      }
+      result = calls.inputs();
+    }
+    return result;
   }
 
   /** What a stream holds that a function without source gives. */

@@ -142,12 +142,18 @@ public final class FuzzSearch implements Search {
         : 0;
   }
 
-  /** A unit that the solvers finish before the fuzzer starts needs no second native build. */
+  /**
+   * A unit that the solvers finish before the fuzzer starts needs no second native build. In C++
+   * they leave out long sequences of calls, and code without a model.
+   */
   @Override
   public boolean onlyAssists() {
     if (essential == null) {
       essential =
-          isLarge() || !confirmer.startingPoints().isEmpty() || SeedVectors.readsLines(task);
+          isLarge()
+              || task.function().cpp().isPresent()
+              || !confirmer.startingPoints().isEmpty()
+              || SeedVectors.readsLines(task);
     }
     return tools == null ? !essential : isStale(1);
   }

@@ -19,9 +19,11 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.BaseAddresses;
+import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -71,6 +73,12 @@ final class FuzzedInputs {
     this.base = new InputVector(layout, List.of(), values, List.of(), List.of());
     addNumberStubs();
     layout.objects().forEach(object -> add(object, task.options()));
+    for (CallHistory history : CallHistory.of(task.function())) {
+      int calls = HistoryInputs.parameter(base, history.calls()).id();
+      for (int row : history.parallel()) {
+        builder.makeParallel(HistoryInputs.parameter(base, row).id(), calls);
+      }
+    }
     this.format = builder.format(base, SeedVectors.literals(task));
   }
 

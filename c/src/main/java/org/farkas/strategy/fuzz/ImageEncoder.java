@@ -113,7 +113,7 @@ final class ImageEncoder {
 
   /** Zeros at the end of a buffer are in use if its length says so. */
   private void fitLength(Field number) {
-    if (number.lengthOf().isPresent()) {
+    if (number.lengthOf().isPresent() && !number.isSequence()) {
       Field sequence = format.fields().get(number.lengthOf().getAsInt());
       long length = image.get(number, 0);
       if (length > image.length(sequence) && length <= sequence.capacity()) {

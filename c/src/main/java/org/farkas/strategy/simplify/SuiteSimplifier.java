@@ -2,12 +2,15 @@ package org.farkas.strategy.simplify;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.farkas.base.Budget;
+import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
@@ -18,6 +21,7 @@ import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
+import org.farkas.search.OpenLabels;
 import org.farkas.search.Precondition;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StrategyResult;
@@ -25,9 +29,11 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.search.confirm.RunComparison;
+import org.farkas.search.shrink.HistoryShrinker;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
+import org.farkas.source.CallHistory;
 import org.farkas.source.Language;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputObject;
@@ -76,6 +82,12 @@ public final class SuiteSimplifier {
   private final BoundaryMutants mutants;
   private final List<ReplayMismatch> mismatches;
   private final int trialsPerTest;
+  private final List<CallHistory> histories;
+
+  /** The ids of the decisions and switches that the ledger is about. */
+  private final Set<Integer> decisions = new HashSet<>();
+
+  private final Set<Integer> switches = new HashSet<>();
   private long tracedWords;
 
   private SuiteSimplifier(UnitTask task, StrategyResult found, int tests, Budget budget) {
@@ -85,6 +97,14 @@ public final class SuiteSimplifier {
     this.reader = new TraceReader(task.source());
     this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());
+    this.histories = CallHistory.of(task.function());
+    task.ledger().pairs().forEach(pair -> decisions.add(pair.decision()));
+    for (Target target : task.ledger().targets()) {
+      OpenLabels.decision(task.source(), target.label()).ifPresent(decisions::add);
+      if (target.label() instanceof Label.SwitchCase each) {
+        switches.add(each.switchId());
+      }
+    }
     this.mismatches = new ArrayList<>(found.mismatches());
     this.trialsPerTest = Math.min(MAX_TRIALS_PER_TEST, MAX_TRIALS / Math.max(1, tests));
   }
@@ -151,7 +171,7 @@ public final class SuiteSimplifier {
     Essence essence =
         new Essence(
             old.end(),
-            Optional.of(reader.read(before.usable())),
+            Optional.of(relevant(before.usable())),
             task.ledger().items().stream()
                 .filter(each -> task.ledger().prefers(each, before.number()))
                 .toList(),
@@ -177,6 +197,19 @@ public final class SuiteSimplifier {
                         before.fault())
                     .withFaithfulStubs(run.unfaithful().isEmpty()))
         .orElse(before);
+  }
+
+  /** Calls that prepare an object may go if they only show decisions without targets. */
+  private Observations relevant(Trace trace) {
+    Observations all = reader.read(trace);
+    if (histories.isEmpty()) {
+      return all;
+    }
+    Observations some =
+        new Observations(new LinkedHashSet<>(all.rows()), new LinkedHashSet<>(all.selections()));
+    some.rows().removeIf(row -> !decisions.contains(row.decision()));
+    some.selections().removeIf(selection -> !switches.contains(selection.switchId()));
+    return some;
   }
 
   private Finding finding(Finding before) {
@@ -213,9 +246,11 @@ public final class SuiteSimplifier {
   }
 
   private InputVector shrink(InputVector given, Essence essence) {
-    InputVector inputs = UnusedInputs.isBulky(given) ? withoutUnused(given, essence) : given;
-    long bytes = inputs.values().stream().mapToLong(value -> value.sizeBytes()).sum();
     Predicate<InputVector> holds = candidate -> !budget.exhausted() && holds(candidate, essence);
+    InputVector inputs =
+        HistoryShrinker.shortened(
+            histories, UnusedInputs.isBulky(given) ? withoutUnused(given, essence) : given, holds);
+    long bytes = inputs.values().stream().mapToLong(value -> value.sizeBytes()).sum();
     InputVector simpler =
         bytes > MAX_INPUT_BYTES || !holds.test(inputs) ? inputs : shrinker(inputs, holds).shrink();
     boolean thin = isDense(simpler) || (bytes > MAX_INPUT_BYTES && !budget.exhausted());
@@ -283,7 +318,7 @@ public final class SuiteSimplifier {
     return run.vouchedWords() >= run.trace().size()
         && run.stubsWriteOutputs()
         && (run.faithful() || !essence.faithful())
-        && essence.isIn(run.end(), reader.read(run.trace()))
+        && essence.isIn(run.end(), relevant(run.trace()))
         && (essence.mutants().isEmpty() || kills(inputs, essence.mutants()));
   }
 
@@ -309,6 +344,6 @@ public final class SuiteSimplifier {
         return Optional.empty();
       }
     }
-    return essence.isIn(run.end(), reader.read(common)) ? Optional.of(common) : Optional.empty();
+    return essence.isIn(run.end(), relevant(common)) ? Optional.of(common) : Optional.empty();
   }
 }

@@ -1,6 +1,7 @@
 package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -17,6 +20,7 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PreparedInputs;
@@ -28,9 +32,11 @@ import org.jspecify.annotations.NullMarked;
  * do not choose.
  */
 @NullMarked
-final class EntryChoices {
+public final class EntryChoices {
   /** It is odd, like those that follow, so that truth values become true. */
   private static final int FIRST_ARGUMENT = 3;
+
+  private static final int VARIED_CALLS = 3;
 
   private final InputVector inputs;
   private final Optional<CppEntry> entry;
@@ -41,11 +47,14 @@ final class EntryChoices {
   /** Ids of objects; those of the unit's own arguments are first. */
   private final List<Integer> used = new ArrayList<>();
 
+  /** By the id of a row of a {@link CallHistory}, the positions that are used. */
+  private final Map<Integer, BitSet> positions = new HashMap<>();
+
   private final Map<Integer, List<Long>> choices = new HashMap<>();
   private final List<Integer> pointless = new ArrayList<>();
 
   /** Inputs of other entries than those of C++ have no selectors, and use all parameters. */
-  EntryChoices(SourceModel source, InputVector inputs) {
+  public EntryChoices(SourceModel source, InputVector inputs) {
     this.inputs = inputs;
     this.entry =
         source
@@ -72,9 +81,29 @@ final class EntryChoices {
       return cells.stream().filter(cell -> !idle.contains(cell.object())).toList();
     }
     return cells.stream()
-        .filter(cell -> used.contains(cell.object()) || !objects.containsValue(cell.object()))
+        .filter(this::isUsed)
         .sorted(Comparator.comparingInt(cell -> rank(cell.object())))
         .toList();
+  }
+
+  /** Whether an input is a value that the test shows: no selector, row or unused parameter. */
+  public boolean isArgument(InputObject object) {
+    if (entry.isEmpty()) {
+      return true;
+    }
+    return object.origin() instanceof InputObject.Pointee pointee
+        ? isArgument(inputs.object(pointee.owner()))
+        : !objects.containsValue(object.id())
+            || (used.contains(object.id())
+                && !choices.containsKey(object.id())
+                && !positions.containsKey(object.id()));
+  }
+
+  private boolean isUsed(InputCell cell) {
+    BitSet row = positions.get(cell.object());
+    return row != null
+        ? row.get((int) cell.cell().bitOffset() / cell.cell().bitWidth())
+        : used.contains(cell.object()) || !objects.containsValue(cell.object());
   }
 
   private int rank(int object) {
@@ -86,11 +115,17 @@ final class EntryChoices {
     InputVector result = inputs;
     int next = FIRST_ARGUMENT;
     for (int id : used) {
-      if (!earlier.used.contains(id)
-          && !choices.containsKey(id)
-          && UsedInputs.isNumber(inputs.object(id).elementType())) {
-        InputCell cell = cell(id);
-        if (cell.cell().bitWidth() <= Long.SIZE && cell.bits(inputs) == 0) {
+      boolean fixed =
+          choices.containsKey(id)
+              || (inputs.object(id).elementType() instanceof CType.Record
+                  && !positions.containsKey(id));
+      for (ScalarCell scalar : fixed ? List.<ScalarCell>of() : ScalarCell.of(inputs.object(id))) {
+        InputCell cell = new InputCell(id, scalar);
+        if (UsedInputs.isNumber(scalar.type())
+            && isUsed(cell)
+            && !earlier.isUsed(cell)
+            && scalar.bitWidth() <= Long.SIZE
+            && cell.bits(inputs) == 0) {
           result = cell.with(result, cell.encode(next));
           next += 2;
         }
@@ -139,6 +174,11 @@ final class EntryChoices {
             .chosen(select(construction.selector(), constructors))
             .orElse(construction.choices().getFirst()));
     for (Step step : recipe.preparation()) {
+      Optional<HistoryInputs> history = HistoryInputs.of(step, inputs);
+      if (history.isPresent()) {
+        add(history.get());
+        continue;
+      }
       List<Long> values = step.usual() ? List.of() : upTo(step.choices().size());
       Optional<CppCall> call = step.chosen(select(step.selector(), values));
       call.ifPresent(this::add);
@@ -151,8 +191,31 @@ final class EntryChoices {
     }
   }
 
+  /** A short sequence may get one more call. */
+  private void add(HistoryInputs given) {
+    CallHistory history = given.history();
+    for (int position = 0; position <= Math.min(given.size(), VARIED_CALLS - 1); position++) {
+      use(history.calls(), position);
+    }
+    for (HistoryInputs.Made made : given.made()) {
+      history.rowsOf(made.call()).stream()
+          .filter(row -> !made.counting() || !history.counter(made.call()).equals(Optional.of(row)))
+          .forEach(row -> use(row, made.position()));
+      made.call().inOrder().stream()
+          .filter(each -> !history.rows().containsKey(each.parameter()))
+          .forEach(this::add);
+    }
+  }
+
+  private void use(int row, int position) {
+    use(row);
+    positions.computeIfAbsent(objects.get(row), _ -> new BitSet()).set(position);
+  }
+
   private void use(int parameter) {
-    Optional.ofNullable(objects.get(parameter)).ifPresent(used::add);
+    Optional.ofNullable(objects.get(parameter))
+        .filter(id -> !used.contains(id))
+        .ifPresent(used::add);
   }
 
   /** Returns the selector's value. One without a choice does not count as used. */

@@ -3,6 +3,7 @@ package org.farkas.strategy.strengthen;
 import java.util.List;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -32,6 +33,9 @@ record InputCell(int object, ScalarCell cell) {
    * type, and the bytes behind a {@code void *} are neither parameters nor results.
    */
   boolean selector(InputVector inputs) {
+    if (CallHistory.firstGiven(inputs.object(object).elementType()).isPresent()) {
+      return true;
+    }
     InputObject.Origin origin = inputs.object(object).origin();
     return (origin instanceof InputObject.Parameter || origin instanceof InputObject.StubResult)
         && cell.type() instanceof CType.Int integer

@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
  * @param strideBytes the distance between elements
  * @param capacity the most elements of a sequence; 0 for a single number
  * @param lengthOffset where the image holds the length of a sequence, in 32 bits
- * @param lengthOf the index of the sequence whose length this number probably is
+ * @param lengthOf the index of the sequence whose length this number probably is; or to which this
+ *     sequence is parallel, so that both gain and lose elements at the same places
  */
 @NullMarked
 public record Field(
@@ -51,9 +52,10 @@ public record Field(
     return new Field(block, bitOffset, strideBytes, numbers, most, lengthAt, lengthOf);
   }
 
-  /** The same number as the length of a sequence. */
+  /** The same field, following the length of a sequence. */
   public Field asLengthOf(int sequence) {
-    return new Field(block, bitOffset, strideBytes, numbers, 0, 0, OptionalInt.of(sequence));
+    return new Field(
+        block, bitOffset, strideBytes, numbers, capacity, lengthOffset, OptionalInt.of(sequence));
   }
 
   public boolean isSequence() {

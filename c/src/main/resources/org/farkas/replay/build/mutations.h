@@ -308,7 +308,7 @@ static void farkas_mutate_once(void) {
   if (how < 3) {
     at = farkas_below(length);
     uint64_t value = farkas_other_value(field, farkas_get(farkas_image, field, at));
-    const struct farkas_field *sequence = field->length_of > 0 ? &farkas_fields[field->length_of - 1] : 0;
+    const struct farkas_field *sequence = field->length_of > 0 && field->capacity == 0 ? &farkas_fields[field->length_of - 1] : 0;
     uint32_t before = sequence != 0 ? farkas_length(farkas_image, sequence) : 0;
     while (sequence != 0 && value > before && value <= sequence->capacity && farkas_splice(sequence, before, 0, 1)) {
       farkas_set(sequence, before++, sequence->kind == farkas_textual ? 'a' : 0);

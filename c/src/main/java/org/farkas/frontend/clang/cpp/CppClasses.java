@@ -10,6 +10,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_ReturnStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
@@ -33,9 +34,12 @@ import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorAvailability;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +61,7 @@ final class CppClasses {
   private final Map<String, List<AstNode>> members = new HashMap<>();
   private final Map<String, List<AstNode>> visible = new HashMap<>();
   private final Map<String, List<AstNode>> derived = new HashMap<>();
+  private final Map<String, List<AstNode>> producers = new HashMap<>();
 
   /**
    * Starts with nothing read.
@@ -302,6 +307,46 @@ final class CppClasses {
   private boolean derives(CXType type, String base) {
     return bases(type, true).stream()
         .anyMatch(each -> CppNames.unqualified(each).equals(base) || derives(each, base));
+  }
+
+  /** The class of the object that a result is, refers to, points to or owns. */
+  static String returned(CXType result) {
+    CXType target = CppTypes.target(result);
+    return CppNames.of(CppTypes.isOwner(target) ? CppTypes.argument(target, 0) : target);
+  }
+
+  /**
+   * The public functions outside a class that return one of its objects. Free functions and static
+   * methods come first, and among equals those with few parameters.
+   *
+   * @param definitions all functions of the file
+   */
+  List<AstNode> producers(CXType type, List<AstNode> definitions) {
+    if (producers.isEmpty()) {
+      for (AstNode each : definitions) {
+        if (each.kind() == CXCursor_FunctionDecl || each.kind() == CXCursor_CXXMethod) {
+          producers
+              .computeIfAbsent(returned(CppTypes.result(each.cursor())), _ -> new ArrayList<>())
+              .add(each);
+        }
+      }
+    }
+    String name = CppNames.unqualified(type);
+    return producers.getOrDefault(name, List.of()).stream()
+        .filter(each -> CppNames.isPublic(each.cursor()) && !CppDeclarations.templated(each))
+        .filter(
+            each -> {
+              CXType scope = CppTypes.of(clang_getCursorSemanticParent(each.cursor()));
+              return each.kind() == CXCursor_FunctionDecl
+                  || (isUsers(scope) && !CppNames.unqualified(scope).equals(name));
+            })
+        .sorted(
+            Comparator.comparing(
+                    (AstNode each) ->
+                        each.kind() == CXCursor_CXXMethod
+                            && clang_CXXMethod_isStatic(each.cursor()) == 0)
+                .thenComparingInt(each -> clang_Cursor_getNumArguments(each.cursor())))
+        .toList();
   }
 
   /** Whether a method only returns a member, so that it cannot fail. */

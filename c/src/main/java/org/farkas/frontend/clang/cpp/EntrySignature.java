@@ -128,6 +128,10 @@ final class EntrySignature {
     return planned;
   }
 
+  CType typeOf(int parameter) {
+    return passed.get(parameter);
+  }
+
   List<FunctionInfo.Parameter> parameters() {
     return List.copyOf(parameters);
   }

@@ -14,6 +14,7 @@ import org.farkas.base.ContentHash;
 import org.farkas.ir.MutantSwitch;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -70,8 +71,17 @@ final class EntryText {
     line("# 1 \"%s%s%s\"", MARKER, function.name(), suffix);
   }
 
+  /** Writes something under a marker of its own. */
+  void marked(String suffix, Runnable writer) {
+    String outer = current;
+    mark(suffix);
+    writer.run();
+    mark(outer);
+  }
+
   private String write() {
     mark("");
+    line("#ifndef FARKAS_ROWS\n#define FARKAS_ROWS\n%s\n#endif", CallHistory.DEFINITION);
     line("struct %s {", outcome.spelling());
     outcome.fields().forEach(each -> out.append(declaration(each)));
     List<CType> types = function.type().parameters();
@@ -81,7 +91,7 @@ final class EntryText {
                 outcome.spelling(),
                 CppEntry.identifier(function.name()),
                 IntStream.range(0, types.size())
-                    .mapToObj(i -> abi(types.get(i)) + " " + parameter(i))
+                    .mapToObj(i -> abi(types.get(i)) + " " + nameOf(types.get(i), i))
                     .collect(Collectors.joining(", ")));
     line(" };\n%s __asm__(\"%s\");\n__attribute__((used)) %s {", head, function.name(), head);
     line("%s __farkas_out = {}; __farkas_cxx_start();", outcome.spelling());
@@ -97,6 +107,10 @@ final class EntryText {
     }
     line("catch (...) { __farkas_out.thrown = %d; }\n#endif\nreturn __farkas_out; }", number);
     return out.toString();
+  }
+
+  private static String nameOf(CType type, int index) {
+    return CallHistory.elements(type).isPresent() ? HistoryText.row(index) : parameter(index);
   }
 
   /**
@@ -135,13 +149,26 @@ final class EntryText {
       return;
     }
     for (Recipe each : object.recipes()) {
-      if (!each.construction().choices().stream()
-          .allMatch(call -> call.form() == CppCall.Form.ACCESSOR)) {
-        line(
-            "__farkas_room<%1$s> %2$s; __farkas_guard<%1$s> __farkas_guard_%2$s = {};",
-            each.type(), slot(object, each));
+      List<CppCall> calls = each.construction().choices();
+      if (calls.stream().anyMatch(call -> call.form().yields() == CppCall.Yield.OBJECT)) {
+        room(each.type(), slot(object, each));
+      }
+      for (CppCall call : calls) {
+        if (call.form().yields() == CppCall.Yield.OWNER && !entry.omitted().contains(call.id())) {
+          marked(
+              calls.size() > 1 ? "/" + call.id() : current,
+              () -> room("decltype(%s)".formatted(text(call)), holder(call)));
+        }
       }
     }
+  }
+
+  private void room(String type, String name) {
+    line("__farkas_room<%1$s> %2$s; __farkas_guard<%1$s> __farkas_guard_%2$s = {};", type, name);
+  }
+
+  private static String holder(CppCall call) {
+    return "owner_" + call.id();
   }
 
   private void unit() {
@@ -188,7 +215,7 @@ final class EntryText {
     }
   }
 
-  private void keep(List<CppEntry.View> views, String value) {
+  void keep(List<CppEntry.View> views, String value) {
     for (CppEntry.View view : views) {
       CType type =
           outcome.fields().stream()
@@ -209,7 +236,7 @@ final class EntryText {
     }
   }
 
-  private void buildArguments(CppCall call) {
+  void buildArguments(CppCall call) {
     call.inOrder().forEach(new ArgumentStatements(this)::build);
   }
 
@@ -243,12 +270,23 @@ final class EntryText {
     choose(recipe.construction(), true, this::buildArguments);
     recipe.preparation().stream()
         .filter(step -> step.choices().stream().anyMatch(EntryText::needsStatements))
-        .forEach(step -> choose(step, false, this::buildArguments));
+        .forEach(
+            step ->
+                history(step)
+                    .ifPresentOrElse(
+                        HistoryText::buildArguments,
+                        () -> choose(step, false, this::buildArguments)));
     choose(recipe.construction(), true, call -> construct(object, recipe, call, self));
     line("%s = %s;", pointer(object.id()), self);
     for (Step step : recipe.preparation()) {
-      choose(step, false, this::prepare);
+      history(step)
+          .ifPresentOrElse(HistoryText::makeCalls, () -> choose(step, false, this::prepare));
     }
+  }
+
+  private Optional<HistoryText> history(Step step) {
+    return CallHistory.of(step, function.type().parameters()::get)
+        .map(history -> new HistoryText(this, entry, history));
   }
 
   private void prepare(CppCall call) {
@@ -261,7 +299,7 @@ final class EntryText {
     }
   }
 
-  private static boolean needsStatements(CppCall call) {
+  static boolean needsStatements(CppCall call) {
     return !call.arguments().stream()
         .allMatch(
             each ->
@@ -273,14 +311,28 @@ final class EntryText {
   private void construct(Instance object, Recipe recipe, CppCall call, String self) {
     line("__farkas_out.step = %d;", call.id());
     String created = recipe.type() + call.initialiser(EntryExpressions.values(call));
-    if (!object.passing().owner().isEmpty()) {
+    CppCall.Yield yields = call.form().yields();
+    boolean owned = !object.passing().owner().isEmpty();
+    if (owned && yields != CppCall.Yield.OWNER) {
       line("__farkas_owner%d.reset(%s = new %s);", object.id(), self, created);
-    } else if (call.form() == CppCall.Form.ACCESSOR) {
-      line("%s = __builtin_addressof(%s);", self, text(call));
-    } else {
-      line(
-          "%1$s = __farkas_guard_%2$s.built = ::new ((void *)&%2$s) %3$s;",
-          self, slot(object, recipe), created);
+      return;
+    }
+    String placed = "(__farkas_guard_%1$s.built = ::new ((void *)&%1$s) %2$s)";
+    line(
+        "%s = %s;",
+        self,
+        switch (yields) {
+          case OBJECT -> placed.formatted(slot(object, recipe), created);
+          case REFERENCE -> "__builtin_addressof(%s)".formatted(text(call));
+          case POINTER -> text(call);
+          case OWNER ->
+              owned
+                  ? "static_cast<%s *>((__farkas_owner%d = %s).get())"
+                      .formatted(recipe.type(), object.id(), text(call))
+                  : placed.formatted(holder(call), "auto(%s)".formatted(text(call))) + "->get()";
+        });
+    if (yields == CppCall.Yield.POINTER || yields == CppCall.Yield.OWNER) {
+      bound("!" + self, "an object from a call that returns null", "nullptr");
     }
   }
 
@@ -299,10 +351,9 @@ final class EntryText {
               : required && i == 0 ? "default:" : "case %d:".formatted(i + 1);
       line(step.selector() < 0 ? "{" : label + " {");
       if (!entry.omitted().contains(call.id())) {
-        String outer = current;
-        mark(required && step.choices().size() == 1 ? outer : "/" + call.id());
-        writer.accept(call);
-        mark(outer);
+        marked(
+            required && step.choices().size() == 1 ? current : "/" + call.id(),
+            () -> writer.accept(call));
       } else if (required) {
         bound("true", "a constructor that tests cannot call", "nullptr");
       }

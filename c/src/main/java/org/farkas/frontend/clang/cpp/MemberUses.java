@@ -9,6 +9,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
@@ -23,10 +24,12 @@ import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +38,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -54,16 +58,24 @@ final class MemberUses {
    * @param assigned those of them that are objects, or that it initialises or assigns to
    * @param tested the types that it compares pointers to, or tests them for null
    * @param callees the names of the functions that it calls
+   * @param shared the names of the static variables that it mentions, and of members that point to
+   *     buffers
    */
   record Uses(
       Set<String> used,
       Set<String> written,
       Set<String> assigned,
       Set<String> tested,
-      Set<String> callees) {
+      Set<String> callees,
+      Set<String> shared) {
     private static Uses none() {
       return new Uses(
-          new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+          new HashSet<>(),
+          new HashSet<>(),
+          new HashSet<>(),
+          new HashSet<>(),
+          new HashSet<>(),
+          new HashSet<>());
     }
 
     Uses and(Uses other) {
@@ -79,6 +91,7 @@ final class MemberUses {
       assigned.addAll(other.assigned);
       tested.addAll(other.tested);
       callees.addAll(other.callees);
+      shared.addAll(other.shared);
     }
   }
 
@@ -118,11 +131,31 @@ final class MemberUses {
         current.assigned().add(node.spelling());
       }
     }
+    if (isShared(node)) {
+      current.shared().add(node.spelling());
+    }
     if (node.canonicalTypeKind() == CXType_Pointer && isTested(node)) {
       current
           .tested()
           .add(CppNames.unqualified(clang_getPointeeType(clang_getCanonicalType(node.type()))));
     }
+  }
+
+  private static boolean isShared(AstNode node) {
+    return node.kind() == CXCursor_MemberRefExpr
+        ? node.canonicalTypeKind() == CXType_Pointer
+            && CppTypes.target(clang_getCanonicalType(node.type())).kind() != CXType_Record
+        : node.kind() == CXCursor_DeclRefExpr
+            && clang_Cursor_hasVarDeclGlobalStorage(node.referenced()) == 1
+            && !CTypeReader.constant(node.type());
+  }
+
+  /**
+   * Whether a function may change what other code reads without assigning to a member: through a
+   * member that points to a buffer, or in a static variable.
+   */
+  boolean mayWriteIndirectly(String function, Uses reader) {
+    return !Collections.disjoint(of(function).shared(), reader.shared());
   }
 
   /** Other operators get the value of a member, through a conversion. */

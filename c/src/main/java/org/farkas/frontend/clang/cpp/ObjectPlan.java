@@ -4,16 +4,20 @@ import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.ArgumentPlan.Place;
+import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Passing;
@@ -29,8 +33,6 @@ final class ObjectPlan {
   private static final int MOST_DEPTH = 3;
   private static final int MOST_CLASSES = 6;
   private static final String RECEIVER = "object";
-  private static final String LONGER_HISTORY =
-      "an object that a constructor and at most two public calls do not build";
   private static final String OVERLAPPING =
       "an object of type %s that is null, or overlaps another input";
 
@@ -42,6 +44,9 @@ final class ObjectPlan {
   private final ArgumentPlan arguments;
   private final RecipePlan recipes;
 
+  /** The reason of the bound on an object's state. */
+  private final String longerHistory;
+
   /** The classes of the objects so far; two of one class could be the same object. */
   private final Set<String> planned = new HashSet<>();
 
@@ -52,6 +57,10 @@ final class ObjectPlan {
     this.classes = file.classes();
     this.signature = signature;
     this.arguments = arguments;
+    this.longerHistory =
+        file.options().firstEdition()
+            ? "an object that a constructor and at most two public calls do not build"
+            : "an object state that none of the tried call sequences builds";
     this.recipes = new RecipePlan(file, signature, arguments);
   }
 
@@ -60,20 +69,64 @@ final class ObjectPlan {
     int id = signature.id();
     receiver =
         recipes
-            .of(type, id, RECEIVER, place)
+            .of(type, id, RECEIVER, "", place)
+            .or(() -> ofDerivedClass(type, id, place))
             .map(
                 recipe ->
                     own(
                         id,
                         type,
                         recipe,
-                        !classes.isStateless(type) || !isDirect(recipe)
-                            ? LONGER_HISTORY
+                        !classes.isStateless(type) || !isDirect(recipe) || isDerived(recipe, type)
+                            ? longerHistory
                             : classes.isClosed(type)
                                 ? ""
                                 : DERIVED.formatted(CppNames.unqualified(type))));
     planned.add(CppNames.unqualified(type));
     return receiver.map(CppArgument.class::cast);
+  }
+
+  private Optional<Recipe> ofDerivedClass(CXType type, int id, Place place) {
+    return classes.derived(type).stream()
+        .filter(each -> !file.options().firstEdition() && CppClasses.isUsers(each))
+        .limit(MOST_CLASSES)
+        .flatMap(
+            each -> signature.attempt(() -> recipes.of(each, id, RECEIVER, "", place)).stream())
+        .filter(recipe -> !recipe.fake())
+        .findFirst();
+  }
+
+  private static boolean isDerived(Recipe recipe, CXType type) {
+    return !recipe.fake() && !recipe.type().equals(CppNames.unqualified(type));
+  }
+
+  /** An object whose method returns another object that a test needs. */
+  Optional<CppArgument> helper(CXType type, Place place) {
+    if (place.depth() > MOST_DEPTH) {
+      return Optional.empty();
+    }
+    int id = signature.id();
+    String own = CppNames.unqualified(type);
+    String name =
+        "the_"
+            + clang_getCursorSpelling(clang_getTypeDeclaration(type))
+                .getString()
+                .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
+                .toLowerCase(Locale.ROOT);
+    return recipes
+        .of(type, id, name, "", place)
+        .map(
+            recipe ->
+                new Instance(
+                    id,
+                    name,
+                    own,
+                    new Passing(own + " &", Use.OBJECT, "", false),
+                    signature.selector(place.prefix() + name),
+                    List.of(recipe),
+                    -1,
+                    longerHistory,
+                    List.of()));
   }
 
   /** The object that a constructor under test builds. */
@@ -146,7 +199,7 @@ final class ObjectPlan {
       int most = place.calls() > 0 ? MOST_CLASSES : 1;
       if (place.depth() <= MOST_DEPTH
           && (found.isEmpty() || (found.size() < most && signature.hasRoom()))) {
-        recipe(each, id, name, place).ifPresent(found::add);
+        recipe(each, id, name, owned ? CppTypes.template(target) : "", place).ifPresent(found::add);
       }
     }
     if (found.isEmpty() && (!(pointer || owned) || type.kind() == CXType_FunctionProto)) {
@@ -162,7 +215,7 @@ final class ObjectPlan {
         planned.add(typeName)
             && (copied || classes.isClosed(type))
             && found.size() == candidates.size()
-            && found.stream().allMatch(ObjectPlan::isDirect)
+            && found.stream().allMatch(this::isDirect)
             && candidates.stream()
                 .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
             && !CppTypes.template(target).equals("std::shared_ptr") // it may have other owners
@@ -184,9 +237,18 @@ final class ObjectPlan {
             owned || found.isEmpty() ? List.of() : views(parameter, name, place)));
   }
 
-  /** A factory may change variables, which a user could change again before the unit's call. */
-  private static boolean isDirect(Recipe recipe) {
-    return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR;
+  /**
+   * Whether it only calls a constructor. Any other call may change variables, which a user could
+   * change again before the unit's call.
+   */
+  private boolean isDirect(Recipe recipe) {
+    return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR
+        && (file.options().firstEdition() || !hasHistory(recipe));
+  }
+
+  private boolean hasHistory(Recipe recipe) {
+    return recipe.preparation().stream()
+        .anyMatch(step -> CallHistory.of(step, signature::typeOf).isPresent());
   }
 
   private String beyond(List<Recipe> found, CXType type) {
@@ -199,14 +261,14 @@ final class ObjectPlan {
             && file.types().read(type).isEmpty()
             && !(classes.isStateless(type) && found.size() == 1);
     if (classes.isClosed(type)) {
-      return histories ? LONGER_HISTORY : OVERLAPPING.formatted(name);
+      return histories ? longerHistory : OVERLAPPING.formatted(name);
     }
-    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + LONGER_HISTORY);
+    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + longerHistory);
   }
 
-  private Optional<Recipe> recipe(CXType type, int id, String name, Place place) {
+  private Optional<Recipe> recipe(CXType type, int id, String name, String owner, Place place) {
     if (CppClasses.isUsers(type) && file.types().read(type).isEmpty()) {
-      return recipes.of(type, id, name, place);
+      return recipes.of(type, id, name, owner, place);
     }
     Optional<CppArgument> value =
         file.types().read(type).isPresent()

@@ -1,23 +1,21 @@
 package org.farkas.frontend.clang.cpp;
 
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +36,12 @@ import org.jspecify.annotations.NullMarked;
 /** Chooses the constructors, assignments and public calls that build an object of one class. */
 @NullMarked
 final class RecipePlan {
-  private static final int MOST_CONSTRUCTORS = 4;
-  private static final int MOST_METHODS = 8;
   private static final int MOST_FIELDS = 16;
   private static final int MOST_ELEMENTS = 16;
   private static final Pattern INITIALISER = Pattern.compile("(?i)init|initiali[sz]e|begin|setup");
+
+  private static final Pattern SETTER =
+      Pattern.compile("(?i)set|link|attach|connect|bind|register|use|inject");
 
   private final CppFile file;
   private final CppClasses classes;
@@ -59,138 +58,131 @@ final class RecipePlan {
     this.arguments = arguments;
   }
 
-  /** Empty if tests cannot build the class, or its fake if it is abstract. */
-  Optional<Recipe> of(CXType type, int instance, String name, Place place) {
+  /**
+   * Empty if tests cannot build the class, or its fake if it is abstract.
+   *
+   * @param owner the template of the smart pointer that must own the object; or empty
+   */
+  Optional<Recipe> of(CXType type, int instance, String name, String owner, Place place) {
     String own = CppNames.unqualified(type);
     if (!building.add(own)) {
       return Optional.empty();
     }
     file.observers().add(type);
-    boolean fake = CppClasses.isAbstract(type);
-    List<CppCall> constructions = constructions(type, fake, name, place);
+    Optional<ConstructionPlan.Choices> found =
+        new ConstructionPlan(file, signature, arguments, type, owner).all(name, place);
     building.remove(own);
-    if (constructions.isEmpty()) {
+    if (found.isEmpty()) {
       return Optional.empty();
     }
+    List<CppCall> constructions = found.get().calls();
     int selector =
         constructions.size() > 1 ? signature.selector(place.prefix() + name + "_constructor") : -1;
     CppArgument self = new CppArgument.Self(instance);
+    Map<String, AstNode> setters = setters(type, place);
     List<Step> preparation = new ArrayList<>();
+    Set<String> wired = new HashSet<>();
+    setters.forEach(
+        (member, setter) ->
+            wiring(type, setter, self, name, place)
+                .ifPresent(
+                    step -> {
+                      preparation.add(step);
+                      wired.add(member);
+                    }));
     if (constructions.getFirst().form() != CppCall.Form.BRACES) {
-      preparation.addAll(assignments(type, self, name, place));
+      preparation.addAll(assignments(type, self, name, place, wired));
     }
     initialisation(type, self, name, place).ifPresent(preparation::add);
-    List<AstNode> methods = place.calls() > 0 ? mutators(type, place) : List.of();
-    for (int number = 1; number <= place.calls() && !methods.isEmpty(); number++) {
-      preparation.add(calls(type, methods, self, name + "_call" + number, place));
-    }
+    preparation.addAll(
+        new HistoryPlan(
+                file,
+                signature,
+                arguments,
+                type,
+                (method, values) -> preparing(type, method.cursor(), self, values))
+            .steps(name, place, Set.copyOf(setters.values())));
     return Optional.of(
-        new Recipe(built(type), fake, new Step(selector, constructions), preparation));
+        new Recipe(
+            found.get().built(),
+            found.get().fake(),
+            new Step(selector, constructions),
+            preparation));
   }
 
   /** The recipe that only calls one constructor. */
   Optional<Recipe> only(CXType type, CXCursor constructor, List<CppArgument> values) {
-    boolean fake = CppClasses.isAbstract(type);
-    if (!classes.isDestructible(type, fake)) {
+    Optional<ConstructionPlan.Choices> found =
+        new ConstructionPlan(file, signature, arguments, type, "").only(constructor, values);
+    found.ifPresent(_ -> file.observers().add(type));
+    return found.map(it -> new Recipe(it.built(), it.fake(), new Step(-1, it.calls()), List.of()));
+  }
+
+  /**
+   * By member, the methods such as {@code linkDriver(Driver *)} that give the object a pointer
+   * which the unit uses and no constructor gets.
+   */
+  private Map<String, AstNode> setters(CXType type, Place place) {
+    Map<String, AstNode> setters = new LinkedHashMap<>();
+    if (file.options().firstEdition() || place.depth() > 1) {
+      return setters;
+    }
+    for (AstNode method : classes.methods(type)) {
+      List<CXType> parameters = CppTypes.parameters(CppTypes.of(method.cursor()));
+      if (parameters.size() != 1 || !SETTER.matcher(method.spelling()).lookingAt()) {
+        continue;
+      }
+      String target = CppClasses.returned(parameters.getFirst());
+      boolean constructed =
+          classes.constructors(type).stream()
+              .flatMap(each -> CppTypes.parameters(CppTypes.of(each.cursor())).stream())
+              .anyMatch(each -> CppClasses.returned(each).equals(target));
+      classes.hierarchy(type).stream()
+          .flatMap(each -> classes.own(each, CXCursor_FieldDecl).stream())
+          .filter(field -> !constructed && place.uses().used().contains(field.spelling()))
+          .filter(field -> file.uses().of(method.spelling()).written().contains(field.spelling()))
+          .filter(field -> pointsTo(CppTypes.of(field.cursor()), target))
+          .findFirst()
+          .ifPresent(field -> setters.putIfAbsent(field.spelling(), method));
+    }
+    return setters;
+  }
+
+  private static boolean pointsTo(CXType member, String target) {
+    return (CppTypes.isOwner(member)
+            || (member.kind() == CXType_Pointer && CppTypes.target(member).kind() == CXType_Record))
+        && CppClasses.returned(member).equals(target);
+  }
+
+  /** Tests may omit the call only if the unit tests such a pointer. */
+  private Optional<Step> wiring(
+      CXType type, AstNode setter, CppArgument self, String name, Place place) {
+    CXType parameter = CppTypes.parameters(CppTypes.of(setter.cursor())).getFirst();
+    boolean optional =
+        place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
+    if (optional && !signature.hasRoom()) {
       return Optional.empty();
     }
-    file.observers().add(type);
-    CppCall call = construction(type, constructor, values);
-    return Optional.of(new Recipe(built(type), fake, new Step(-1, List.of(call)), List.of()));
+    String own = name + "_" + setter.spelling();
+    building.add(CppNames.unqualified(type));
+    Optional<List<CppArgument>> values =
+        arguments.of(type, setter, place.within(own, place.depth() == 0 && !optional ? 1 : 0));
+    building.remove(CppNames.unqualified(type));
+    return values.map(
+        it ->
+            new Step(
+                optional ? signature.selector(place.prefix() + own) : -1,
+                List.of(preparing(type, setter.cursor(), self, it))));
   }
 
-  private String built(CXType type) {
-    return CppClasses.isAbstract(type) ? file.stubs().fake(type) : CppNames.unqualified(type);
-  }
-
-  /** A fake forwards its arguments, so they need their exact types. */
-  private CppCall construction(CXType type, CXCursor constructor, List<CppArgument> values) {
-    boolean exact = CppClasses.isAbstract(type) || file.declarations().overloaded(constructor);
-    return new CppCall(signature.id(), CppCall.Form.CONSTRUCTOR, built(type), values, exact, "");
-  }
-
-  private List<CppCall> constructions(CXType type, boolean fake, String name, Place place) {
-    List<CppCall> calls = new ArrayList<>();
-    boolean destructible = classes.isDestructible(type, fake);
-    int calling = place.depth() == 0 ? 1 : 0;
-    if (destructible && classes.own(type, CXCursor_Constructor).isEmpty()) {
-      implicit(type, place.within(name, calling)).ifPresent(calls::add);
-    }
-    List<AstNode> candidates = new ArrayList<>();
-    classes.constructors(type).stream()
-        .filter(each -> destructible && CppClasses.isAvailable(each))
-        .filter(each -> CppClasses.isCallable(each, fake))
-        .forEach(candidates::add);
-    classes.visible(type, CXCursor_CXXMethod).stream()
-        .filter(each -> !fake && isFactory(each, type, destructible))
-        .forEach(candidates::add);
-    int most = place.depth() <= 1 ? MOST_CONSTRUCTORS : 1;
-    for (AstNode each : candidates) {
-      if (calls.isEmpty() || (calls.size() < most && signature.hasRoom())) {
-        arguments
-            .of(type, each, place.within(name + "_new" + (calls.size() + 1), calling))
-            .map(values -> call(type, each, values))
-            .ifPresent(calls::add);
-      }
-    }
-    return calls;
-  }
-
-  private CppCall call(CXType type, AstNode function, List<CppArgument> values) {
-    CXCursor cursor = function.cursor();
-    if (function.kind() == CXCursor_Constructor) {
-      return construction(type, cursor, values);
-    }
-    boolean accessor = CppTypes.isReference(CppTypes.result(cursor));
-    return arguments.call(
-        accessor ? CppCall.Form.ACCESSOR : CppCall.Form.FUNCTION,
-        CppNames.callee(cursor),
-        cursor,
-        values);
-  }
-
-  /** Whether it is a static method with a body that returns an object of its class. */
-  private static boolean isFactory(AstNode method, CXType type, boolean destructible) {
-    CXType result = CppTypes.result(method.cursor());
-    return clang_CXXMethod_isStatic(method.cursor()) != 0
-        && method.definition().isPresent()
-        && CppNames.of(CppTypes.referred(result)).equals(CppNames.unqualified(type))
-        && (destructible || CppTypes.isReference(result));
-  }
-
-  /** The implicit constructor; for an aggregate with references or constants, a list in braces. */
-  private Optional<CppCall> implicit(CXType type, Place place) {
-    List<AstNode> fields = classes.own(type, CXCursor_FieldDecl);
-    boolean braces =
-        fields.stream().allMatch(each -> CppNames.isPublic(each.cursor()))
-            && !fields.stream().allMatch(RecipePlan::isAssignable);
-    if (!braces) {
-      return Optional.of(
-              new CppCall(
-                  signature.id(), CppCall.Form.CONSTRUCTOR, built(type), List.of(), false, ""))
-          .filter(_ -> classes.constructors(type).isEmpty());
-    }
-    return signature.attempt(
-        () -> {
-          List<CppArgument> values = new ArrayList<>();
-          for (AstNode each : fields) {
-            arguments
-                .of(CppTypes.within(type, CppTypes.of(each.cursor())), each.spelling(), place)
-                .ifPresent(values::add);
-          }
-          return Optional.of(
-                  new CppCall(signature.id(), CppCall.Form.BRACES, built(type), values, false, ""))
-              .filter(_ -> values.size() == fields.size());
-        });
-  }
-
-  private static boolean isAssignable(AstNode field) {
+  static boolean isAssignable(AstNode field) {
     return !CppTypes.isReference(CppTypes.of(field.cursor()))
         && !CTypeReader.constant(field.type());
   }
 
   /** Public members are set: always those of an aggregate, else on request of a selector. */
-  private List<Step> assignments(CXType type, CppArgument self, String name, Place place) {
+  private List<Step> assignments(
+      CXType type, CppArgument self, String name, Place place, Set<String> wired) {
     boolean aggregate = classes.constructors(type).isEmpty();
     List<AstNode> fields = classes.visible(type, CXCursor_FieldDecl);
     List<CppCall> calls = new ArrayList<>();
@@ -199,7 +191,10 @@ final class RecipePlan {
       boolean wanted =
           place.uses().used().contains(field.spelling())
               || (aggregate && fields.size() <= MOST_FIELDS);
-      if (wanted && isAssignable(field) && !field.spelling().isEmpty()) {
+      if (wanted
+          && !wired.contains(field.spelling())
+          && isAssignable(field)
+          && !field.spelling().isEmpty()) {
         int first = calls.size();
         assign(
             self,
@@ -289,59 +284,6 @@ final class RecipePlan {
                         .noneMatch(it -> clang_isExpression(it.kind()) != 0));
   }
 
-  /**
-   * The methods that may change what the unit reads, most members first; then those that may change
-   * what these methods read.
-   */
-  private List<AstNode> mutators(CXType type, Place place) {
-    List<AstNode> methods =
-        classes.methods(type).stream()
-            .filter(each -> clang_CXXMethod_isConst(each.cursor()) == 0)
-            .filter(each -> each.definition().isPresent())
-            .toList();
-    List<AstNode> direct = writing(methods, place.uses().used());
-    Set<String> needed = new HashSet<>();
-    direct.forEach(each -> needed.addAll(file.uses().of(each.spelling()).used()));
-    return Stream.concat(direct.stream(), writing(methods, needed).stream()).distinct().toList();
-  }
-
-  private List<AstNode> writing(List<AstNode> methods, Set<String> members) {
-    Map<AstNode, Long> counts = new HashMap<>();
-    for (AstNode each : methods) {
-      Set<String> written = file.uses().of(each.spelling()).written();
-      counts.put(each, written.stream().filter(members::contains).count());
-    }
-    List<AstNode> ranked =
-        methods.stream()
-            .filter(each -> counts.getOrDefault(each, 0L) > 0)
-            .sorted(Comparator.comparingLong(each -> -counts.getOrDefault(each, 0L)))
-            .toList();
-    // Methods that alone write a member come first, so that the limit cuts only repetitions.
-    Set<String> missing = new HashSet<>(members);
-    List<AstNode> first = new ArrayList<>();
-    for (AstNode each : ranked) {
-      if (missing.removeAll(file.uses().of(each.spelling()).written())) {
-        first.add(each);
-      }
-    }
-    return Stream.concat(first.stream(), ranked.stream()).distinct().toList();
-  }
-
-  private Step calls(
-      CXType type, List<AstNode> methods, CppArgument self, String name, Place place) {
-    int selector = signature.selector(place.prefix() + name);
-    List<CppCall> calls = new ArrayList<>();
-    for (AstNode each : methods) {
-      if (calls.size() < MOST_METHODS && signature.hasRoom()) {
-        arguments
-            .of(type, each, place.within(name + "_" + CppNames.identifier(each.spelling()), 0))
-            .map(values -> preparing(type, each.cursor(), self, values))
-            .ifPresent(calls::add);
-      }
-    }
-    return new Step(selector, calls);
-  }
-
   private CppCall preparing(
       CXType type, CXCursor method, CppArgument self, List<CppArgument> values) {
     CppCall call = method(type, method, self, values);
@@ -363,10 +305,15 @@ final class RecipePlan {
         CppClasses.isAbstract(type)
             && (name.equals("operator=")
                 || classes.pureMethods(type).stream().anyMatch(it -> it.spelling().equals(name)));
+    // An object of a derived class stands in if tests cannot build the method's own class.
+    boolean derived =
+        object instanceof CppArgument.Instance instance
+            && instance.recipes().stream()
+                .anyMatch(each -> !each.fake() && !each.type().equals(instance.type()));
     return new CppCall(
         signature.id(),
         CppCall.Form.METHOD,
-        name,
+        derived ? CppNames.unqualified(type) + "::" + name : name,
         Stream.concat(Stream.of(object), values.stream()).toList(),
         overloaded,
         hidden || (constant && overloaded)
