@@ -21,6 +21,7 @@ import org.farkas.trace.Trace;
  *     the suite
  * @param kills the mutants for which a suite keeps it
  * @param faithful whether its stubs behave like the functions that they replace
+ * @param nativeOnly whether the machine could not follow it, so that sanitizers checked it instead
  */
 public record Candidate(
     int number,
@@ -30,7 +31,8 @@ public record Candidate(
     Trace usable,
     Optional<RunFault> fault,
     List<Mutant> kills,
-    boolean faithful) {
+    boolean faithful,
+    boolean nativeOnly) {
   /** A test that is not known to kill any mutant. */
   public Candidate(
       int number,
@@ -39,7 +41,7 @@ public record Candidate(
       UnknownBytes unknown,
       Trace usable,
       Optional<RunFault> fault) {
-    this(number, inputs, run, unknown, usable, fault, List.of(), true);
+    this(number, inputs, run, unknown, usable, fault, List.of(), true, false);
   }
 
   /** Tells a ledger what it covers and what it kills. */
@@ -49,16 +51,20 @@ public record Candidate(
   }
 
   public Candidate withNumber(int other) {
-    return new Candidate(other, inputs, run, unknown, usable, fault, kills, faithful);
+    return new Candidate(other, inputs, run, unknown, usable, fault, kills, faithful, nativeOnly);
   }
 
   public Candidate withKills(List<Mutant> mutants) {
     return new Candidate(
-        number, inputs, run, unknown, usable, fault, List.copyOf(mutants), faithful);
+        number, inputs, run, unknown, usable, fault, List.copyOf(mutants), faithful, nativeOnly);
   }
 
   public Candidate withFaithfulStubs(boolean are) {
-    return new Candidate(number, inputs, run, unknown, usable, fault, kills, are);
+    return new Candidate(number, inputs, run, unknown, usable, fault, kills, are, nativeOnly);
+  }
+
+  public Candidate withNativeOnly(boolean is) {
+    return new Candidate(number, inputs, run, unknown, usable, fault, kills, faithful, is);
   }
 
   /** Whether nothing goes wrong in the run. */

@@ -20,6 +20,19 @@ public interface NativeRunner extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Runs one vector in a build with sanitizers, which the first call makes. Empty if there is no
+   * such build.
+   *
+   * @param variation chooses the contents of uninitialised memory, addresses, time and random
+   *     numbers
+   * @throws org.farkas.base.DiagnosticException category INTERNAL, once, if the build fails
+   */
+  default Optional<SanitizedRun> runSanitized(
+      InputVector inputs, int variation, long timeoutMillis) {
+    return Optional.empty();
+  }
+
   @Override
   void close();
 }

@@ -269,6 +269,7 @@ public record Report(
    *     which says it
    * @param remark what its place in the test program is, unless it simply stands there
    * @param oracle what the user's oracle says of it
+   * @param nativeOnly whether sanitizers have checked its run, in place of an analysis
    */
   public record TestEntry(
       String id,
@@ -279,7 +280,8 @@ public record Report(
       boolean clean,
       Optional<RunFault> fault,
       Optional<Remark> remark,
-      Optional<OracleVerdict> oracle) {
+      Optional<OracleVerdict> oracle,
+      boolean nativeOnly) {
     public TestEntry {
       covers = List.copyOf(covers);
     }
@@ -303,7 +305,12 @@ public record Report(
     }
 
     TestEntry covering(List<String> ids) {
-      return new TestEntry(id, calls, inputs, outcome, ids, clean, fault, remark, oracle);
+      return new TestEntry(
+          id, calls, inputs, outcome, ids, clean, fault, remark, oracle, nativeOnly);
+    }
+
+    TestEntry withNativeOnly(boolean is) {
+      return new TestEntry(id, calls, inputs, outcome, covers, clean, fault, remark, oracle, is);
     }
 
     /** A test without an oracle. */
@@ -316,7 +323,7 @@ public record Report(
         boolean clean,
         Optional<RunFault> fault,
         Optional<Remark> remark) {
-      this(id, calls, inputs, outcome, covers, clean, fault, remark, Optional.empty());
+      this(id, calls, inputs, outcome, covers, clean, fault, remark, Optional.empty(), false);
     }
   }
 

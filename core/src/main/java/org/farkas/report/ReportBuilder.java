@@ -256,14 +256,15 @@ public final class ReportBuilder {
       SearchResult.Test candidate = candidates.get(planned.test());
       result.add(
           new Report.TestEntry(
-              planned.name(),
-              candidate.run().calls(),
-              candidate.run().inputs().get(),
-              candidate.run().end(),
-              ledger.coveredBy(planned.test()).stream().map(Target::id).toList(),
-              planned.clean(),
-              candidate.fault(),
-              remark(planned.name(), candidate.run())));
+                  planned.name(),
+                  candidate.run().calls(),
+                  candidate.run().inputs().get(),
+                  candidate.run().end(),
+                  ledger.coveredBy(planned.test()).stream().map(Target::id).toList(),
+                  planned.clean(),
+                  candidate.fault(),
+                  remark(planned.name(), candidate.run()))
+              .withNativeOnly(candidate.nativeOnly()));
     }
     for (int i = 0; i < found.findings().size(); i++) {
       SearchResult.Fault finding = found.findings().get(i);

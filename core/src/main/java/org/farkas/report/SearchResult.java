@@ -67,12 +67,19 @@ public record SearchResult(
    * @param cost how much a reader must take in; of equivalent tests the cheapest is chosen
    * @param stored whether it comes from an earlier suite, and so stays in the new one
    * @param abnormal whether its call does not return, or an allocation fails in it
+   * @param nativeOnly whether sanitizers have checked its run, in place of an analysis
    */
   public record Test(
-      int number, Run run, Optional<RunFault> fault, long cost, boolean stored, boolean abnormal) {
+      int number,
+      Run run,
+      Optional<RunFault> fault,
+      long cost,
+      boolean stored,
+      boolean abnormal,
+      boolean nativeOnly) {
     /** A test that returns. */
     public Test(int number, Run run, Optional<RunFault> fault, long cost, boolean stored) {
-      this(number, run, fault, cost, stored, false);
+      this(number, run, fault, cost, stored, false, false);
     }
   }
 

@@ -119,7 +119,8 @@ final class PathsReport {
               test.clean(),
               test.fault(),
               test.remark(),
-              Optional.ofNullable(verdictsByTest.get(test.id()))));
+              Optional.ofNullable(verdictsByTest.get(test.id())),
+              test.nativeOnly()));
     }
     return report.withPaths(items, tests, paths(found, options, testsOfPaths));
   }

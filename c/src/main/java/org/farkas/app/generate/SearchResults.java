@@ -119,7 +119,8 @@ public final class SearchResults {
         test.fault(),
         SuiteCost.of(test.inputs()),
         stored.contains(test.number()),
-        CppObstacles.of(test.inputs(), test.run()).isPresent());
+        CppObstacles.of(test.inputs(), test.run()).isPresent(),
+        test.nativeOnly());
   }
 
   private static SearchResult.Fault fault(Finding finding) {

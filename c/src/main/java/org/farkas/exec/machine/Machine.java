@@ -23,6 +23,7 @@ import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.source.CType;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -291,6 +292,34 @@ public final class Machine {
   public InputVector withCalls(InputVector inputs, long maxInstructions) {
     State state = end(inputs, maxInstructions, Optional.empty()).state();
     return state.inputState().unplanned().withCalls(inputs);
+  }
+
+  /**
+   * The same, including the calls after the place at which the machine stops.
+   *
+   * @param made how often the native run has called each stub
+   */
+  public InputVector withCalls(
+      InputVector inputs, Map<String, Integer> made, long maxInstructions) {
+    return unplanned(inputs, made, maxInstructions).withCalls(inputs);
+  }
+
+  /** The inputs with zeros planned for all outputs that stubs of the native run may write. */
+  public InputVector withOutputs(
+      InputVector inputs, Map<String, Integer> made, long maxInstructions) {
+    return unplanned(inputs, made, maxInstructions).complete(inputs).orElse(inputs);
+  }
+
+  private UnplannedCalls unplanned(
+      InputVector inputs, Map<String, Integer> made, long maxInstructions) {
+    InputState state = end(inputs, maxInstructions, Optional.empty()).state().inputState();
+    if (program.source().language().has(Language.Trait.CLASS_LIBRARY)) {
+      StubObjects objects = new StubObjects(program);
+      new TreeMap<>(made)
+          .forEach(
+              (stub, calls) -> state.unplanned().addUnseen(stub, calls, inputs, state, objects));
+    }
+    return state.unplanned();
   }
 
   /** The first calls of functions without source in a run on given inputs, in their order. */

@@ -57,6 +57,30 @@ final class UnplannedCalls {
     }
   }
 
+  /** Adds the calls of a native run that the machine has not reached. An output is one element. */
+  void addUnseen(String stub, int made, InputVector inputs, InputState state, StubObjects objects) {
+    Optional<CType.Function> type = objects.typeOf(stub);
+    if (type.isEmpty()) {
+      return;
+    }
+    Map<Integer, StubBuffers.Extent> outputs = new TreeMap<>();
+    List<CType> parameters = type.get().parameters();
+    for (int i = 0; i < parameters.size(); i++) {
+      if (StubObjects.isOutput(parameters.get(i), false)
+          && !inputs.layout().stubs().of(stub).has(new StubSummary.OnlyReads(i))) {
+        CType element = ((CType.Pointer) parameters.get(i)).pointee();
+        outputs.put(i, new StubBuffers.Extent(-1, element, 1, false, false));
+      }
+    }
+    long planned = inputs.stubCalls().stream().filter(each -> each.function().equals(stub)).count();
+    CType result = objects.typed(stub, type.get().result());
+    for (int call = Math.max((int) planned, state.callsOf(stub));
+        call < Math.min(made, MAX_RESULTS_PER_FUNCTION);
+        call++) {
+      add(new Call(stub, call, result, outputs, Map.of(), !outputs.isEmpty()), objects.room(state));
+    }
+  }
+
   void violated(UnfaithfulStub violation) {
     unfaithful = unfaithful.or(() -> Optional.of(violation));
   }

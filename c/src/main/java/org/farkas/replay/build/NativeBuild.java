@@ -24,6 +24,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.ForeignAssembly;
+import org.farkas.source.ConsoleInput;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.StubNames;
 
@@ -54,7 +55,6 @@ public final class NativeBuild {
       List.of(
           "-Wl,--wrap=_Znwm,--wrap=_Znam,--wrap=_ZdlPv,--wrap=_ZdaPv,--wrap=_ZdlPvm,--wrap=_ZdaPvm",
           "-Wl,--wrap=_ZnwmRKSt9nothrow_t,--wrap=_ZnamRKSt9nothrow_t",
-          CppRuntime.linkFlag(),
           "-Wl,--unresolved-symbols=ignore-all",
           "-lstdc++");
 
@@ -63,14 +63,20 @@ public final class NativeBuild {
   private static final Pattern UNDEFINED =
       Pattern.compile("undefined (?:reference to|symbol:) [`']?([A-Za-z_$.][\\w$.]*)");
 
+  private enum Purpose {
+    TRACES,
+    SEARCHES,
+    SANITIZERS
+  }
+
   private final ReplaySource replaySource;
   private final Path scratch;
-  private final boolean forSearches;
+  private final Purpose purpose;
   private final SortedMap<String, String> omitted = new TreeMap<>();
   private final SortedSet<String> stubs;
 
-  private NativeBuild(ReplaySource replaySource, Path scratch, boolean forSearches) {
-    this.forSearches = forSearches;
+  private NativeBuild(ReplaySource replaySource, Path scratch, Purpose purpose) {
+    this.purpose = purpose;
     this.replaySource = replaySource;
     this.scratch = scratch;
     this.stubs = new TreeSet<>(replaySource.stubs());
@@ -84,7 +90,12 @@ public final class NativeBuild {
    *     instrumented text doesn't compile
    */
   public static NativeProgram build(ReplaySource replaySource, Path scratch) {
-    return new NativeBuild(replaySource, scratch, false).build();
+    NativeProgram program = new NativeBuild(replaySource, scratch, Purpose.TRACES).build();
+    return replaySource.source().language().has(Trait.CLASS_LIBRARY)
+        ? program.with(
+            new SanitizedBuild(
+                () -> new NativeBuild(replaySource, scratch, Purpose.SANITIZERS).build()))
+        : program;
   }
 
   /**
@@ -93,7 +104,7 @@ public final class NativeBuild {
    */
   public static Optional<NativeProgram> buildForSearches(ReplaySource replaySource, Path scratch) {
     try {
-      return Optional.of(new NativeBuild(replaySource, scratch, true).build());
+      return Optional.of(new NativeBuild(replaySource, scratch, Purpose.SEARCHES).build());
     } catch (DiagnosticException _) {
       return Optional.empty();
     }
@@ -102,17 +113,12 @@ public final class NativeBuild {
   private NativeProgram build() {
     try {
       byte[] unit = Files.readAllBytes(replaySource.instrumentedFile());
-      Path kept =
-          scratch.resolve((forSearches ? "search-" : "build-") + hash(unit).substring(0, 32));
+      Path kept = scratch.resolve(purpose + "-" + hash(unit).substring(0, 32));
       if (Files.isRegularFile(kept.resolve(EXECUTABLE))) {
         return BuildNotes.read(replaySource.source(), kept, EXECUTABLE);
       }
       Path folder = Files.createTempDirectory(scratch, "building");
-      List<String> runtimeFlags = new ArrayList<>(targetFlags(replaySource.flags()));
-      if (forSearches) {
-        runtimeFlags.add("-DFARKAS_SEARCH");
-      }
-      Path runtime = ReplayRuntime.object(replaySource.clang(), runtimeFlags, scratch);
+      Path runtime = ReplayRuntime.object(replaySource.clang(), runtimeFlags(), scratch);
       List<Path> objects = new ArrayList<>(companions(folder));
       objects.add(runtime);
       Harness harness = attempts(unit, folder, objects);
@@ -127,6 +133,19 @@ public final class NativeBuild {
     } catch (IOException e) {
       throw scratchFailure(scratch, e);
     }
+  }
+
+  private List<String> runtimeFlags() {
+    List<String> flags = new ArrayList<>(targetFlags(replaySource.flags()));
+    if (purpose == Purpose.SANITIZERS) {
+      flags.addAll(List.of("-DFARKAS_SANITIZE", "-D_GNU_SOURCE", "-funwind-tables"));
+    } else if (purpose == Purpose.SEARCHES) {
+      flags.add("-DFARKAS_SEARCH");
+      if (replaySource.source().language().has(Trait.CLASS_LIBRARY)) {
+        flags.addAll(List.of("-DFARKAS_CPP", "-D_GNU_SOURCE"));
+      }
+    }
+    return flags;
   }
 
   private String hash(byte[] unit) throws IOException {
@@ -194,7 +213,7 @@ public final class NativeBuild {
   }
 
   private ToolRun compile(Path file, Path object, Path folder, boolean marked) throws IOException {
-    if (!forSearches) {
+    if (purpose != Purpose.SEARCHES) {
       return compile(List.of("-x", language(), "-c"), file, object, folder);
     }
     Path assembly = object.resolveSibling(object.getFileName() + ".ll");
@@ -213,15 +232,20 @@ public final class NativeBuild {
     return replaySource.source().language().label();
   }
 
-  private ToolRun compile(List<String> mode, Path file, Path object, Path folder) {
+  private ToolRun compile(List<String> mode, Path file, Path object, Path folder)
+      throws IOException {
     List<String> command = new ArrayList<>(List.of(replaySource.clang().toString()));
     replaySource.flags().stream().filter(NativeBuild::harmless).forEach(command::add);
     command.addAll(Program.semanticsFlags(replaySource.source()));
     command.addAll(BUILD_FLAGS);
-    if (command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
+    if (purpose == Purpose.SANITIZERS) {
+      Path ignored = Files.writeString(folder.resolve("ignored.txt"), SanitizedBuild.IGNORE_LIST);
+      command.removeIf(flag -> flag.matches("-f(no-)?sanitize.*"));
+      command.addAll(SanitizedBuild.flags(command.contains("-fwrapv"), ignored.toString()));
+    } else if (command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
       command.addAll(sanitizerFlags());
     }
-    if (forSearches) {
+    if (purpose == Purpose.SEARCHES) {
       // Runs share a process, and must not see what earlier ones left on the stack.
       command.add("-ftrivial-auto-var-init=zero");
     }
@@ -237,7 +261,7 @@ public final class NativeBuild {
     boolean library = replaySource.source().language().has(Trait.CLASS_LIBRARY);
     boolean wraps = replaySource.flags().contains("-fwrapv");
     String checks =
-        forSearches // the fuzzer avoids what the machine would refuse
+        purpose == Purpose.SEARCHES // the fuzzer avoids what the machine would refuse
             ? "shift,array-bounds" + (wraps ? "" : ",signed-integer-overflow")
             : "shift-base,array-bounds,vla-bound" + (library ? "" : ",null,pointer-overflow");
     return List.of(
@@ -284,6 +308,13 @@ public final class NativeBuild {
     }
     if (replaySource.source().language().has(Trait.CLASS_LIBRARY)) {
       objects.addAll(CPP_LINK_FLAGS);
+    }
+    // Only a text that includes <iostream> has the wrappers; string streams use the operators too.
+    if (replaySource.source().variables().stream().anyMatch(it -> ConsoleInput.owns(it.irName()))) {
+      objects.add(CppRuntime.linkFlag());
+    }
+    if (purpose == Purpose.SANITIZERS) {
+      objects.add("-ldl");
     }
     return new LinkCommand(replaySource.clang(), targetFlags(replaySource.flags()))
         .runWithAtomics(objects, folder.resolve(EXECUTABLE), folder.resolve("linker.txt"));

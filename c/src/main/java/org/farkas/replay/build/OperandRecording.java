@@ -26,6 +26,14 @@ final class OperandRecording {
       Pattern.compile(
           "  %[\\w.]+ = call i32 @(strn?(?:case)?cmp|memcmp|bcmp)\\(ptr noundef "
               + (VALUE + ", ptr noundef " + VALUE + "(?:, (i32|i64) noundef " + VALUE + ")?\\)"));
+
+  /** Operators and {@code compare} of a {@code std::string} with another one or with a C string. */
+  private static final Pattern STRINGS =
+      Pattern.compile(
+          "  %[\\w.]+ = (?:call|invoke) [\\w ]+ @(_ZSt(?:eq|ne|lt)Ic\\w*basic_string\\w+"
+              + "|_ZNKSt7__cxx1112basic_stringIc\\w+7compareE(?:PKc|RKS4_))\\("
+              + "ptr [^%@]*([%@][\\w.]+), ptr ([^%@]*)([%@][\\w.]+)\\)");
+
   private static final Pattern ACCESS =
       Pattern.compile("  (?:%[\\w.]+ = load|store) .*, ptr (%[\\w.]+), align ");
   private static final Pattern ARITHMETIC =
@@ -98,6 +106,9 @@ final class OperandRecording {
     on(ACCESS, line, this::access);
     on(COPY, line, this::accessBytes);
     on(BYTES, line, this::compareBytes);
+    if (line.contains("basic_string")) {
+      on(STRINGS, line, this::compareStrings);
+    }
     out.append(line).append('\n');
     on(ARITHMETIC, line, match -> call("offset", "ptr " + match.group(2), "ptr " + match.group(1)));
     on(
@@ -167,6 +178,27 @@ final class OperandRecording {
             ? "i64 -1"
             : converted("zext", match.group(4), match.group(5), "i64"),
         match.group(1).startsWith("str") ? "i32 1" : "i32 0");
+  }
+
+  /** Inside the library, all comparisons of strings would be one site. A reference is a string. */
+  private void compareStrings(MatchResult match) {
+    boolean leftIsText = match.group(1).matches("_ZSt..Ic.*EEbPKT_.*");
+    call(
+        "compare_bytes",
+        characters(match.group(2), !leftIsText),
+        characters(match.group(4), match.group(3).contains("dereferenceable")),
+        "i64 -1",
+        "i32 1");
+  }
+
+  /** A {@code std::string} begins with the address of its characters. */
+  private String characters(String pointer, boolean isString) {
+    if (!isString) {
+      return "ptr " + pointer;
+    }
+    String name = "%farkas.operand" + temporaries++;
+    out.append("  ").append(name).append(" = load ptr, ptr ").append(pointer).append('\n');
+    return "ptr " + name;
   }
 
   /** An operand with its type, after a conversion if one is needed. */

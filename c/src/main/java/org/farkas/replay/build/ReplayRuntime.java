@@ -50,6 +50,10 @@ public final class ReplayRuntime {
           "container.h",
           "child.h",
           "library.h",
+          "heap.h",
+          "sanitizer.h",
+          "interceptors.h",
+          "objects.h",
           "stubs.h",
           "streams.h",
           "server.h");

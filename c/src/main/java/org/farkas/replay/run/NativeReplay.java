@@ -14,6 +14,7 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.SanitizedRun;
 import org.farkas.testcase.fuzz.Fuzzer;
 
 /**
@@ -31,6 +32,7 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
   private ReplayServer server;
   private InitialVariables initial;
   private Supplier<Optional<NativeProgram>> forSearches = Optional::empty;
+  private Optional<NativeReplay> sanitized = Optional.empty();
 
   private NativeReplay(NativeProgram program, ReplayOptions options, Path scratch) {
     this.program = program;
@@ -105,13 +107,40 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
     RunAddresses addresses = new RunAddresses(symbols, inputs);
     byte[] message =
         new RunRequest(program, symbols, inputs, addresses).message(Math.max(1, timeoutMillis));
-    MessageReader answer;
+    return read(exchange(message, timeoutMillis), inputs, addresses);
+  }
+
+  /** Without a seccomp filter, the system calls that a test would make go unnoticed. */
+  @Override
+  public Optional<SanitizedRun> runSanitized(
+      InputVector inputs, int variation, long timeoutMillis) {
+    if (sanitized.isEmpty() && container().seccomp()) {
+      sanitized = program.sanitized().get().map(build -> new NativeReplay(build, options, scratch));
+    }
+    return sanitized.map(replay -> replay.runWithReport(inputs, variation, timeoutMillis));
+  }
+
+  private SanitizedRun runWithReport(InputVector inputs, int variation, long timeoutMillis) {
+    RunAddresses addresses = new RunAddresses(symbols, inputs);
+    MessageWriter request =
+        new RunRequest(program, symbols, inputs, addresses)
+            .appendTo(new MessageWriter().number(variation), timeoutMillis);
+    MessageReader answer = exchange(request.message(), timeoutMillis);
+    SanitizerReport report = new SanitizerReport(answer);
+    return report.with(
+        read(answer, inputs, addresses), program, inputs.layout().function(), addresses);
+  }
+
+  private MessageReader exchange(byte[] message, long timeoutMillis) {
     try {
-      answer = server.exchange(message, timeoutMillis);
+      return server.exchange(message, timeoutMillis);
     } catch (DiagnosticException _) {
       start();
-      answer = server.exchange(message, timeoutMillis);
+      return server.exchange(message, timeoutMillis);
     }
+  }
+
+  private NativeRun read(MessageReader answer, InputVector inputs, RunAddresses addresses) {
     try {
       return new RunAnswer(program, symbols, addresses, initial)
           .read(answer, inputs.layout().function());
@@ -128,6 +157,7 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
 
   @Override
   public void close() {
+    sanitized.ifPresent(NativeReplay::close);
     server.close();
   }
 }

@@ -37,7 +37,10 @@ final class RunRequest {
   }
 
   MessageWriter writer(long timeoutMillis) {
-    MessageWriter message = new MessageWriter();
+    return appendTo(new MessageWriter(), timeoutMillis);
+  }
+
+  MessageWriter appendTo(MessageWriter message, long timeoutMillis) {
     message.number(timeoutMillis).number(wrapper()).number(resultBytes());
     message.number(addresses.areaBytes());
     List<long[]> pages = addresses.fixedPages();

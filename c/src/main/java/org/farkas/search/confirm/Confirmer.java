@@ -34,6 +34,8 @@ import org.farkas.trace.Trace;
  * The only way to coverage: runs a candidate on the real program and in the machine, and credits
  * what both agree on up to the first undefined behaviour.
  *
+ * <p>Where the machine cannot finish a run of a C++ unit, {@link NativeCheck} stands in for it.
+ *
  * <p>A run that ends in undefined behaviour is kept in reserve: it is credited only at the end, for
  * targets that no clean run reached. Safe for use by several threads; one candidate runs at a time.
  */
@@ -69,6 +71,7 @@ public final class Confirmer {
   private final RoomierInputs rooms;
   private final EndlessRuns endless;
   private final CleanInputs repairs;
+  private final NativeCheck nativeCheck;
 
   /** Whether a run had to be stopped. Then others probably spin too, and are stopped sooner. */
   private boolean spins;
@@ -97,6 +100,7 @@ public final class Confirmer {
     this.rooms = new RoomierInputs(task, machine, faults);
     this.endless = new EndlessRuns(machine, each -> runNatively(each, task.testTimeoutMillis()));
     this.repairs = new CleanInputs(task, this::meant, each -> runNatively(each, FIRST_MILLIS));
+    this.nativeCheck = new NativeCheck(task);
     this.neverReturns = neverReturns(task.module().functions().get(task.function().name()));
   }
 
@@ -265,7 +269,32 @@ public final class Confirmer {
   }
 
   /** Whether what both runs agree on covers a target that was open. */
-  private boolean credited(InputVector inputs, NativeRun run, ConcreteRun concrete, boolean keep) {
+  private boolean credited(InputVector inputs, NativeRun run, ConcreteRun predicted, boolean keep) {
+    ConcreteRun concrete = nativeCheck.continued(inputs, run, predicted);
+    boolean nativeOnly = !concrete.end().equals(predicted.end());
+    if (nativeOnly && crediting && !(concrete.end() instanceof PathEnd.Returned)) {
+      InputVector planned = machine.withOutputs(inputs, run.stubCalls(), MAX_INSTRUCTIONS);
+      if (planned.stubCalls().size() > inputs.stubCalls().size()) {
+        return rerun(planned, keep); // the unit may have read an output that no stub has written
+      }
+      Optional<InputVector> valid = withValidPointers(inputs, concrete.end()).filter(this::meant);
+      if (valid.isPresent() && rerun(valid.get(), false)) {
+        faults.record(concrete.end(), inputs, run, concrete.unfaithful());
+        return true;
+      }
+    }
+    return credited(inputs, run, concrete, nativeOnly, keep);
+  }
+
+  /** The inputs with a larger buffer, or an object for a null pointer, if their run needs that. */
+  private static Optional<InputVector> withValidPointers(InputVector inputs, PathEnd end) {
+    return end instanceof PathEnd.Bound bound
+        ? RoomierInputs.grown(inputs, bound.assumption())
+        : NullRepairs.repaired(inputs, end);
+  }
+
+  private boolean credited(
+      InputVector inputs, NativeRun run, ConcreteRun concrete, boolean nativeOnly, boolean keep) {
     Ledger ledger = task.ledger();
     Trace usable =
         AliasedVariables.trusted(task.source(), inputs, mismatches.agreed(inputs, run, concrete));
@@ -285,7 +314,8 @@ public final class Confirmer {
       InputVector whole = completed(concrete.completed().get());
       return keep ? rerun(whole, true) : confirm(whole);
     }
-    Optional<RoomierInputs.Run> roomier = rooms.of(inputs, run, concrete.end());
+    Optional<RoomierInputs.Run> roomier =
+        nativeOnly ? Optional.empty() : rooms.of(inputs, run, concrete.end());
     if (roomier.isPresent()) {
       InputVector larger = roomier.get().inputs();
       return credited(
@@ -329,13 +359,17 @@ public final class Confirmer {
         !task.source().testsAbnormalRuns() && CppObstacles.of(inputs, run).isPresent();
     if (!keep && (stopped || unwritable || undefined || !faithful)) {
       reserve.hold(
-          new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete, false);
+          new Candidate(-1, inputs, run, unknown, usable, Optional.empty())
+              .withNativeOnly(nativeOnly),
+          concrete,
+          false);
       showProgress();
       return false;
     }
     credit(
         new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty())
-            .withFaithfulStubs(faithful));
+            .withFaithfulStubs(faithful)
+            .withNativeOnly(nativeOnly));
     return !credit.newlyCovered().isEmpty();
   }
 
@@ -436,6 +470,11 @@ public final class Confirmer {
    */
   public synchronized boolean idles() {
     return idles;
+  }
+
+  /** Whether runs go on where the machine stops, so that only native searches can follow them. */
+  public synchronized boolean needsNativeSearch() {
+    return nativeCheck.needed();
   }
 
   /** Whether a run that ends in undefined behaviour reached the target before: it is reachable. */

@@ -35,13 +35,13 @@ final class NullRepairs {
     return Optional.empty();
   }
 
-  private static Optional<InputVector> repaired(InputVector inputs, PathEnd end) {
+  static Optional<InputVector> repaired(InputVector inputs, PathEnd end) {
     return end instanceof PathEnd.Undefined fault
         ? fault.guessedSubject().flatMap(path -> withPointer(inputs, path))
         : Optional.empty();
   }
 
-  private static Optional<InputVector> withPointer(InputVector inputs, String path) {
+  static Optional<InputVector> withPointer(InputVector inputs, String path) {
     for (int id = 0; id < inputs.objectCount(); id++) {
       ObjectValue value = inputs.values().get(id);
       for (PointerSlot slot : inputs.object(id).slots()) {

@@ -10,6 +10,7 @@ import org.farkas.model.Assumption;
 import org.farkas.search.Effort;
 import org.farkas.search.Precondition;
 import org.farkas.search.UnitTask;
+import org.farkas.source.Language;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -68,7 +69,10 @@ final class RoomierInputs {
       instructions += run.instructions();
       task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
       now = run.end();
-      if (RunComparison.isClean(now) && Precondition.meant(task, machine, larger)) {
+      boolean goesOn =
+          task.source().language().has(Language.Trait.CLASS_LIBRARY)
+              && NativeCheck.stopsEarly(now, larger);
+      if ((RunComparison.isClean(now) || goesOn) && Precondition.meant(task, machine, larger)) {
         return Optional.of(new Run(larger, run));
       }
     }
@@ -82,7 +86,7 @@ final class RoomierInputs {
    *
    * @param exceeded what a run does not keep to
    */
-  private static Optional<InputVector> grown(InputVector inputs, Assumption exceeded) {
+  static Optional<InputVector> grown(InputVector inputs, Assumption exceeded) {
     if (exceeded.kind() != Assumption.Kind.CAPACITY) {
       return Optional.empty();
     }

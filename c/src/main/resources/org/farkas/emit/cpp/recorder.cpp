@@ -1,7 +1,7 @@
 /* The run time of a recording, which only clang compiles. CppRecording reads what it prints.
 
-   Each test runs in up to four processes. The first two fill fresh memory with different bytes, so
-   a value that depends on uninitialised memory differs between them. The third ends before the
+   Each test runs in up to four processes. The first two have different bytes in fresh memory, clocks
+   and random numbers, so a value that depends on one of these differs between them. The third ends before the
    unit's call. The fourth frees what the first has leaked. */
 #include <ctime>
 #include <iterator>
@@ -324,6 +324,7 @@ static int record(int number, Run which, void (*body)()) {
   action.sa_handler = on_signal, action.sa_flags = SA_NODEFER;
   for (int each : {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGABRT}) sigaction(each, &action, nullptr);
   int old = block_count, leaks = 0, leaked = 0;
+  if (which == second) std::srand(2);
   paint_stack();
   body();
   for (int i = old; i < block_count; i++) leaks += blocks[i].origin >= from_malloc;
@@ -338,8 +339,11 @@ static int record(int number, Run which, void (*body)()) {
 }
 
 static void record(int number, void (*body)()) {
-  static const std::time_t start = std::time(nullptr);
-  if (std::time(nullptr) - start > most_seconds) return;
+  static long start;
+  timespec now;
+  timespec_get(&now, TIME_UTC); /* the other clocks are wrapped */
+  if (!start) start = now.tv_sec;
+  if (now.tv_sec - start > most_seconds) return;
   leaked_candidates = record(number, first, body);
   if (leaked_candidates == 255) return;
   record(number, second, body);
@@ -405,6 +409,21 @@ void free(void *start) noexcept {
   else std::memset(block->start, farkas_recorder::paint(), block->size);
 }
 
+/* It also sends the reads of clocks here. All parts of the two dates differ. */
+long long farkas_clock_nanos() {
+  static long long reads;
+  return farkas_recorder::run == farkas_recorder::second ? 2014382706987654321 + ++reads * 20000001
+                                                         : 1741000000123456789 + ++reads * 1000;
+}
+long long __wrap__ZNSt6chrono3_V212system_clock3nowEv() { return farkas_clock_nanos(); }
+long long __wrap__ZNSt6chrono3_V212steady_clock3nowEv() { return farkas_clock_nanos(); }
+long __wrap_clock() { return farkas_clock_nanos() / 1000 & 0xfffffff; }
+long __wrap_time(long *to) { long now = farkas_clock_nanos() / 1000000000; return to ? *to = now : now; }
+int __wrap_clock_gettime(int, long *to) {
+  long long now = farkas_clock_nanos();
+  return to[0] = now / 1000000000, to[1] = now % 1000000000, 0;
+}
+int __wrap_gettimeofday(long *to, void *) { return __wrap_clock_gettime(0, to), to[1] /= 1000, 0; }
 #define FARKAS_UNDEFINED(check, what) void __ubsan_handle_##check##_minimal() { farkas_recorder::undefined(what); }
 FARKAS_UNDEFINED(type_mismatch, "it uses a null or misaligned pointer")
 FARKAS_UNDEFINED(out_of_bounds, "an index is outside its array")

@@ -13,6 +13,7 @@ static const uint16_t *farkas_text;
 static void farkas_rewind_input(void);
 
 static void farkas_restore(const uint64_t *candidate) {
+  farkas_restore_objects();
   const unsigned char *pristine = farkas_pristine;
   for (uint64_t i = 0; i < farkas_variable_count; i++) {
     farkas_copy(farkas_variables[i].address, pristine, farkas_variables[i].size);

@@ -108,7 +108,7 @@ void __farkas_exit(int code) {
   farkas_finish(farkas_end_exited, code & 0xff);
 }
 
-/* Called by the checks of UBSan in the unit; the run goes on. */
+/* Called by the checks of UBSan in the unit, except in a sanitized build; the run goes on. */
 #define farkas_count_failures_of(check) \
   void __ubsan_handle_##check##_minimal(void) { \
     farkas_recorder.shared->undefined++; \
@@ -237,6 +237,24 @@ static int farkas_in_arena(const void *block) {
   return (uint64_t)block - farkas_arena_base < farkas_arena_size;
 }
 
+#ifdef FARKAS_SANITIZE
+#include "heap.h"
+#include "sanitizer.h"
+#else
+#define farkas_start_checking()
+#define farkas_check_stub_output(address, size)
+#define farkas_fail_assertion(text)
+#endif
+
+#ifdef FARKAS_RESTORE_OBJECTS
+#include "heap.h"
+#include "objects.h"
+#else
+#define farkas_save_objects()
+#define farkas_restore_objects()
+#define farkas_check_heap(address)
+#endif
+
 #ifdef FARKAS_SEARCH
 #include "batch.h"
 #include "image.h"
@@ -260,6 +278,7 @@ int __wrap_main(void) {
   for (uint64_t i = 0; i < farkas_environment_count; i++) {
     farkas_cursor += 2 + farkas_padded(farkas_cursor[1]) / 8;
   }
+  farkas_save_objects();
   if (farkas_next() != 0) {
     farkas_fuzz();
   }
@@ -272,6 +291,7 @@ int __wrap_main(void) {
   if (farkas_timed) {
     farkas_start_timer();
   }
+  farkas_start_checking();
   farkas_wrapper(farkas_arguments);
   farkas_finish(farkas_end_returned, 0);
 }

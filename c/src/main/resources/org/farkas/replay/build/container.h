@@ -50,8 +50,13 @@ static int farkas_landlock_enter(void) {
 
 /* System calls of a computing process; sorted when the filter is built. */
 static uint32_t farkas_allowed_calls[] = {
-    __NR_read,          __NR_write,           __NR_writev,        __NR_close,
-    __NR_fstat,         __NR_lseek,           __NR_mmap,          __NR_munmap,
+#ifndef FARKAS_SANITIZE /* a suite has other descriptors than a run */
+    __NR_read,          __NR_close,           __NR_fstat,         __NR_lseek,
+#ifdef __i386__
+    __NR_fstat64,       __NR__llseek,
+#endif
+#endif
+    __NR_write,         __NR_writev,          __NR_mmap,          __NR_munmap,
     __NR_mprotect,      __NR_mremap,          __NR_madvise,       __NR_brk,
     __NR_rt_sigaction,  __NR_rt_sigprocmask,  __NR_rt_sigreturn,  __NR_sigaltstack,
     __NR_exit,          __NR_exit_group,      __NR_getpid,        __NR_getppid,
@@ -64,7 +69,7 @@ static uint32_t farkas_allowed_calls[] = {
     __NR_time,
 #endif
 #ifdef __i386__
-    __NR_fstat64,       __NR__llseek,         __NR_sigreturn,     __NR_getuid32,
+    __NR_sigreturn,     __NR_getuid32,
     __NR_geteuid32,     __NR_getgid32,        __NR_getegid32,     __NR_clock_gettime64,
     __NR_futex_time64,  __NR_clock_getres_time64, __NR_clock_nanosleep_time64,
 #endif
@@ -121,7 +126,11 @@ enum {
   farkas_equal = BPF_JMP | BPF_JEQ | BPF_K,
   farkas_not_less = BPF_JMP | BPF_JGE | BPF_K,
   farkas_give = BPF_RET | BPF_K,
+#ifdef FARKAS_SANITIZE
+  farkas_refuse = SECCOMP_RET_TRAP /* the call is not made, and sanitizer.h reports it */
+#else
   farkas_refuse = SECCOMP_RET_ERRNO | 1 /* EPERM */
+#endif
 };
 
 /* A search tree over the sorted calls: when a filter is installed, the kernel evaluates it for each

@@ -152,6 +152,7 @@ static uint64_t farkas_shadow_size;
 
 /* Called before each load and store that may be one of an input. */
 void __farkas_access(const void *address) {
+  farkas_check_heap(address);
   uint64_t at = (uintptr_t)address - farkas_arena_base;
   if (at < farkas_shadow_size && farkas_shadow[at] != farkas_accessed) {
     if (farkas_shadow[at] == farkas_outside) {
@@ -192,6 +193,7 @@ static void farkas_close_streams(void);
 
 /* Gives the variables their values after the constructors, and the inputs those of the image. */
 static void farkas_load_image(void) {
+  farkas_restore_objects();
   const unsigned char *pristine = farkas_pristine;
   for (uint64_t i = 0; i < farkas_variable_count; i++) {
     farkas_move(farkas_variables[i].address, pristine, farkas_variables[i].size);

@@ -28,6 +28,7 @@ FARKAS_WRAP void __wrap_abort(void) {
 FARKAS_WRAP void __wrap___assert_fail(
     const char *text, const char *file, unsigned line, const char *function) {
   (void)text, (void)file, (void)line, (void)function;
+  farkas_fail_assertion(text);
   farkas_finish(farkas_end_aborted, farkas_sigabrt);
 }
 
@@ -80,10 +81,14 @@ FARKAS_WRAP void *__wrap_calloc(size_t count, size_t size) {
   return farkas_allocation_fails() ? 0 : __real_calloc(count, size);
 }
 
+/* The inputs of a C++ test are variables, which must not be freed. */
 static void farkas_release(void *block) {
-  if (!farkas_in_arena(block)) {
-    __real_free(block);
+#ifndef FARKAS_SANITIZE
+  if (farkas_in_arena(block)) {
+    return;
   }
+#endif
+  __real_free(block);
 }
 
 /* To size 0 as in glibc: the block is freed, and that is no allocation. */

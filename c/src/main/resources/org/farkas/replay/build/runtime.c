@@ -9,6 +9,11 @@
  * start: the unit's constructors, then __wrap_main, which builds the inputs and calls the function
  * under test.
  */
+#if defined(FARKAS_SEARCH) && defined(FARKAS_CPP)
+#define FARKAS_RESTORE_OBJECTS
+#pragma clang section bss = "farkas_bss" data = "farkas_data"
+#endif
+
 #include "kernel.h"
 
 #include "shared.h"
@@ -24,6 +29,9 @@
 #include "child.h"
 
 #include "library.h"
+#ifdef FARKAS_SANITIZE
+#include "interceptors.h"
+#endif
 #include "stubs.h"
 
 #include "streams.h"

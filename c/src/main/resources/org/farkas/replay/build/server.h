@@ -204,7 +204,14 @@ static void farkas_answer(int status, int timed_out, uint64_t guard, uint64_t na
       words,
       nanos,
       results};
+#ifdef FARKAS_SANITIZE
+  answer[0] += sizeof *farkas_report;
+  farkas_write_all(answer, sizeof *answer);
+  farkas_write_all(farkas_report, sizeof *farkas_report);
+  farkas_write_all(answer + 1, sizeof answer - sizeof *answer);
+#else
   farkas_write_all(answer, sizeof answer);
+#endif
   farkas_write_all(farkas_recorder.stub_counts, counts);
   farkas_write_all(farkas_recorder.words, farkas_padded(4 * words));
   farkas_write_all(farkas_recorder.results, results);
@@ -212,6 +219,9 @@ static void farkas_answer(int status, int timed_out, uint64_t guard, uint64_t na
 
 /* Parses the part of a request that both sides need. */
 static uint64_t farkas_parse_head(uint64_t *result_capacity) {
+#ifdef FARKAS_SANITIZE
+  farkas_vary(farkas_next());
+#endif
   uint64_t timeout = farkas_next();
   farkas_wrapper = (void (*)(void **))farkas_next();
   *result_capacity = farkas_next();
@@ -315,6 +325,9 @@ static void farkas_start(int count, char **arguments, char **environment) {
   farkas_move_descriptors();
   uint64_t blocked = (uint64_t)1 << (farkas_sigchld - 1);
   farkas_call4(__NR_rt_sigprocmask, 0 /* block */, &blocked, 0, sizeof blocked);
+#ifdef FARKAS_SANITIZE
+  farkas_prepare_sanitizer(arguments);
+#endif
   farkas_set_up();
   farkas_serve();
 }

@@ -34,6 +34,7 @@ static void farkas_write_output(const struct farkas_output *output, void *result
   }
   farkas_read_input((void *)output->address, output->size);
   if (output->kind == farkas_output_bytes) {
+    farkas_check_stub_output(place, output->size);
     farkas_copy(place, (void *)output->address, output->size);
     return;
   }

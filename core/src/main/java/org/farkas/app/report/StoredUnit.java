@@ -84,7 +84,11 @@ final class StoredUnit {
             ? "faults: " + test.path("fault").asText()
             : test.hasNonNull("reason") && !existing
                 ? program + ": " + test.path("reason").asText()
-                : program.equals("finding") ? "shows a finding" : "";
+                : program.equals("finding")
+                    ? "shows a finding"
+                    : test.path("nativeOnly").asBoolean()
+                        ? "confirmed only by native runs under sanitizers"
+                        : "";
     return new TestCase(
         number,
         test.path("id").asText(),

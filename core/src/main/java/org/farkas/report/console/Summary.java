@@ -189,6 +189,12 @@ public final class Summary {
     if (report.minimalSuite() && regular + faulty > 1) {
       line("  the suite is minimal among the confirmed tests");
     }
+    long nativeOnly = report.tests().stream().filter(Report.TestEntry::nativeOnly).count();
+    if (nativeOnly > 0) {
+      line(
+          "  %s confirmed only by native runs under sanitizers"
+              .formatted(Phrases.count(nativeOnly, "test is", "tests are")));
+    }
     InstrumentedTests.told(report).ifPresent(text -> out.append(style.wrap(text, "  ", "      ")));
     report
         .paths()

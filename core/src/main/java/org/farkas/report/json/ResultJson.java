@@ -262,6 +262,9 @@ public final class ResultJson {
     if (test.faultsInSuite()) {
       json.writeBooleanField("faultsInSuite", true);
     }
+    if (test.nativeOnly()) {
+      json.writeBooleanField("nativeOnly", true);
+    }
     json.writeStringField("program", program);
     json.writeStringField("reason", reason);
     if (test.oracle().isPresent()) {
