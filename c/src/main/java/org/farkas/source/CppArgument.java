@@ -2,6 +2,11 @@ package org.farkas.source;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,15 +32,13 @@ public sealed interface CppArgument {
    * @param element their type
    */
   record Span(int parameter, int size, int capacity, String type, String element)
-      implements CppArgument {
+      implements Composite {
     @Override
-    public int selector() {
-      return size;
-    }
-
-    @Override
-    public int alternatives() {
-      return capacity + 1;
+    public Composed composed() {
+      return Composed.of(
+          type,
+          type + "($=0, $=1)",
+          List.of(new Value(parameter, element + " *"), new Length(size, capacity, "std::size_t")));
     }
   }
 
@@ -46,26 +49,141 @@ public sealed interface CppArgument {
    * @param longer whether values with more elements exist
    */
   record Elements(int size, String type, List<CppArgument> elements, boolean longer)
-      implements CppArgument {
+      implements Composite {
     @Override
-    public int selector() {
-      return size;
-    }
-
-    @Override
-    public int alternatives() {
-      return elements.size() + 1;
-    }
-
-    @Override
-    public List<CppArgument> parts(long selected) {
-      return elements.stream().limit(size < 0 ? Long.MAX_VALUE : selected).toList();
-    }
-
-    public String built(List<String> values) {
-      return type + "{" + String.join(", ", values) + "}";
+    public Composed composed() {
+      List<String> forms =
+          IntStream.rangeClosed(size < 0 ? elements.size() : 0, elements.size())
+              .mapToObj(count -> type + "{" + Composed.placeholders(0, count) + "}")
+              .toList();
+      String beyond = "a std::vector input with more than %d elements".formatted(elements.size());
+      return new Composed(size, type, elements, forms, forms.size() - 1, longer ? beyond : "");
     }
   }
+
+  /**
+   * An expression over other arguments, in one of several forms.
+   *
+   * @param selector chooses a form, from 0
+   * @param forms in them {@code $n} stands for the n-th part, and {@code $=n} for that part with
+   *     exactly its type
+   * @param usual the form for the other values of the selector
+   * @param beyond describes the values that exist and that no form builds; empty if there are none
+   */
+  record Composed(
+      int selector,
+      String type,
+      List<CppArgument> parts,
+      List<String> forms,
+      int usual,
+      String beyond)
+      implements Composite {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$(=?)(\\d+)");
+
+    /** One form, which yields every value of the type that its parts can give. */
+    public static Composed of(String type, String form, List<CppArgument> parts) {
+      return new Composed(-1, type, parts, List.of(form), 0, "");
+    }
+
+    /** The list of so many parts, from the first one given. */
+    public static String placeholders(int first, int count) {
+      return IntStream.range(first, first + count)
+          .mapToObj(i -> "$" + i)
+          .collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public Composed composed() {
+      return this;
+    }
+
+    public String form(long selected) {
+      return forms.get(selected < forms.size() ? (int) selected : usual);
+    }
+
+    /** The indices of the parts in a form. */
+    public List<Integer> used(long selected) {
+      return PLACEHOLDER
+          .matcher(form(selected))
+          .results()
+          .map(each -> Integer.valueOf(each.group(2)))
+          .distinct()
+          .toList();
+    }
+
+    /**
+     * The expression of a form.
+     *
+     * @param spelling that of a part, given whether it needs exactly its type
+     */
+    public String text(long selected, BiFunction<CppArgument, Boolean, String> spelling) {
+      return PLACEHOLDER
+          .matcher(form(selected))
+          .replaceAll(
+              each ->
+                  Matcher.quoteReplacement(
+                      spelling.apply(
+                          parts.get(Integer.parseInt(each.group(2))), !each.group(1).isEmpty())));
+    }
+  }
+
+  /** An argument that is built from others. Stored results fix the text of all but one. */
+  sealed interface Composite extends CppArgument {
+    /** The same in the general form. */
+    Composed composed();
+
+    @Override
+    default int selector() {
+      return composed().selector();
+    }
+
+    @Override
+    default int alternatives() {
+      return composed().forms().size();
+    }
+
+    @Override
+    default List<CppArgument> parts() {
+      return composed().parts();
+    }
+
+    @Override
+    default List<CppArgument> parts(long selected) {
+      Composed whole = composed();
+      return whole.used(selected).stream().map(whole.parts()::get).toList();
+    }
+  }
+
+  /**
+   * A number of elements that fits an array.
+   *
+   * @param selector the number; larger values, and the lack of a selector, mean the capacity
+   */
+  record Length(int selector, int capacity, String type) implements CppArgument {
+    @Override
+    public int alternatives() {
+      return capacity + 1;
+    }
+  }
+
+  /**
+   * A string or container with the first elements of an array of numbers. Tests list the elements.
+   *
+   * @param selector their number; larger values mean the capacity
+   * @param element their type
+   * @param text whether it is a string
+   */
+  record Listed(
+      int parameter, int selector, int capacity, String type, String element, boolean text)
+      implements CppArgument {
+    @Override
+    public int alternatives() {
+      return capacity + 1;
+    }
+  }
+
+  /** The object of an {@link Instance} in an earlier argument of the same call. */
+  record Shared(int instance) implements CppArgument {}
 
   /**
    * A function pointer or {@code std::function} that calls a stub.
@@ -186,13 +304,12 @@ public sealed interface CppArgument {
 
   /** The arguments from which it may be built, other than those of an object's calls. */
   default List<CppArgument> parts() {
-    return this instanceof Elements list ? list.elements() : List.of();
+    return List.of();
   }
 
   /** The objects that it may build, each after those that it needs. */
   default Stream<Instance> instances() {
     return switch (this) {
-      case Elements list -> list.elements().stream().flatMap(CppArgument::instances);
       case Instance object ->
           Stream.concat(
               object.recipes().stream()
@@ -203,7 +320,7 @@ public sealed interface CppArgument {
                   .flatMap(step -> step.choices().stream())
                   .flatMap(CppCall::instances),
               Stream.of(object));
-      case Value _, Reference _, Text _, Span _, Callback _, Self _ -> Stream.empty();
+      default -> parts().stream().flatMap(CppArgument::instances);
     };
   }
 }

@@ -22,8 +22,7 @@ public final class ConditionCriterion implements Criterion {
   public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
-      for (int id : decision.conditions()) {
-        Condition condition = source.conditions().get(id);
+      for (Condition condition : Decisions.conditions(source, decision)) {
         targets.add(value(decision, condition, true));
         targets.add(value(decision, condition, false));
       }

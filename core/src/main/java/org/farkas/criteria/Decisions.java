@@ -3,9 +3,11 @@ package org.farkas.criteria;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.trace.ConditionValue;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
 
@@ -17,6 +19,17 @@ final class Decisions {
   static List<Decision> in(DecisionModel source, Set<String> functions) {
     return source.decisions().stream()
         .filter(decision -> decision.counts() && functions.contains(decision.function()))
+        .filter(
+            decision ->
+                conditions(source, decision).size() > (decision.kind().controlling() ? 0 : 1))
+        .toList();
+  }
+
+  /** Its conditions without messages. So {@code x && "text"} is a decision only where x is one. */
+  static List<Condition> conditions(DecisionModel source, Decision decision) {
+    return decision.conditions().stream()
+        .map(source.conditions()::get)
+        .filter(condition -> !condition.message())
         .toList();
   }
 
@@ -58,10 +71,23 @@ final class Decisions {
   }
 
   /** One target for each row that short circuit allows; nothing if there are more than that. */
-  static Optional<List<Target>> rows(Decision decision, int limit) {
+  static Optional<List<Target>> rows(DecisionModel source, Decision decision, int limit) {
     return EvaluationTree.of(decision)
         .rows(limit)
-        .map(rows -> rows.stream().map(row -> row(decision, row)).toList());
+        .map(
+            rows ->
+                rows.stream()
+                    .filter(row -> !hasFalseMessage(source, decision, row))
+                    .map(row -> row(decision, row))
+                    .toList());
+  }
+
+  private static boolean hasFalseMessage(DecisionModel source, Decision decision, DecisionRow row) {
+    return IntStream.range(0, decision.conditions().size())
+        .anyMatch(
+            i ->
+                row.values().get(i) == ConditionValue.FALSE
+                    && source.conditions().get(decision.conditions().get(i)).message());
   }
 
   private static Target row(Decision decision, DecisionRow row) {

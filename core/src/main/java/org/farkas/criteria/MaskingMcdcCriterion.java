@@ -41,8 +41,7 @@ public final class MaskingMcdcCriterion implements Criterion {
   /** The targets of one decision. */
   static List<Target> targets(DecisionModel source, Decision decision) {
     List<Target> targets = new ArrayList<>();
-    for (int id : decision.conditions()) {
-      Condition condition = source.conditions().get(id);
+    for (Condition condition : Decisions.conditions(source, decision)) {
       targets.add(outcome(decision, condition, true));
       targets.add(outcome(decision, condition, false));
     }

@@ -24,7 +24,8 @@ public final class MultipleConditionCriterion implements Criterion {
   public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
-      targets.addAll(Decisions.rows(decision, MAX_ROWS).orElseThrow(() -> tooMany(decision)));
+      targets.addAll(
+          Decisions.rows(source, decision, MAX_ROWS).orElseThrow(() -> tooMany(decision)));
     }
     targets.sort(Comparator.comparing(Target::where));
     return List.copyOf(targets);

@@ -40,7 +40,7 @@ public final class UniqueCauseMcdcCriterion implements Criterion {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
       targets.addAll(
-          Decisions.rows(decision, MAX_ROWS)
+          Decisions.rows(source, decision, MAX_ROWS)
               .orElseGet(() -> MaskingMcdcCriterion.targets(source, decision)));
     }
     targets.sort(Comparator.comparing(Target::where));
@@ -52,17 +52,16 @@ public final class UniqueCauseMcdcCriterion implements Criterion {
     List<PairTarget> result = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
       Optional<List<DecisionRow>> rows =
-          Decisions.rows(decision, MAX_ROWS)
+          Decisions.rows(source, decision, MAX_ROWS)
               .map(list -> list.stream().map(t -> ((Label.Row) t.label()).row()).toList());
-      for (int i = 0; i < decision.conditions().size(); i++) {
-        Condition condition = source.conditions().get(decision.conditions().get(i));
-        int position = i;
+      for (Condition condition : Decisions.conditions(source, decision)) {
+        int position = decision.conditions().indexOf(condition.id());
         result.add(
             new PairTarget(
                 "c" + condition.id() + ".unique-cause",
                 condition.id(),
                 decision.id(),
-                i,
+                position,
                 condition.where(),
                 condition.text(),
                 decision.function(),

@@ -10,6 +10,19 @@ import org.farkas.base.SourceSpan;
  * @param decision the decision it belongs to
  * @param text its source text, outer parentheses stripped
  * @param constant its value when it is a constant expression
+ * @param message whether it is a string literal, as in {@code assert(x && "text")}; then it has a
+ *     number and marks, but no targets
  */
 public record Condition(
-    int id, int decision, SourceSpan where, String text, Optional<Boolean> constant) {}
+    int id,
+    int decision,
+    SourceSpan where,
+    String text,
+    Optional<Boolean> constant,
+    boolean message) {
+  /** A condition that is no message. */
+  public Condition(
+      int id, int decision, SourceSpan where, String text, Optional<Boolean> constant) {
+    this(id, decision, where, text, constant, false);
+  }
+}

@@ -4,9 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.farkas.base.Resources;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.ConsoleInput;
+import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
@@ -18,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ConsoleText {
   private static final int MOST_EXTRACTIONS = 16;
+  private static final int MOST_READINGS = 16;
   private static final int KIND_FACTOR = 16;
 
   private enum Kind {
@@ -39,14 +46,52 @@ final class ConsoleText {
         .toList();
   }
 
-  /** The statements that feed {@code std::cin}; none if the run has read nothing. */
+  /** What a suite needs for the {@link #setUp} of its tests, and for their string streams. */
+  static String definitions(List<CppTestBody> tests) {
+    boolean streams =
+        tests.stream()
+            .anyMatch(each -> !extractions(each.test()).isEmpty() || hasStream(each.function()));
+    boolean clock = tests.stream().anyMatch(each -> clock(each.test()).isPresent());
+    return (streams ? "#include <sstream>\n" : "")
+        + (clock ? "\n" + Resources.text(ConsoleText.class, "clock.cpp") : "");
+  }
+
+  private static boolean hasStream(FunctionInfo function) {
+    return function.cpp().flatMap(CppFunction::entry).stream()
+        .flatMap(entry -> entry.instances().stream())
+        .flatMap(object -> object.recipes().stream())
+        .anyMatch(recipe -> recipe.type().endsWith("stringstream"));
+  }
+
+  /** The statements that feed {@code std::cin} and the clocks; none if the run has read nothing. */
   static List<String> setUp(EmissionTest test) {
+    return Stream.concat(extractions(test).stream(), clock(test).stream()).toList();
+  }
+
+  private static Map<String, ObjectValue> variablesAfter(EmissionTest test) {
     Map<String, ObjectValue> after = new HashMap<>();
     for (InputObject each : test.inputs().layout().objects()) {
       if (each.origin() instanceof InputObject.Global global) {
         after.put(global.irName(), test.run().after().get(each.id()));
       }
     }
+    return after;
+  }
+
+  private static Optional<String> clock(EmissionTest test) {
+    ObjectValue steps = variablesAfter(test).get(ConsoleInput.CLOCK);
+    long count = steps == null ? 0 : steps.bits((long) MOST_READINGS * Integer.SIZE, Integer.SIZE);
+    if (steps == null || count < 1 || count > MOST_READINGS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        LongStream.range(0, count)
+            .mapToObj(i -> Long.toString(steps.bits(i * Integer.SIZE, Integer.SIZE)))
+            .collect(Collectors.joining(", ", "farkas_clock farkas_milliseconds{", "};")));
+  }
+
+  private static List<String> extractions(EmissionTest test) {
+    Map<String, ObjectValue> after = variablesAfter(test);
     ObjectValue values = after.get(ConsoleInput.VALUES);
     ObjectValue forms = after.get(ConsoleInput.FORMS);
     int count = forms == null ? 0 : forms.bytes()[MOST_EXTRACTIONS];

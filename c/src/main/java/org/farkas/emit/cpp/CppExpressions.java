@@ -37,16 +37,22 @@ final class CppExpressions {
 
   /** The arguments from which the test builds this one, other than those of an object's calls. */
   List<CppArgument> parts(CppArgument argument) {
-    return argument instanceof CppArgument.Elements list ? present(list) : List.of();
+    return argument.parts(objects.selector(argument.selector()));
   }
 
   Optional<Recipe> recipe(Instance object) {
     return object.chosen(objects.selector(object.selector()));
   }
 
-  private List<CppArgument> present(CppArgument.Elements list) {
-    long size = list.size() < 0 ? list.elements().size() : objects.selector(list.size());
-    return list.elements().stream().limit(size).toList();
+  /** The statement that declares a variable with the value of an argument. */
+  String declaration(String type, String name, CppArgument argument) {
+    String value = expression(argument, false, ValueSlot.parameter("", 0));
+    String start = type + (type.endsWith("*") ? "" : " ") + name;
+    if (value.startsWith(type + "{") || value.startsWith(type + "(")) {
+      String initialiser = value.substring(type.length());
+      return start + (initialiser.matches("\\(\\)|\\{}") ? "{}" : initialiser) + ";";
+    }
+    return value.equals("\"\"") ? start + ";" : "%s = %s;".formatted(start, value);
   }
 
   /**
@@ -58,21 +64,52 @@ final class CppExpressions {
     return switch (argument) {
       case CppArgument.Value it -> objects.value(it, exact, slot);
       case CppArgument.Reference it -> objects.reference(it, exact);
-      case CppArgument.Text it -> "%s(%s)".formatted(it.type(), objects.text(it.parameter()));
-      case CppArgument.Span it ->
-          "%s(%s, std::size_t{%d})"
-              .formatted(
-                  it.type(),
-                  objects.pointer(it.parameter()),
-                  it.size() < 0
-                      ? it.capacity()
-                      : Math.min(it.capacity(), objects.selector(it.size())));
-      case CppArgument.Elements it ->
-          it.built(present(it).stream().map(each -> expression(each, true, slot)).toList());
+      case CppArgument.Text it -> string(it.type(), objects.text(it.parameter()), exact);
+      case CppArgument.Length it ->
+          CppValues.exactly(it.type(), Integer.toString(count(it)), exact);
+      case CppArgument.Listed it -> listed(it, exact, slot);
+      case CppArgument.Composite it -> composed(it.composed(), exact, slot);
+      case CppArgument.Shared it -> Objects.requireNonNull(scope.variables().get(it.instance()));
       case CppArgument.Callback it -> callback(it, exact);
       case CppArgument.Self it -> Objects.requireNonNull(scope.selves().get(it.instance()));
       case Instance it -> instance(it, exact);
     };
+  }
+
+  private int count(CppArgument array) {
+    int capacity = array.alternatives() - 1;
+    return array.selector() < 0
+        ? capacity
+        : (int) Math.min(capacity, objects.selector(array.selector()));
+  }
+
+  private static String string(String type, String literal, boolean exact) {
+    return exact ? "%s(%s)".formatted(type, literal.equals("\"\"") ? "" : literal) : literal;
+  }
+
+  private String listed(CppArgument.Listed list, boolean exact, ValueSlot slot) {
+    int count = count(list);
+    if (!list.text()) {
+      return CppValues.wrapped(
+          list.type() + "{", objects.elements(list.parameter(), count, slot), "}");
+    }
+    byte[] characters = objects.bytes(list.parameter(), count);
+    String literal = CppValues.text(characters);
+    return CppValues.hasNul(characters)
+        ? "%s(%s, %d)".formatted(list.type(), literal, count)
+        : string(list.type(), literal, exact);
+  }
+
+  /** A form that starts with a part has the type of that part. */
+  private String composed(CppArgument.Composed value, boolean exact, ValueSlot slot) {
+    long selected = objects.selector(value.selector());
+    boolean open = exact && value.form(selected).matches("\\$\\d+( \\+.*)?");
+    String text = value.text(selected, (part, own) -> expression(part, own || open, slot));
+    if (value.type().startsWith("std::array<")) {
+      return text.replaceFirst("(?:, 0u?|, 0\\.0f?)++}}$", "}}");
+    }
+    text = text.replaceFirst("^\\*&(\\w+)$", "$1").replaceFirst("^(\\w+) \\+ 0$", "$1");
+    return exact ? text : text.replaceFirst("^static_cast<[\\w:* ]+>\\((0|nullptr)\\)$", "$1");
   }
 
   private String callback(CppArgument.Callback callback, boolean exact) {
@@ -93,16 +130,17 @@ final class CppExpressions {
       scope.variables().put(object.id(), name);
       scope.lines().add("%s %s;".formatted(passing.owner(), name));
     }
-    String text =
-        switch (passing.use()) {
-          case OBJECT -> Objects.requireNonNull(name);
-          case MOVED -> "std::move(%s)".formatted(name);
-          case ADDRESS -> name == null ? "nullptr" : "&" + name;
-        };
-    boolean itself = passing.parameterType().equals(object.type() + " &");
-    return exact
-            && !(itself && recipe(object).filter(it -> it.type().equals(object.type())).isPresent())
-        ? "static_cast<%s>(%s)".formatted(passing.parameterType(), text)
-        : text;
+    boolean derived = recipe(object).filter(it -> !it.type().equals(object.type())).isPresent();
+    boolean converted = exact && derived && passing.owner().isEmpty();
+    String cast = "static_cast<%s>(%%s)".formatted(passing.parameterType().replace("%", "%%"));
+    boolean constant = exact && passing.parameterType().startsWith("const ");
+    return switch (passing.use()) {
+      case OBJECT -> converted || constant ? cast.formatted(name) : Objects.requireNonNull(name);
+      case MOVED -> (converted ? cast : "std::move(%s)").formatted(name);
+      case ADDRESS -> {
+        String address = name == null ? "nullptr" : "&" + name;
+        yield converted || constant || (exact && name == null) ? cast.formatted(address) : address;
+      }
+    };
   }
 }

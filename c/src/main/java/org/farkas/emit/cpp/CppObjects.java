@@ -1,11 +1,13 @@
 package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -97,11 +99,13 @@ final class CppObjects {
     passedAs(object.id(), slot);
     String text = expression(object.id());
     boolean typed =
-        (argument.type().matches("int|double|float|bool")
-                && text.matches("-?\\d[\\w.-]*|true|false"))
-            || object.elementType() instanceof CType.Enumeration
-            || object.elementType() instanceof CType.Record;
-    return exact && !typed ? "static_cast<%s>(%s)".formatted(argument.type(), text) : text;
+        object.elementType() instanceof CType.Enumeration
+            || object.elementType() instanceof CType.Record
+            || (object.elementType() instanceof CType.Pointer pointer
+                && !text.equals("nullptr")
+                && !pointer.pointeeConst()
+                && !argument.type().matches("(const|volatile|void) .*"));
+    return CppValues.exactly(argument.type(), text, exact && !typed);
   }
 
   String reference(CppArgument.Reference argument, boolean exact) {
@@ -111,12 +115,38 @@ final class CppObjects {
       return address;
     }
     String text = address.startsWith("&") ? address.substring(1) : "(*" + address + ")";
-    return exact ? "static_cast<%s &>(%s)".formatted(argument.type(), text) : text;
+    return exact && argument.type().matches(".*\\b(const|volatile)\\b.*")
+        ? "static_cast<%s &>(%s)".formatted(argument.type(), text)
+        : text;
   }
 
   /** The value of a parameter that is a pointer. */
   String pointer(int parameter) {
     return expression(parameter(parameter).id());
+  }
+
+  /** The first bytes of the array that a parameter points to. */
+  byte[] bytes(int parameter, int count) {
+    PointerTarget.Into array = array(parameter);
+    int start = (int) array.offsetBytes();
+    return Arrays.copyOfRange(inputs.values().get(array.object()).bytes(), start, start + count);
+  }
+
+  /** The literals for its first elements, which are numbers. */
+  List<String> elements(int parameter, int count, ValueSlot slot) {
+    PointerTarget.Into array = array(parameter);
+    CType element = ((CType.Pointer) parameter(parameter).elementType()).pointee();
+    return CppValues.leaves(
+            "", new CType.Array(element, count), array.offsetBytes() * Byte.SIZE, slot)
+        .stream()
+        .map(leaf -> values.literal(leaf, inputs.values().get(array.object())))
+        .toList();
+  }
+
+  /** A parameter that is declared as an array is never null. */
+  private PointerTarget.Into array(int parameter) {
+    return (PointerTarget.Into)
+        Objects.requireNonNull(value(parameter(parameter)).pointers().get(0L));
   }
 
   /** The literal with the string that a parameter points to. */

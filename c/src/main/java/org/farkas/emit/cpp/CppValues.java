@@ -5,7 +5,10 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.emit.cpp.CppCheck.Kind;
 import org.farkas.emit.request.SkippedBytes;
@@ -24,6 +27,19 @@ record CppValues(NamedConstants constants) {
   static final String ZERO = "0u?|0\\.0f?|false|nullptr|'\\\\0'";
 
   private static final int LINE_WIDTH = 92;
+  private static final Pattern INTEGER = Pattern.compile("(-?\\d+|0x\\p{XDigit}+)[ulL]*");
+  private static final Map<String, String> SUFFIXES =
+      Map.of(
+          "unsigned int",
+          "u",
+          "long",
+          "L",
+          "unsigned long",
+          "ul",
+          "long long",
+          "LL",
+          "unsigned long long",
+          "ull");
 
   /** A scalar or pointer, with the expression that names it. */
   record Leaf(String path, CType type, long offsetBits, int widthBits, ValueSlot slot) {
@@ -150,9 +166,40 @@ record CppValues(NamedConstants constants) {
   /** An expression that compares with a string class. */
   static String string(byte[] characters) {
     String literal = text(characters);
-    return IntStream.range(0, characters.length).anyMatch(i -> characters[i] == 0)
+    return hasNul(characters)
         ? "std::string(%s, %d)".formatted(literal, characters.length)
         : literal;
+  }
+
+  static boolean hasNul(byte[] characters) {
+    return IntStream.range(0, characters.length).anyMatch(i -> characters[i] == 0);
+  }
+
+  /**
+   * A value of a plain type. A literal gets the suffix of that type, if there is one.
+   *
+   * @param exact whether it must have exactly that type
+   */
+  static String exactly(String type, String value, boolean exact) {
+    String own = type.replaceFirst("^const (?=[\\w: ]+$)", "");
+    boolean typed =
+        switch (own) {
+          case "int" -> value.matches("-?\\d+|INT_M..");
+          case "double", "float" -> value.matches("-?(\\d[\\w.-]*|std::numeric_limits.*)");
+          case "bool" -> value.matches("true|false");
+          case "char" -> value.startsWith("'");
+          default -> false;
+        };
+    if (!exact || typed) {
+      return value;
+    }
+    Matcher number = INTEGER.matcher(value);
+    if (SUFFIXES.containsKey(own) && number.matches()) {
+      return number.group(1) + SUFFIXES.get(own);
+    }
+    return own.equals("std::size_t") && number.matches()
+        ? "std::size_t{%s}".formatted(value)
+        : "static_cast<%s>(%s)".formatted(own, value);
   }
 
   /** A statement with a list of values, on several lines if it is long. */

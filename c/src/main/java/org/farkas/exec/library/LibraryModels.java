@@ -145,7 +145,8 @@ public final class LibraryModels {
 
   /** Whether a function's model may take for granted what the environment does. */
   public static boolean presumes(String functionName) {
-    return fileOf(functionName).filter(PRESUMING::contains).isPresent();
+    return functionName.startsWith("__farkas_presuming_")
+        || fileOf(functionName).filter(PRESUMING::contains).isPresent();
   }
 
   /** What happens at a call of a function that the program declares but does not define. */

@@ -12,6 +12,7 @@ import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.ir.Function;
 import org.farkas.ir.Type;
 import org.farkas.source.CallSequence;
+import org.farkas.source.FunctionInfo;
 
 /** Calls and returns. */
 final class Calls {
@@ -218,7 +219,10 @@ final class Calls {
       }
     }
     if (function.variadic()) {
-      boolean entry = CallSequence.isEntry(caller.code.function().name());
+      String name = caller.code.function().name();
+      boolean entry =
+          CallSequence.isEntry(name)
+              || x.program.source().function(name).flatMap(FunctionInfo::cpp).isPresent();
       boolean said = !entry || op.arguments().length > count;
       callee.variableArguments = said ? VariableArguments.of(caller, op, count, entry) : null;
     }

@@ -25,6 +25,13 @@ final class CppArguments {
 
   private CppArguments() {}
 
+  /** A string may have a second form, which a selector of zero does not choose. */
+  private static CppArgument usual(CppArgument argument) {
+    return argument instanceof CppArgument.Composed it && it.form(0).equals("$0")
+        ? it.parts().getFirst()
+        : argument;
+  }
+
   /** Only plain values, references to them and strings are recorded. A call of C stays as it is. */
   static RecordedCall ofEntry(FunctionInfo function, RecordedCall call) {
     Optional<CppCall> unit = function.cpp().flatMap(CppFunction::entry).map(CppEntry::unit);
@@ -37,7 +44,7 @@ final class CppArguments {
     RecordedMemory memory = call.memory();
     for (int i = 0; i < Math.min(own.size(), call.arguments().size()); i++) {
       long address = call.arguments().get(i);
-      switch (own.get(i)) {
+      switch (usual(own.get(i))) {
         case CppArgument.Value value -> addresses.set(value.parameter(), address);
         case CppArgument.Reference reference -> addresses.set(reference.parameter(), address);
         case CppArgument.Text text when address != 0 -> {

@@ -128,7 +128,7 @@ final class RunFacts {
     for (int position : positions.toArray()) {
       Condition condition = source.conditions().get(ids.get(position));
       ConditionValue value = row.values().get(position);
-      if (value.evaluated() && condition.constant().isEmpty()) {
+      if (value.evaluated() && condition.constant().isEmpty() && !condition.message()) {
         String text = condition.text();
         texts.add(value == ConditionValue.TRUE ? text : Wording.negation(text));
       }

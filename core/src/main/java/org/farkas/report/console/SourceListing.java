@@ -130,7 +130,12 @@ public final class SourceListing {
                     place(condition.where().line(), condition.where().column()),
                     id,
                     condition.text(),
-                    condition.constant().map(value -> "  (always " + value + ")").orElse("")));
+                    condition.message()
+                        ? "  (a message, no target)"
+                        : condition
+                            .constant()
+                            .map(value -> "  (always " + value + ")")
+                            .orElse("")));
       }
     }
   }

@@ -1,12 +1,15 @@
 package org.farkas.frontend.clang.cpp;
 
-import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
+import java.util.stream.Stream;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isVariadic;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalCursor;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
@@ -15,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -31,7 +36,7 @@ final class ArgumentPlan {
   private static final int VECTOR_ELEMENTS = 4;
   private static final int VECTOR_OBJECTS = 2;
   private static final int SPAN_ELEMENTS = 8;
-  private static final int MOST_FIXED_ELEMENTS = 64;
+  static final int MOST_FIXED_ELEMENTS = 64;
 
   /**
    * Where an argument is needed.
@@ -69,11 +74,42 @@ final class ArgumentPlan {
   private final CppFile file;
   private final EntrySignature signature;
   private final ObjectPlan objects;
+  private final BufferPlan buffers;
+  private final ContainerPlan containers;
+  private final LibraryValuePlan values;
+  private final ForeignClassPlan foreign;
+  private final boolean firstEdition;
 
   ArgumentPlan(CppFile file, EntrySignature signature) {
     this.file = file;
     this.signature = signature;
     this.objects = new ObjectPlan(file, signature, this);
+    this.buffers = new BufferPlan(file, signature, this);
+    this.containers = new ContainerPlan(file, signature, this);
+    this.values = new LibraryValuePlan(file, signature, this);
+    this.foreign = new ForeignClassPlan(file, signature, this);
+    this.firstEdition = file.options().firstEdition();
+  }
+
+  AstNode node(CXCursor cursor) {
+    return new AstNode(file.declarations().definitions().getFirst().unit(), cursor, null, -1);
+  }
+
+  /** Whether it is a class of a system header whose members can be read like the user's. */
+  boolean isReadable(CXType type) {
+    return !firstEdition && ForeignClassPlan.isReadable(type);
+  }
+
+  /** The recipe for any other class of a system header, if there is one. */
+  Optional<CppArgument.Recipe> foreign(CXType type, int instance, String name, Place place) {
+    return firstEdition
+        ? Optional.empty()
+        : signature.attempt(() -> foreign.recipe(type, instance, name, place));
+  }
+
+  /** The call of a view's constructor with an array, if the other calls would not include it. */
+  Optional<CppCall> view(CXType type, String name, Place place) {
+    return firstEdition ? Optional.empty() : buffers.view(type, name, place);
   }
 
   ObjectPlan objects() {
@@ -94,22 +130,153 @@ final class ArgumentPlan {
     return new CppCall(signature.id(), CppCall.Form.VALUE, "", List.of(argument), false, "");
   }
 
+  /**
+   * A value in one of several forms, of which the last is the usual one.
+   *
+   * @param name for the selector
+   * @param beyond describes the values that no form builds; empty if there are none
+   */
+  CppArgument.Composed composed(
+      String type, String name, List<CppArgument> parts, List<String> forms, String beyond) {
+    int selector = forms.size() > 1 || !beyond.isEmpty() ? signature.selector(name) : -1;
+    return new CppArgument.Composed(selector, type, parts, forms, forms.size() - 1, beyond);
+  }
+
+  /** The parts of a library value, if all types are supported. */
+  Optional<List<CppArgument>> parts(List<CXType> types, String name, Place place) {
+    List<CppArgument> parts = new ArrayList<>();
+    for (CXType each : types) {
+      Optional<CppArgument> part = of(each, name + "_" + parts.size(), place.ofElement());
+      if (part.isEmpty()) {
+        return Optional.empty();
+      }
+      parts.add(part.get());
+    }
+    return Optional.of(parts);
+  }
+
+  /** A variable of a type, for a part that refers to it. */
+  Optional<CppArgument> lvalue(CXType type, String name, Place place) {
+    return file.types().read(type).isPresent()
+        ? Optional.of(
+            new CppArgument.Reference(
+                signature.array(place.prefix() + name, file.types().pointerTo(type), 1),
+                CppNames.of(type)))
+        : held(type, "", name, place);
+  }
+
+  /**
+   * An object that is passed as a variable.
+   *
+   * @param owner the type of a smart pointer that holds it, and may be null; or empty
+   */
+  Optional<CppArgument> held(CXType type, String owner, String name, Place place) {
+    String passed = (owner.isEmpty() ? CppNames.of(type) : owner) + " &";
+    return objects
+        .argument(type, name, place.ofElement())
+        .filter(each -> type.kind() == CXType_Record)
+        .map(CppArgument.Instance.class::cast)
+        .filter(it -> it.passing().owner().isEmpty() || owner.isEmpty())
+        .map(
+            it ->
+                new CppArgument.Instance(
+                    it.id(),
+                    it.name(),
+                    it.type(),
+                    new CppArgument.Passing(
+                        passed,
+                        CppArgument.Use.OBJECT,
+                        owner.isEmpty() ? it.passing().owner() : owner,
+                        !owner.isEmpty() || it.passing().nullable()),
+                    it.selector(),
+                    it.recipes(),
+                    -1,
+                    it.beyond(),
+                    List.of()));
+  }
+
   /** The arguments of a call that builds an object. An unsupported one may keep its default. */
   Optional<List<CppArgument>> of(CXType owner, AstNode function, Place outer) {
     Place place = outer.usedBy(file.uses().of(function.spelling()));
+    CXCursor cursor = function.cursor();
+    List<CXType> types = CppTypes.parameters(CppTypes.of(cursor));
     return signature.attempt(
         () -> {
-          List<CppArgument> all = new ArrayList<>();
-          for (CXType type : CppTypes.parameters(CppTypes.of(function.cursor()))) {
-            Optional<CppArgument> next =
-                member(owner, type, parameterName(function.cursor(), all.size()), place);
-            if (next.isEmpty()) {
-              return Optional.of(all).filter(_ -> hasDefault(function, all.size()));
-            }
-            all.add(next.get());
-          }
-          return Optional.of(all);
+          List<CppArgument> all =
+              supported(
+                  types.size(),
+                  i -> buffers.pair(owner, cursor, i, place).or(() -> range(cursor, i, place)),
+                  i -> member(owner, types.get(i), parameterName(cursor, i), place));
+          return Optional.of(all)
+              .filter(_ -> all.size() == types.size() || hasDefault(cursor, all.size()));
         });
+  }
+
+  /**
+   * The arguments of the unit, up to the first that is not supported. Its pointers and lengths are
+   * inputs as in C.
+   */
+  List<CppArgument> ofUnit(CXCursor function, Place place) {
+    List<CXType> types = CppTypes.parameters(CppTypes.of(function));
+    return supported(
+        types.size(),
+        i -> range(function, i, place),
+        i -> of(types.get(i), parameterName(function, i), place));
+  }
+
+  /**
+   * The unit's arguments if they suffice for a call. Variable arguments and those that keep their
+   * defaults are a bound.
+   */
+  Optional<List<CppArgument>> sufficient(CXCursor function, List<CppArgument> own) {
+    boolean all = own.size() == CppTypes.parameters(CppTypes.of(function)).size();
+    if (all && clang_Cursor_isVariadic(function) == 0) {
+      return Optional.of(own);
+    }
+    if (firstEdition || own.isEmpty() || !(all || hasDefault(function, own.size()))) {
+      return Optional.empty();
+    }
+    // Tests compare the objects that are arguments themselves, so another one carries the bound.
+    int carrier =
+        IntStream.range(0, own.size())
+            .filter(i -> !(own.get(i) instanceof CppArgument.Instance))
+            .findFirst()
+            .orElse(0);
+    List<CppArgument> bounded = new ArrayList<>(own);
+    bounded.set(
+        carrier,
+        composed(
+            "",
+            "more_arguments",
+            List.of(own.get(carrier)),
+            List.of("$0"),
+            "a call with more than %d argument%s"
+                .formatted(own.size(), own.size() > 1 ? "s" : "")));
+    return Optional.of(bounded);
+  }
+
+  private List<CppArgument> supported(
+      int count,
+      IntFunction<Optional<List<CppArgument>>> pair,
+      IntFunction<Optional<CppArgument>> single) {
+    List<CppArgument> all = new ArrayList<>();
+    while (all.size() < count) {
+      int index = all.size();
+      Optional<List<CppArgument>> next =
+          firstEdition || index + 1 == count
+              ? Optional.empty()
+              : signature.attempt(() -> pair.apply(index));
+      if (!all.addAll(next.orElseGet(() -> single.apply(index).stream().toList()))) {
+        break;
+      }
+    }
+    return all;
+  }
+
+  private Optional<List<CppArgument>> range(CXCursor function, int index, Place place) {
+    List<CXType> types = CppTypes.parameters(CppTypes.of(function));
+    return containers.range(
+        types.get(index), types.get(index + 1), parameterName(function, index), place);
   }
 
   /** An argument whose type may depend on the parameters of its class's template. */
@@ -125,13 +292,15 @@ final class ArgumentPlan {
     return of(CppTypes.within(owner, type), name, place);
   }
 
-  private static boolean hasDefault(AstNode function, int index) {
-    return function.written().children().stream()
-        .filter(each -> each.kind() == CXCursor_ParmDecl)
-        .skip(index)
-        .limit(1)
-        .flatMap(each -> each.children().stream())
-        .anyMatch(each -> clang_isExpression(each.kind()) != 0);
+  /** Only the first declaration of a function, or of its template, shows the defaults. */
+  private boolean hasDefault(CXCursor function, int index) {
+    return Stream.of(function, clang_getCanonicalCursor(function))
+        .flatMap(each -> ForeignClassPlan.parameters(node(each).written()).stream().skip(index).limit(1))
+        .anyMatch(ArgumentPlan::hasDefault);
+  }
+
+  static boolean hasDefault(AstNode parameter) {
+    return parameter.children().stream().anyMatch(each -> clang_isExpression(each.kind()) != 0);
   }
 
   /** Empty if the type is not supported. */
@@ -142,7 +311,8 @@ final class ArgumentPlan {
     return signature.attempt(
         () ->
             plain(type, place.prefix() + name)
-                .or(() -> library(type, name, place))
+                .or(() -> firstEdition ? Optional.empty() : values.direct(type, name, place))
+                .or(() -> signature.attempt(() -> library(type, name, place)))
                 .or(() -> callback(type, place.prefix() + name))
                 .or(() -> objects.argument(type, name, place)));
   }
@@ -180,8 +350,18 @@ final class ArgumentPlan {
         type.kind() == CXType_LValueReference
             ? CTypeReader.constant(target) && !place.kept()
             : type.kind() != CXType_Pointer;
-    return temporary(target, name, place)
-        .map(value -> temporary ? value : objects.variable(type, name, value, place));
+    Optional<CppArgument> found =
+        !firstEdition && isIndirect(type)
+            ? of(target, name + "_target", place.ofElement())
+            : temporary(target, name, place);
+    return found.map(value -> temporary ? value : objects.variable(type, name, value, place));
+  }
+
+  /** Whether it points or refers to a pointer to an object, or points to a smart pointer. */
+  private static boolean isIndirect(CXType type) {
+    CXType target = CppTypes.target(type);
+    return (target.kind() == CXType_Pointer && !CppNames.of(target).contains("(*"))
+        || (type.kind() == CXType_Pointer && CppTypes.isOwner(target));
   }
 
   /** An expression of a library type. */
@@ -189,7 +369,14 @@ final class ArgumentPlan {
     Optional<String> text = CppTypes.text(type);
     if (text.isPresent()) {
       int characters = signature.value(place.prefix() + name, file.types().characters());
-      return Optional.of(new CppArgument.Text(characters, text.get()));
+      CppArgument.Text string = new CppArgument.Text(characters, text.get());
+      return Optional.of(
+          firstEdition || place.depth() > 0
+              ? string
+              : buffers.withNul(string, place.prefix() + name));
+    }
+    if (!firstEdition && ContainerPlan.handles(type)) {
+      return containers.of(type, name, place);
     }
     return switch (CppTypes.template(type)) {
       case "std::span" -> span(type, place.prefix() + name);
@@ -197,7 +384,12 @@ final class ArgumentPlan {
       case "std::array" ->
           CppTypes.extent(type)
               .filter(length -> length <= MOST_FIXED_ELEMENTS)
-              .flatMap(length -> elements(type, name, place, copies(type, length), false));
+              .flatMap(length -> elements(type, name, place, copies(type, length), false))
+              .or(
+                  () ->
+                      firstEdition || CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
+                          ? Optional.empty()
+                          : values.longArray(type, name, place));
       case "std::pair" ->
           elements(
               type,
@@ -212,7 +404,7 @@ final class ArgumentPlan {
         yield elements(
             type, name, place, copies(type, plain ? VECTOR_ELEMENTS : VECTOR_OBJECTS), true);
       }
-      default -> Optional.empty();
+      default -> firstEdition ? Optional.empty() : values.of(type, name, place);
     };
   }
 
@@ -223,21 +415,9 @@ final class ArgumentPlan {
   private Optional<CppArgument> elements(
       CXType type, String name, Place place, List<CXType> types, boolean fewer) {
     int size = fewer ? signature.selector(place.prefix() + name + "_size") : -1;
-    Place inner = place.ofElement();
-    List<CppArgument> elements = new ArrayList<>();
-    for (CXType each : types) {
-      Optional<CppArgument> element = of(each, name + "_" + elements.size(), inner);
-      if (element.isEmpty()) {
-        return Optional.empty();
-      }
-      elements.add(element.get());
-    }
-    return Optional.of(
-        new CppArgument.Elements(
-            size,
-            CppNames.unqualified(type),
-            elements,
-            CppTypes.template(type).equals("std::vector")));
+    boolean longer = CppTypes.template(type).equals("std::vector");
+    return parts(types, name, place)
+        .map(parts -> new CppArgument.Elements(size, CppNames.unqualified(type), parts, longer));
   }
 
   private Optional<CppArgument> span(CXType type, String name) {

@@ -1,8 +1,9 @@
 package org.farkas.frontend.clang.cpp;
 
 import static org.farkas.frontend.clang.cpp.EntryExpressions.parameter;
-import static org.farkas.frontend.clang.cpp.EntryExpressions.text;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.jspecify.annotations.NullMarked;
@@ -22,30 +23,40 @@ final class ArgumentStatements {
       case CppArgument.Text it ->
           text.bound(
               "!" + parameter(it.parameter()),
-              "a std::string or string_view with a NUL character in it",
+              "another std::string or string_view with a NUL character in it",
               "nullptr");
-      case CppArgument.Span it ->
-          beyond(
-              it.size(), "a std::span input with more than %d elements".formatted(it.capacity()));
+      case CppArgument.Length it ->
+          beyond(it.selector(), "an array with more than %d elements".formatted(it.capacity()));
       case CppArgument.Callback it -> beyond(it.selector(), "a callback that is not a stub");
-      case CppArgument.Elements it -> elements(it);
+      case CppArgument.Composite it -> parts(it.composed());
       case Instance it -> text.instance(it);
-      case CppArgument.Value _, CppArgument.Reference _, CppArgument.Self _ -> {}
+      default -> {}
     }
   }
 
-  private void elements(CppArgument.Elements list) {
-    int count = list.elements().size();
-    if (list.longer()) {
-      beyond(list.size(), "a std::vector input with more than %d elements".formatted(count));
+  private void parts(CppArgument.Composed value) {
+    if (!value.beyond().isEmpty()) {
+      beyond(value.selector(), value.beyond());
     }
-    for (int i = 0; i < count; i++) {
-      if (!(list.elements().get(i) instanceof CppArgument.Value)) {
-        text.line(list.size() < 0 ? "{" : "if (%s > %d) {".formatted(parameter(list.size()), i));
-        build(list.elements().get(i));
+    for (int i = 0; i < value.parts().size(); i++) {
+      if (!(value.parts().get(i) instanceof CppArgument.Value)) {
+        text.line(value.forms().size() == 1 ? "{" : "if (%s) {".formatted(isUsed(value, i)));
+        build(value.parts().get(i));
         text.line("}");
       }
     }
+  }
+
+  /** The condition that the chosen form has a part. */
+  private static String isUsed(CppArgument.Composed value, int part) {
+    int forms = value.forms().size();
+    return IntStream.rangeClosed(0, forms)
+        .filter(form -> value.used(form).contains(part))
+        .mapToObj(
+            form ->
+                "(%s %s %d)"
+                    .formatted(parameter(value.selector()), form < forms ? "==" : ">=", form))
+        .collect(Collectors.joining(" | "));
   }
 
   private void beyond(int selector, String reason) {

@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.cpp;
 
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.source.CppArgument;
@@ -29,32 +30,43 @@ final class EntryExpressions {
           "(*(__typeof__(%s) *)%s)".formatted(it.type(), parameter(it.parameter()));
       case CppArgument.Text it ->
           "((%s)(const char *)%s)".formatted(it.type(), parameter(it.parameter()));
-      case CppArgument.Span it ->
-          "%s((%s *)%s, (__SIZE_TYPE__)(%s))"
-              .formatted(
-                  it.type(),
-                  it.element(),
-                  parameter(it.parameter()),
-                  it.size() < 0
-                      ? it.capacity()
-                      : "%1$s < %2$d ? %1$s : %2$d".formatted(parameter(it.size()), it.capacity()));
+      case CppArgument.Length it -> "((%s)%s)".formatted(sized(it.type()), count(it));
+      case CppArgument.Listed it -> {
+        String first = "(const %s *)%s".formatted(it.element(), parameter(it.parameter()));
+        yield "%s(%s, %s%s)"
+            .formatted(it.type(), first, it.text() ? "(__SIZE_TYPE__)" : first + " + ", count(it));
+      }
+      case CppArgument.Shared it -> "(*%s)".formatted(pointer(it.instance()));
       case CppArgument.Callback it ->
           "(%1$s == 1 ? static_cast<%2$s>(nullptr) : static_cast<%2$s>(&%3$s))"
-              .formatted(parameter(it.selector()), it.type(), it.stub().owner());
-      case CppArgument.Elements it -> expression(it);
+              .formatted(
+                  it.selector() < 0 ? "0" : parameter(it.selector()), it.type(), it.stub().owner());
+      case CppArgument.Composite it -> choice(it.composed());
       case CppArgument.Self it -> "(*__farkas_self%d)".formatted(it.instance());
       case Instance it -> expression(it);
     };
   }
 
-  static String expression(CppArgument.Elements list) {
-    List<String> elements = list.elements().stream().map(each -> expression(each)).toList();
-    return IntStream.range(0, list.size() < 0 ? 0 : elements.size())
+  private static String sized(String type) {
+    return type.replace("std::size_t", "__SIZE_TYPE__");
+  }
+
+  /** The number of elements that a selector asks for. */
+  private static String count(CppArgument array) {
+    int capacity = array.alternatives() - 1;
+    return array.selector() < 0
+        ? Integer.toString(capacity)
+        : "(%1$s < %2$d ? %1$s : %2$d)".formatted(parameter(array.selector()), capacity);
+  }
+
+  private static String choice(CppArgument.Composed value) {
+    IntFunction<String> form = index -> value.text(index, (part, _) -> expression(part));
+    return IntStream.range(0, value.forms().size())
+        .filter(index -> index != value.usual())
         .mapToObj(
-            size ->
-                "%s == %d ? %s : "
-                    .formatted(parameter(list.size()), size, list.built(elements.subList(0, size))))
-        .collect(Collectors.joining("", "(", list.built(elements) + ")"));
+            index ->
+                "%s == %d ? %s : ".formatted(parameter(value.selector()), index, form.apply(index)))
+        .collect(Collectors.joining("", "(", form.apply(value.usual()) + ")"));
   }
 
   static String expression(Instance object) {

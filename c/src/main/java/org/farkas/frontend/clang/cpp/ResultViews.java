@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -83,11 +84,51 @@ final class ResultViews {
     } else if (CppTypes.text(type).isPresent()) {
       view(
           new CType.Array(CHAR, CHARACTERS), part.inner("%s", view(SIZE, part.then(".size()")), 0));
+    } else if (!file.options().firstEdition() && numbers(type, part)) {
+      return;
     } else if (CppClasses.isUsers(type)) {
       members(type, part);
     } else {
       library(type, part);
     }
+  }
+
+  /** Adds the parts of a library type that consists of numbers. Returns whether it is one. */
+  private boolean numbers(CXType type, Part part) {
+    CXType first = CppTypes.argument(type, 0);
+    List<String> parts =
+        switch (CppTypes.template(type)) {
+          case "std::complex" -> List.of(".real()", ".imag()");
+          case "Eigen::Quaternion" -> List.of(".w()", ".x()", ".y()", ".z()");
+          default -> EigenPlan.dimensions(type).map(ResultViews::coefficients).orElse(List.of());
+        };
+    parts.forEach(each -> add(first, part.then(each)));
+    if (CppTypes.template(type).equals("std::chrono::time_point")) {
+      add(CppTypes.argument(type, 1), part.then(".time_since_epoch()"));
+    } else if (CppNames.unqualified(type).matches("(std|boost::system)::error_code")) {
+      view(LibraryValuePlan.INT, part.then(".value()"));
+    } else if (CppNames.unqualified(type).matches("std::bitset<([1-5]?\\d|6[0-4])(UL?)?>")) {
+      view(LibraryValuePlan.BITS, part.then(".to_ullong()"));
+    } else if (EigenPlan.dimensions(type).filter(it -> it.contains(-1)).isPresent()) {
+      String size = view(SIZE, part.then(".size()"));
+      for (int i = 0; i < (part.depth() == 0 ? ELEMENTS : OTHER_ELEMENTS); i++) {
+        add(first, part.inner("%s.data()[" + i + "]", size, i));
+      }
+    } else {
+      return !parts.isEmpty();
+    }
+    return true;
+  }
+
+  /** The subscripts of the first coefficients of a matrix with fixed dimensions. */
+  private static List<String> coefficients(List<Integer> dimensions) {
+    int columns = dimensions.getLast();
+    return IntStream.range(
+            0, dimensions.contains(-1) ? 0 : Math.min(ELEMENTS, dimensions.getFirst() * columns))
+        .mapToObj(
+            i ->
+                columns == 1 ? "[%d]".formatted(i) : "(%d, %d)".formatted(i / columns, i % columns))
+        .toList();
   }
 
   private void library(CXType type, Part part) {

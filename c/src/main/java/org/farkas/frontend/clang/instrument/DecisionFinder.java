@@ -447,7 +447,13 @@ public final class DecisionFinder {
     int id = conditions.size();
     Optional<Boolean> constant = Expressions.constantTruth(plain);
     conditions.add(
-        new Condition(id, decision, original.where(plain), original.ownText(plain), constant));
+        new Condition(
+            id,
+            decision,
+            original.where(plain),
+            original.ownText(plain),
+            constant,
+            plain.kind() == CXCursor_StringLiteral));
     leaves.add(plain);
     return new DecisionTree.Leaf(id);
   }

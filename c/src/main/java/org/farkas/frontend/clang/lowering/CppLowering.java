@@ -31,6 +31,8 @@ import static org.farkas.frontend.clang.lowering.ModuleEditor.replace;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.jspecify.annotations.NullMarked;
@@ -54,40 +56,49 @@ public final class CppLowering {
   private static final String WITHOUT_MESSAGE =
       "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|bad_cast)";
 
+  private static final String OUTPUT_STREAM =
+      "_ZNSt7__cxx1119basic_ostringstreamIcSt11char_traitsIcESaIcEE";
+
+  /** The symbols that a model of the same name replaces. */
+  private static final Pattern LIBRARY = Pattern.compile("(_Z|__cxa_|pthread_|__once_proxy).*");
+
   /** The models that stand for several symbols. */
   private static final Map<Pattern, String> SHARED =
-      Map.of(
-          Pattern.compile(
-              "(%s|%s)D[12]Ev|_ZN(SaIcE|St8ios_base4Init)[CD][12]Ev"
-                  .formatted(WITH_MESSAGE, WITHOUT_MESSAGE)),
-          "nothing",
-          Pattern.compile("_ZNSaIcEC[12]ERKS_"),
-          "copy_nothing",
-          Pattern.compile(WITH_MESSAGE + "C[12]EPKc"),
-          "error_of_text",
-          Pattern.compile(WITH_MESSAGE + "C[12]ERKNSt7__cxx1112basic_string.*"),
-          "error_of_string",
-          Pattern.compile(WITH_MESSAGE + "C[12]E[RO]K?S_"),
-          "error_of_error",
-          Pattern.compile(WITH_MESSAGE + "4whatEv"),
-          "message",
-          Pattern.compile("_ZSt18_Rb_tree_increment.*"),
-          "next_node",
-          Pattern.compile("_ZSt18_Rb_tree_decrement.*"),
-          "previous_node",
-          Pattern.compile("_ZSt29_Rb_tree_insert_and_rebalance.*"),
-          "insert_node",
-          Pattern.compile("_ZSt28_Rb_tree_rebalance_for_erase.*"),
-          "erase_node");
+      Stream.of(
+              Map.entry(
+                  "(%s|%s|%s)D[12]Ev|_ZN(SaIcE|St8ios_base4Init|St18condition_variable)[CD][12]Ev"
+                          .formatted(WITH_MESSAGE, WITHOUT_MESSAGE, OUTPUT_STREAM)
+                      + "|_ZNSt18condition_variable10notify_(one|all)Ev",
+                  "nothing"),
+              Map.entry(OUTPUT_STREAM + "C1Ev", "output_stream"),
+              Map.entry(
+                  "pthread_(cond_(signal|broadcast|destroy)|(mutexattr|rwlock)_destroy)",
+                  "success"),
+              Map.entry("_ZNSaIcEC[12]ERKS_", "copy_nothing"),
+              Map.entry(WITH_MESSAGE + "C[12]EPKc", "error_of_text"),
+              Map.entry(WITH_MESSAGE + "C[12]ERKNSt7__cxx1112basic_string.*", "error_of_string"),
+              Map.entry(WITH_MESSAGE + "C[12]E[RO]K?S_", "error_of_error"),
+              Map.entry(WITH_MESSAGE + "4whatEv", "message"),
+              Map.entry("_ZSt18_Rb_tree_increment.*", "next_node"),
+              Map.entry("_ZSt18_Rb_tree_decrement.*", "previous_node"),
+              Map.entry("_ZSt29_Rb_tree_insert_and_rebalance.*", "insert_node"),
+              Map.entry("_ZSt28_Rb_tree_rebalance_for_erase.*", "erase_node"))
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  each -> Pattern.compile(each.getKey()), Map.Entry::getValue));
 
-  /** It orders pointers into different objects, which its model avoids. */
-  private static final String STRING_OVERLAP =
-      "_ZNKSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEE11_M_disjunctEPKc";
+  /** The models of functions that headers define. The first orders unrelated pointers. */
+  private static final Map<String, String> REDEFINED =
+      Map.of(
+          "_ZNKSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEE11_M_disjunctEPKc",
+              "outside_string",
+          "_ZL20__gthread_mutex_lockP15pthread_mutex_t", "lock");
 
   /** The insertion operators of {@code std::ostream}, which return their stream. */
   private static final Pattern OUTPUT =
       Pattern.compile(
-          "_ZNSolsE([a-z]|PKv|PFRSoS_E)|_ZStlsI.*St13basic_ostream.*|_ZSt16__ostream_insertIc.*");
+          "_ZNSolsE([a-z]|PKv|PFRSoS_E|PFRSt8ios_baseS0_E)|_ZStlsI.*St13basic_ostream.*"
+              + "|_ZSt16__ostream_insertIc.*|_ZNSo(3putEc|5writeEPKc[il]|5flushEv)");
 
   /** Promises that do not hold for a function that returns because of an exception. */
   private static final List<String> RESULT_PROMISES =
@@ -140,20 +151,15 @@ public final class CppLowering {
 
   private void bind(LLVMValueRef function) {
     String name = name(function);
-    if (name.equals(STRING_OVERLAP)) {
-      LLVMReplaceAllUsesWith(
-          function, LLVMGetNamedFunction(editor.module, RUNTIME + "outside_string"));
-      return;
-    }
     String modelName =
         SHARED.entrySet().stream()
             .filter(each -> each.getKey().matcher(name).matches())
             .map(Map.Entry::getValue)
             .findFirst()
-            .orElse(name);
+            .orElse(REDEFINED.getOrDefault(name, name));
     LLVMValueRef model = LLVMGetNamedFunction(editor.module, RUNTIME + modelName);
-    boolean library = name.startsWith("_Z") || name.startsWith("__cxa_");
-    if (library && LLVMIsDeclaration(function) != 0 && exists(model)) {
+    boolean missing = LIBRARY.matcher(name).matches() && LLVMIsDeclaration(function) != 0;
+    if ((missing || REDEFINED.containsKey(name)) && exists(model)) {
       LLVMReplaceAllUsesWith(function, model);
     }
   }

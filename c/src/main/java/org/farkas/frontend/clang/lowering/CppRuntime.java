@@ -2,20 +2,23 @@ package org.farkas.frontend.clang.lowering;
 
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.jspecify.annotations.NullMarked;
 
 /** The models of the C++ run-time library, as text that is appended to the user's. */
 @NullMarked
 public final class CppRuntime {
-  private static final Pattern EXTRACTION = Pattern.compile("(?m)^FARKAS_EXTRACTION\\((\\w+),");
+  private static final Pattern WRAPPED =
+      Pattern.compile("(?m)^FARKAS_(?:EXTRACTION|BLOCKING)\\((\\w+),");
 
   private CppRuntime() {}
 
   /** The models that follow {@code runtime.cpp}. */
   public static String libraryModels() {
-    return Resources.text(CppRuntime.class, "trees.cpp")
-        + Resources.text(CppRuntime.class, "input.cpp");
+    return Stream.of("trees.cpp", "containers.cpp", "threads.cpp", "objects.cpp", "input.cpp")
+        .map(name -> Resources.text(CppRuntime.class, name))
+        .collect(Collectors.joining());
   }
 
   /** The checks before a read of one of C's streams; they follow the models. */
@@ -23,10 +26,10 @@ public final class CppRuntime {
     return Resources.text(CppRuntime.class, "stdin.cpp");
   }
 
-  /** Lets the native program feed the extraction operators of {@code std::cin}. */
+  /** Lets the native program feed {@code std::cin}, and notice that it would wait for ever. */
   public static String linkFlag() {
-    return EXTRACTION
-        .matcher(Resources.text(CppRuntime.class, "input.cpp"))
+    return WRAPPED
+        .matcher(libraryModels())
         .results()
         .map(each -> ",--wrap=" + each.group(1))
         .collect(Collectors.joining("", "-Wl", ""));

@@ -22,7 +22,6 @@ import static org.bytedeco.llvm.global.LLVM.LLVMIsAConstantExpr;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAGlobalAlias;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAGlobalValue;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
-import static org.bytedeco.llvm.global.LLVM.LLVMIsThreadLocal;
 import static org.bytedeco.llvm.global.LLVM.LLVMPHI;
 import static org.bytedeco.llvm.global.LLVM.LLVMPositionBuilderAtEnd;
 import static org.bytedeco.llvm.global.LLVM.LLVMRemoveEnumAttributeAtIndex;
@@ -153,9 +152,7 @@ final class Unknowns {
   private void classify(LLVMValueRef global) {
     String name = name(global);
     if (LLVMIsDeclaration(global) == 0) {
-      if (LLVMIsThreadLocal(global) != 0) {
-        reasons.put(global, "a thread_local variable");
-      } else if (name.matches("_ZT[VT].*")
+      if (name.matches("_ZT[VT].*")
           && exists(LLVMGetNamedGlobal(editor.module, "_ZTT" + name.substring(4)))) {
         reasons.put(global, "virtual inheritance");
       }

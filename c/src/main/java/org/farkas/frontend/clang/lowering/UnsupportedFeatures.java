@@ -14,7 +14,10 @@ final class UnsupportedFeatures {
   private static final Map<Pattern, String> FEATURES =
       Map.of(
           Pattern.compile("llvm\\.coro\\.id"), "a coroutine",
-          Pattern.compile("_ZNSt(6thread|7jthread)C[12]I.*|pthread_(create|mutex_lock)"), "threads",
+          Pattern.compile("_ZNSt(6thread|7jthread)C[12]I.*|pthread_create"), "threads",
+          Pattern.compile(
+                  "_ZNSt18condition_variable4wait.*unique_lockISt5mutexE|pthread_cond_\\w*wait"),
+              "waiting for another thread",
           Pattern.compile("_ZNK?St7__cxx1111basic_regex.*"), "a regular expression",
           Pattern.compile("_ZNK?St6locale.*"), "a locale",
           // These are inline, and the model of std::cin does not have the members that they use.
