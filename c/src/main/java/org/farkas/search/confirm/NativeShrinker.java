@@ -1,5 +1,8 @@
 package org.farkas.search.confirm;
 
+import org.farkas.source.CallHistory;
+import org.farkas.search.shrink.HistoryShrinker;
+import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +20,6 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
-import org.farkas.trace.TraceReader;
 import org.jspecify.annotations.NullMarked;
 
 /** Simplifies the tests and findings that the machine cannot run, by native runs. */
@@ -28,13 +30,17 @@ public final class NativeShrinker {
 
   private final UnitTask task;
   private final NativeCheck check;
-  private final TraceReader reader;
+  private final Function<Trace, Observations> relevant;
 
-  /** Works within the task's budget. */
-  public NativeShrinker(UnitTask task) {
+  /**
+   * Works within the task's budget.
+   *
+   * @param relevant what a simpler test must still show of a trace
+   */
+  public NativeShrinker(UnitTask task, Function<Trace, Observations> relevant) {
     this.task = task;
     this.check = new NativeCheck(task);
-    this.reader = new TraceReader(task.source());
+    this.relevant = relevant;
   }
 
   /** A simpler test that shows the same rows of decisions and labels of switches, or the same. */
@@ -83,11 +89,12 @@ public final class NativeShrinker {
             !task.budget().exhausted()
                 && ContractWalk.keeps(each, task.options())
                 && holds.test(each);
-    return new VectorShrinker(inputs, new PlainValues(task.options()), allowed, trials).shrink();
+    InputVector shorter = HistoryShrinker.shortened(CallHistory.of(task.function()), inputs, allowed);
+    return new VectorShrinker(shorter, new PlainValues(task.options()), allowed, trials).shrink();
   }
 
   private List<Set<?>> shown(Trace trace) {
-    Observations seen = reader.read(trace);
+    Observations seen = relevant.apply(trace);
     return List.of(Set.copyOf(seen.rows()), Set.copyOf(seen.selections()));
   }
 }
