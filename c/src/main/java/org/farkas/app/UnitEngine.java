@@ -123,6 +123,11 @@ public interface UnitEngine extends AutoCloseable {
   /** Tells the text of the file, with all that it includes and the flags, from other texts. */
   String textHash();
 
+  /** Why the runs of a function prove nothing of its targets, if that is so. */
+  default Optional<String> proofObstacle(String function) {
+    return Optional.empty();
+  }
+
   /**
    * The same for certificates, wherever the file lies: the lines' places don't count.
    *

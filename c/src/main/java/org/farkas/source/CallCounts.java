@@ -40,6 +40,11 @@ public record CallCounts(int general, Map<String, Integer> own) {
     return new CallCounts(general == 1 ? AUTOMATIC : general, all);
   }
 
+  /** Whether these are the counts of a project run. */
+  public boolean isAutomatic() {
+    return general == AUTOMATIC;
+  }
+
   /** How often the user lets tests call a function. A program's {@code main} is called once. */
   public int asked(String function) {
     return Math.max(1, given(function));

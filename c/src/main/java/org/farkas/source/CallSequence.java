@@ -86,7 +86,7 @@ public record CallSequence(String function, int calls, boolean repeated) {
     return named(name)
         .map(CallSequence::function)
         .or(() -> PreparedEntry.named(name).map(PreparedEntry::unit))
-        .orElse(VolatileReads.runBy(name));
+        .orElse(AnyState.runBy(VolatileReads.runBy(name)));
   }
 
   /**

@@ -71,7 +71,7 @@ public record CppCall(
     }
   }
 
-  /** Whether the first argument stands before a dot. */
+  /** Whether the first argument is the object whose member it uses. */
   public boolean hasReceiver() {
     return form.member;
   }

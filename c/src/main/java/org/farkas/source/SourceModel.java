@@ -205,6 +205,31 @@ public record SourceModel(
         stubs);
   }
 
+  /** The same where inputs of any types may overlap. */
+  public SourceModel withoutEffectiveTypes() {
+    return new SourceModel(
+        file,
+        functions,
+        variables,
+        decisions,
+        conditions,
+        switches,
+        dataModel,
+        false,
+        compilerChoices,
+        weakDefinitions,
+        pointees,
+        fixedMemory,
+        otherFunctions,
+        hiddenVariables,
+        sequences,
+        imports,
+        edges,
+        mutants,
+        constants,
+        stubs);
+  }
+
   /** The same with summaries of its stubs. */
   public SourceModel withStubs(StubSummaries summaries) {
     return new SourceModel(

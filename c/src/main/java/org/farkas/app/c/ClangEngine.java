@@ -24,6 +24,7 @@ import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TestCompArchive;
 import org.farkas.app.delivery.TriedSuite;
+import org.farkas.app.search.AnyStateSearch;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.RunUnits;
 import org.farkas.app.search.ScopeCallees;
@@ -37,6 +38,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.cfg.CallGraph;
+import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.machine.Machine;
@@ -60,11 +62,13 @@ import org.farkas.replay.build.ReplaySource;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.store.StoredSuite;
+import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
+import org.farkas.search.UnitTask;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverChain;
@@ -72,6 +76,7 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.sat.CadicalSolver;
 import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
+import org.farkas.source.AnyState;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppOptions;
@@ -335,8 +340,8 @@ public final class ClangEngine implements UnitEngine {
   public Unit checkable(String function, ShapeOptions shapes, Optional<String> precondition) {
     UnitCode run = run(function, shapes, precondition);
     return new Unit(
-        program.module(),
-        program.source(),
+        run.module(),
+        run.source(),
         run.function(),
         run.variables(),
         run.options(),
@@ -357,6 +362,16 @@ public final class ClangEngine implements UnitEngine {
   }
 
   private UnitCode run(String function, ShapeOptions shapes, Optional<String> precondition) {
+    if (AnyState.isEntry(function)) {
+      return units
+          .anyState(AnyState.runBy(function))
+          .orElseThrow(
+              () ->
+                  DiagnosticException.user(
+                      "function-not-callable",
+                      "the function has no entry for arbitrary member values",
+                      ""));
+    }
     return units.of(
         CallSequence.unitOf(function),
         CallSequence.callsOf(function),
@@ -380,6 +395,24 @@ public final class ClangEngine implements UnitEngine {
       new InputHints(source(), task.function(), task.options()).addTo(task.ledger());
       return outcome;
     }
+  }
+
+  /** Whether a function's targets can be proved for any values of its objects' members. */
+  public boolean hasAnyState(String function) {
+    return units.hasAnyState(function);
+  }
+
+  @Override
+  public Optional<String> proofObstacle(String function) {
+    return units.proofObstacle(function);
+  }
+
+  /** Adds such proofs to a ledger. */
+  public StrategyResult proveForAnyState(
+      String function, Ledger ledger, Budget budget, Progress progress) {
+    AnyStateSearch search = AnyStateSearch.of(units, function).orElseThrow();
+    UnitTask.Settings settings = new UnitTask.Settings(0, false, request.wrap());
+    return search.prove(search.task(ledger, budget, settings, solvers, progress));
   }
 
   @Override

@@ -32,11 +32,13 @@ final class SourceAgreement {
   private final SourceModel source;
   private final Certificate certificate;
   private final boolean oldestFormat;
+  private final Optional<String> obstacle;
   private final Map<String, Target> targets = new HashMap<>();
   private final Supplier<List<Assumption>> expected;
 
   SourceAgreement(UnitEngine engine, Certificate certificate, CertificateBasis basis, int format) {
     this.source = engine.source();
+    this.obstacle = engine.proofObstacle(certificate.function());
     this.certificate = certificate;
     this.oldestFormat = format == CertificateReader.OLDEST_FORMAT;
     this.expected =
@@ -65,7 +67,7 @@ final class SourceAgreement {
                 .formatted(claim.target(), claim.text(), claim.outcome(), claim.where()));
       }
     }
-    return assumptionDifference(expected.get());
+    return obstacle.or(() -> assumptionDifference(expected.get()));
   }
 
   /** The target of a claim; only valid if there is no {@link #difference}. */

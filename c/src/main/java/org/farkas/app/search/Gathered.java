@@ -141,6 +141,10 @@ final class Gathered {
     ledger.credit(number, test.usable());
   }
 
+  void add(Effort more) {
+    effort = effort.plus(more);
+  }
+
   void add(Certificate certificate) {
     certificates.add(certificate);
   }

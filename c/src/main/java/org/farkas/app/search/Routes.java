@@ -14,6 +14,7 @@ record Routes(List<Route> routes) {
   /** Every route, the outermost first. */
   static final List<Route.Factory> ALL =
       List.of(
+          AnyStateSearch::open,
           ReadSearch::open,
           PreparedSearch::open,
           RepeatingSearch::open,

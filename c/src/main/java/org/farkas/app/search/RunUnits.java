@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,12 +36,14 @@ public final class RunUnits {
   private final Program program;
   private final CallGraph calls;
   private final WrittenVariables written;
+  private final Set<String> withStoredLambdas;
   private final ModuleSlicer slicer;
   private final IdentityHashMap<Module, ModuleSlicer> slicers = new IdentityHashMap<>();
 
   public RunUnits(Program program, CallGraph calls) {
     this.program = program;
     this.calls = calls;
+    this.withStoredLambdas = StoredLambdas.owners(program, calls);
     this.written = WrittenVariables.of(program.module());
     this.slicer = slicer(program.module(), calls);
   }
@@ -88,6 +91,9 @@ public final class RunUnits {
       ShapeOptions shapes,
       Optional<String> precondition) {
     FunctionInfo unit = source().function(function).orElseThrow();
+    if (!unit.callable() && hasAnyState(function)) {
+      return anyState(function).orElseThrow();
+    }
     return of(
         unit, reads ? withValues(entry(unit, number)) : entry(unit, number), shapes, precondition);
   }
@@ -165,6 +171,26 @@ public final class RunUnits {
         variables,
         PreparedUnits.shapes(preparation, promised),
         Optional.empty());
+  }
+
+  /** Why the runs of a function prove nothing of its targets, if that is so. */
+  public Optional<String> proofObstacle(String function) {
+    return Optional.of("its function stores a lambda, which other code may call later")
+        .filter(_ -> withStoredLambdas.contains(function));
+  }
+
+  public boolean hasAnyState(String function) {
+    return AnyStateCode.exists(program, function);
+  }
+
+  /** The body of a C++ function, for any values of its objects' members. */
+  public Optional<UnitCode> anyState(String function) {
+    if (!hasAnyState(function)) {
+      return Optional.empty();
+    }
+    String body = AnyStateCode.symbol(program, function);
+    return Optional.of(
+        AnyStateCode.of(program, function, slicer.slice(List.of(body)), reach(body)));
   }
 
   SourceModel source() {

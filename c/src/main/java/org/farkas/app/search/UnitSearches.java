@@ -91,6 +91,10 @@ public final class UnitSearches {
     }
     Routes routes = Routes.of(entries);
     StrategyResult found = routes.search(direct, this::strategy);
+    Optional<String> obstacle = entries.units().proofObstacle(task.function());
+    if (obstacle.isPresent()) {
+      found = found.withoutProofs(task.ledger(), new OpenReason.Unsupported(obstacle.get()));
+    }
     if (task.simplification().explainsPairs()) {
       explainMissingPairs(found);
     }

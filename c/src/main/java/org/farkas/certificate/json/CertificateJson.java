@@ -15,6 +15,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.ExplorationTree;
 import org.farkas.model.Assumption;
+import org.farkas.source.AnyState;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.VolatileReads;
@@ -50,6 +51,9 @@ public final class CertificateJson {
           json.writeStringField("function", CallSequence.unitOf(certificate.function()));
           if (CallSequence.named(certificate.function()).isPresent()) {
             json.writeNumberField("calls", CallSequence.callsOf(certificate.function()));
+          }
+          if (AnyState.isEntry(certificate.function())) {
+            json.writeBooleanField("anyState", true);
           }
           if (VolatileReads.isEntry(certificate.function())) {
             json.writeBooleanField("instrumented", true);

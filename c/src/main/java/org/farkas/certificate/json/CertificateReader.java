@@ -27,6 +27,7 @@ import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.Decision;
 import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
+import org.farkas.source.AnyState;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppOptions;
 import org.farkas.source.FurtherArguments;
@@ -190,7 +191,11 @@ public final class CertificateReader {
   }
 
   private static Certificate certificate(JsonNode root) {
-    String run = CallSequence.nameOf(JsonMembers.string(root, "function"), calls(root));
+    String function = JsonMembers.string(root, "function");
+    String run =
+        root.path("anyState").asBoolean(false)
+            ? AnyState.nameOf(function)
+            : CallSequence.nameOf(function, calls(root));
     String id = JsonMembers.string(root, "id");
     if (!id.matches("[\\w-]+")) { // it names the folder of exported questions
       throw new JsonMembers.Damaged("its 'id' is not a plain name");

@@ -20,6 +20,7 @@ import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.HiddenAccess;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.HistoryInputs.Made;
@@ -310,6 +311,9 @@ final class CppCalls {
   }
 
   String text(CppCall call) {
+    if (HiddenAccess.isGenerated(call.callee())) {
+      doubles.add(call.callee());
+    }
     return call.text(values(call));
   }
 

@@ -16,6 +16,7 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.CppObstacles;
+import org.farkas.testcase.PrivateInputs;
 import org.jspecify.annotations.NullMarked;
 
 /** The statements of one test: the calls that its inputs select, and what they yielded. */
@@ -31,11 +32,15 @@ public final class CppTestBody {
   public record Context(
       SourceModel source, List<CppStub> stubs, NamedConstants constants, boolean allCalls) {}
 
+  private static final String PRIVATE_ACCESS =
+      "Private access: public calls may never lead to this state.";
+
   private final EmissionTest test;
   private final FunctionInfo function;
   private final CppEntry entry;
   private final CppObjects objects;
   private final boolean openEnd;
+  private final boolean privateAccess;
   private final Optional<CppScenario> scenario;
 
   public CppTestBody(EmissionTest test, Context context, CppRecording recording) {
@@ -49,6 +54,7 @@ public final class CppTestBody {
             source,
             new CppValues(context.constants()),
             observers().withInitialisers());
+    this.privateAccess = PrivateInputs.usedBy(test.inputs(), source);
     this.openEnd = source.compilerChoices().openEnds().contains(function.name());
     this.scenario =
         test.run().returned().isPresent() && test.finding().isEmpty()
@@ -125,7 +131,12 @@ public final class CppTestBody {
     SuiteStatements.Text text = new SuiteStatements(scenario.orElseThrow()).text(watched);
     return new SuiteStatements.Text(
         withInputs(text.lines()),
-        Stream.concat(test.comments().stream(), text.comments().stream()).toList());
+        Stream.of(
+                test.comments(),
+                privateAccess ? List.of(PRIVATE_ACCESS) : List.<String>of(),
+                text.comments())
+            .flatMap(List::stream)
+            .toList());
   }
 
   private List<String> withInputs(List<String> lines) {

@@ -15,6 +15,7 @@ import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.AbiTypes;
+import org.farkas.source.AnyState;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppEntry;
@@ -83,7 +84,9 @@ final class HarnessWriter {
         writeCall(function);
       }
     }
-    source.sequences().forEach(this::writeCall);
+    source.sequences().stream()
+        .filter(each -> !AnyState.isEntry(each.name()))
+        .forEach(this::writeCall);
     SortedMap<String, CType.Function> pointerTypes = FunctionPointerTypes.in(source, stubNames);
     for (String name : stubNames) {
       if (!pointerTypes.containsKey(name)) {

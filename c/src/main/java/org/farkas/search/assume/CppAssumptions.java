@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
+import org.farkas.source.AnyState;
+import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppFunction;
@@ -36,6 +38,18 @@ final class CppAssumptions {
       all.add(
           new Assumption(
               Assumption.Kind.OBJECTS, "", "those of library types overlap no other input", false));
+    }
+    if (AnyState.isEntry(unit.name())) {
+      unit.parameters().stream()
+          .filter(
+              each ->
+                  each.declaredType() instanceof CType.Pointer it
+                      && it.pointee() instanceof CType.Record)
+          .forEach(
+              each ->
+                  all.add(
+                      AssumptionTemplate.OBJECT_CLASSES.of(
+                          each.name(), "an object whose members have any values")));
     }
     if (stubs.stream().anyMatch(each -> each.startsWith(CppStub.PREFIX))
         && stubs.stream().noneMatch(each -> each.endsWith(".throws"))) {

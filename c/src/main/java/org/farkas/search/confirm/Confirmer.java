@@ -28,6 +28,7 @@ import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.PrivateInputs;
 import org.farkas.trace.Trace;
 
 /**
@@ -357,7 +358,8 @@ public final class Confirmer {
         concrete.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.STOPPED;
     boolean unwritable =
         !task.source().testsAbnormalRuns() && CppObstacles.of(inputs, run).isPresent();
-    if (!keep && (stopped || unwritable || undefined || !faithful)) {
+    boolean lastResort = undefined || !faithful || PrivateInputs.setsMembers(inputs);
+    if (!keep && (stopped || unwritable || lastResort)) {
       reserve.hold(
           new Candidate(-1, inputs, run, unknown, usable, Optional.empty())
               .withNativeOnly(nativeOnly),

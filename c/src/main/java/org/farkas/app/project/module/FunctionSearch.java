@@ -119,6 +119,10 @@ final class FunctionSearch implements SearchPasses.Unit {
   }
 
   private List<Target> wantedTargets() {
+    return module.isCallable(name) ? uncoveredTargets() : List.of();
+  }
+
+  private List<Target> uncoveredTargets() {
     Set<Target> uncovered = module.uncoveredInHelpers();
     boolean helper = module.helpers.isHelper(name);
     return undecided.stream()
@@ -206,6 +210,30 @@ final class FunctionSearch implements SearchPasses.Unit {
     module.user.status(
         module.paths.file().toString(), module.paths.file() + ": " + name + ", call sequences");
     guarded(() -> pass(wantedSequences(), budget, true));
+  }
+
+  /** The targets that an {@link AnyStatePass} would try to prove. */
+  List<Target> wantedProofs() {
+    boolean due = searched || !result.progress().finished();
+    return due
+            && status == ExitStatus.DECIDED
+            && options.strategy().name().equals(Strategies.DEFAULT)
+            && module.engine.hasAnyState(name)
+        ? uncoveredTargets().stream().filter(each -> each.function().equals(name)).toList()
+        : List.of();
+  }
+
+  /** Only adds proofs. Open targets keep their reasons. */
+  void proveForAnyState(Budget budget) {
+    guarded(
+        () -> {
+          Ledger ledger = scope.only(wantedProofs());
+          StrategyResult found =
+              module.engine.proveForAnyState(
+                  name, ledger, budget, module.user.warningOfFailures(name, Progress.NONE));
+          adopt(PassMerge.of(result, found, ledger, result.tests(), true));
+          store.write(result);
+        });
   }
 
   /** Notes that the run has ended in order, so that the next one does not go on with it. */

@@ -136,7 +136,9 @@ final class FunctionStore {
                 test -> ChangedBehaviour.fitted(test, module.engine.source()).inputs().stream());
     List<InputVector> inputs = Stream.concat(stored, seeds().stream()).distinct().toList();
     StrategyResult confirmed =
-        inputs.isEmpty() ? FunctionResult.NONE.asStrategyResult() : confirm(inputs, whole);
+        inputs.isEmpty() || !module.isCallable(function)
+            ? FunctionResult.NONE.asStrategyResult()
+            : confirm(inputs, whole);
     FunctionResult tests =
         new FunctionResult(
             FunctionResult.numbered(confirmed.candidates()),

@@ -72,7 +72,10 @@ public final class ModuleRun {
       return;
     }
     for (String name :
-        module.functions.stream().filter(module::isCallable).filter(module::hasWork).toList()) {
+        module.functions.stream()
+            .filter(each -> module.isCallable(each) || module.engine.hasAnyState(each))
+            .filter(module::hasWork)
+            .toList()) {
       searches.put(
           name,
           new FunctionSearch(
@@ -131,14 +134,17 @@ public final class ModuleRun {
             ? millis / STRENGTHENING_DIVISOR
             : 0;
     long forSequences = limited ? SequencePass.shareOf(millis, module) : 0;
+    long forProofs = limited ? AnyStatePass.shareOf(millis, module) : 0;
     long unused =
-        new SearchPasses(time, millis - reserved - forSequences, limited)
+        new SearchPasses(time, millis - reserved - forSequences - forProofs, limited)
             .run(
                 List.of(
                     byHelper.getOrDefault(false, List.of()),
                     byHelper.getOrDefault(true, List.of())));
     long allowed = limited ? forSequences + Math.max(0, unused) / 2 : Long.MAX_VALUE;
     unused += forSequences - SequencePass.run(all, time, allowed);
+    allowed = limited ? forProofs + Math.max(0, unused) / 2 : Long.MAX_VALUE;
+    unused += forProofs - AnyStatePass.run(all, time, allowed);
     unused -= rankFindings();
     if (limited) {
       time.giveBack(strengthen(reserved + Math.max(0, unused)) + Math.min(0, unused));

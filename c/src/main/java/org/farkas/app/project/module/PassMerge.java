@@ -102,13 +102,11 @@ final class PassMerge {
         FunctionResult.union(before.mismatches(), found.mismatches(), ReplayMismatch::message),
         certificates,
         verdicts,
-        interrupted
-            ? progress
-            : new FunctionResult.Progress(
-                progress.passes() + 1,
-                progressed,
-                found.complete(),
-                progress.foundWithZ3() || found.effort().refutedByFallback()));
+        new FunctionResult.Progress(
+            progress.passes() + (interrupted ? 0 : 1),
+            interrupted ? progress.progressed() : progressed,
+            interrupted ? progress.finished() : found.complete(),
+            progress.foundWithZ3() || found.effort().refutedByFallback()));
   }
 
   /** The result of a function that cannot be searched further. */

@@ -310,7 +310,7 @@ public final class TranslationUnit implements AutoCloseable {
   }
 
   /** The members of a record type, anonymous ones and unnamed bit-fields as such. */
-  List<CXCursor> fields(CXType type) {
+  public List<CXCursor> fields(CXType type) {
     return fieldCollector.collect(type);
   }
 

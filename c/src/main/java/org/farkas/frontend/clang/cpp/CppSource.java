@@ -212,7 +212,7 @@ public final class CppSource {
         List.of(),
         Set.of(),
         Set.of(),
-        List.of(),
+        units.anyStates(),
         Imports.NONE,
         graphs,
         mutants,

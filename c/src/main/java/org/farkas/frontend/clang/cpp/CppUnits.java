@@ -44,9 +44,10 @@ final class CppUnits {
   /** All entries are compiled, and a library such as Eigen has thousands of instances. */
   private static final int MOST_PLANNED_INSTANCES = 300;
 
-  private static final String NOT_PUBLIC = "tests do not call methods that are not public";
+  private static final String NOT_PUBLIC = "it is private; --private-access lets tests call it";
 
   private final Map<String, FunctionInfo> functions = new LinkedHashMap<>();
+  private final List<FunctionInfo> anyStates = new ArrayList<>();
 
   CppUnits(
       Map<String, AstNode> definitions,
@@ -83,6 +84,15 @@ final class CppUnits {
         .sorted(Comparator.comparingInt(Unplanned::rank))
         .limit(MOST_PLANNED_INSTANCES)
         .forEach(each -> plan(each, file, exceptions));
+    AnyStatePlan states = new AnyStatePlan(file);
+    own.stream()
+        .filter(each -> wanted.test(each.function()))
+        .forEach(each -> states.of(each.function(), each.cursor()).ifPresent(anyStates::add));
+  }
+
+  /** The {@link AnyState} entries. */
+  List<FunctionInfo> anyStates() {
+    return List.copyOf(anyStates);
   }
 
   /**
@@ -121,12 +131,15 @@ final class CppUnits {
             Optional.empty(),
             obstacle,
             Optional.empty());
-    boolean local = function.helper() || clang_getCursorLinkage(cursor) != CXLinkage_External;
+    boolean local =
+        function.helper()
+            || !CppNames.isPublic(cursor)
+            || clang_getCursorLinkage(cursor) != CXLinkage_External;
     return new Unplanned(info(name, local, where, function, NO_ENTRY, List.of()), cursor, 0);
   }
 
   private static boolean isUnit(CXCursor function, CppFile file) {
-    return CppNames.isPublic(function);
+    return CppNames.isPublic(function) || HiddenMembers.mayCall(function, file);
   }
 
   private static String obstacle(TemplateInstances.Choice choice) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.driver.BuildSettings;
@@ -71,11 +72,19 @@ final class EntryPlan {
     if (clang_Cursor_isVariadic(function) != 0) {
       return refused("it has variable arguments");
     }
+    if (CppNames.of(CppTypes.result(function)).contains("(lambda")) {
+      return refused("it returns a lambda, which only its callers run");
+    }
     CXCursor scope = clang_getCursorSemanticParent(function);
     if (!CppNames.isClass(scope.kind()) || clang_CXXMethod_isStatic(function) != 0) {
       String name = CppNames.callee(function);
       String callee = name.equals("::main") ? "::" + BuildSettings.RENAMED_MAIN : name;
-      return own(unit).map(own -> arguments.call(CppCall.Form.FUNCTION, callee, function, own));
+      return own(unit)
+          .flatMap(
+              own ->
+                  CppNames.isPublic(function)
+                      ? Optional.of(arguments.call(CppCall.Form.FUNCTION, callee, function, own))
+                      : hidden(own));
     }
     CXType owner = CppTypes.of(scope);
     if (!CppClasses.isUsers(owner)) {
@@ -103,7 +112,18 @@ final class EntryPlan {
     if (function.kind() == CXCursor_Destructor) {
       return receiver.map(arguments::value);
     }
-    return own(unit).map(own -> objects.method(owner, function, receiver.get(), own));
+    return own(unit)
+        .flatMap(
+            own ->
+                CppNames.isPublic(function)
+                    ? Optional.of(objects.method(owner, function, receiver.get(), own))
+                    : hidden(Stream.concat(receiver.stream(), own.stream()).toList()));
+  }
+
+  private Optional<CppCall> hidden(List<CppArgument> values) {
+    return new HiddenMembers(file, signature, arguments)
+        .call(function, values)
+        .or(() -> refused("a type of its parameters or result is private"));
   }
 
   private CppArgument plainReceiver(CXType owner) {

@@ -3,14 +3,17 @@ package org.farkas.frontend.clang.lowering;
 import static org.bytedeco.llvm.global.LLVM.LLVMAddFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMBuildCondBr;
 import static org.bytedeco.llvm.global.LLVM.LLVMConstNull;
+import static org.bytedeco.llvm.global.LLVM.LLVMCountIncoming;
 import static org.bytedeco.llvm.global.LLVM.LLVMCountParams;
 import static org.bytedeco.llvm.global.LLVM.LLVMDeleteFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMFunctionType;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetBasicBlockTerminator;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetConstOpcode;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetFirstUse;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetIncomingBlock;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetIncomingValue;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetInitializer;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetNamedGlobal;
-import static org.bytedeco.llvm.global.LLVM.LLVMGetNextInstruction;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetNumArgOperands;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetParam;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetUndef;
@@ -192,13 +195,22 @@ final class Unknowns {
   }
 
   private void markUse(LLVMValueRef instruction) {
-    Optional<String> reason =
-        is(instruction, LLVMIntToPtr) ? Optional.of(NUMBER) : reasonOfOperands(instruction);
+    if (!is(instruction, LLVMPHI)) {
+      markBefore(
+          instruction,
+          is(instruction, LLVMIntToPtr) ? Optional.of(NUMBER) : reasonOfOperands(instruction));
+      return;
+    }
+    // A call through a pointer to a virtual method has such a value on the path that it avoids.
+    for (int i = 0; i < LLVMCountIncoming(instruction); i++) {
+      markBefore(
+          LLVMGetBasicBlockTerminator(LLVMGetIncomingBlock(instruction, i)),
+          reason(LLVMGetIncomingValue(instruction, i)));
+    }
+  }
+
+  private void markBefore(LLVMValueRef place, Optional<String> reason) {
     if (reason.isPresent()) {
-      LLVMValueRef place = instruction;
-      while (is(place, LLVMPHI)) {
-        place = LLVMGetNextInstruction(place);
-      }
       editor.before(place);
       editor.unsupported(reason.get());
     }

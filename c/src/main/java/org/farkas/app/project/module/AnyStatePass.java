@@ -1,0 +1,45 @@
+package org.farkas.app.project.module;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.farkas.base.Budget;
+import org.farkas.job.project.SearchTime;
+import org.jspecify.annotations.NullMarked;
+
+/** Tries to prove the open targets of C++ functions for any state of their objects. */
+@NullMarked
+final class AnyStatePass {
+  private static final int DIVISOR = 12;
+  private static final long LEAST_MILLIS = 150;
+  private static final long MOST_MILLIS = 1_000;
+
+  private AnyStatePass() {}
+
+  /** What the other passes leave to it of a total budget. */
+  static long shareOf(long millis, OpenModule module) {
+    return module.functions.stream().anyMatch(module.engine::hasAnyState) ? millis / DIVISOR : 0;
+  }
+
+  /** Functions with few open targets go first. Returns the core time that the pass took. */
+  static long run(List<FunctionSearch> searches, SearchTime time, long coreMillis) {
+    List<FunctionSearch> wanting =
+        searches.stream()
+            .filter(each -> !each.wantedProofs().isEmpty())
+            .sorted(Comparator.comparingInt(each -> each.wantedProofs().size()))
+            .toList();
+    long even = Math.clamp(coreMillis / Math.max(1, wanting.size()), LEAST_MILLIS, MOST_MILLIS);
+    AtomicLong used = new AtomicLong();
+    time.forEach(
+        wanting,
+        each -> {
+          Budget budget = time.search(even);
+          long start = budget.nowMillis();
+          if (used.get() < coreMillis && !budget.exhausted()) {
+            each.proveForAnyState(budget);
+            used.addAndGet(budget.nowMillis() - start);
+          }
+        });
+    return used.get();
+  }
+}
