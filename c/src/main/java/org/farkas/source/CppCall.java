@@ -47,6 +47,8 @@ public record CppCall(
     CONSTRUCTOR(Yield.OBJECT, false),
     /** Initialises an aggregate. */
     BRACES(Yield.OBJECT, false),
+    /** A generated function that reaches a member of its first argument which is not public. */
+    HIDDEN(Yield.OBJECT, true),
     /** The value of the only argument. */
     VALUE(Yield.OBJECT, false);
 
@@ -86,7 +88,7 @@ public record CppCall(
   /** Its text with these expressions as arguments. */
   public String text(List<String> values) {
     return switch (form) {
-      case FUNCTION, ACCESSOR, POINTER_FUNCTION, OWNER_FUNCTION -> callee + parenthesised(values);
+      case FUNCTION, ACCESSOR, POINTER_FUNCTION, OWNER_FUNCTION, HIDDEN -> callee + parenthesised(values);
       case METHOD, REFERENCE_METHOD, POINTER_METHOD, OWNER_METHOD ->
           member(values) + parenthesised(values.subList(1, values.size()));
       case ASSIGNMENT -> member(values) + " = " + values.getLast();
@@ -107,7 +109,7 @@ public record CppCall(
   private String member(List<String> values) {
     String object = values.getFirst();
     return (receiver.isEmpty() ? object : "static_cast<%s &>(%s)".formatted(receiver, object))
-        + "."
+        + (callee.startsWith("[") ? "" : ".")
         + callee;
   }
 

@@ -176,9 +176,9 @@ public record CppSuite(
                 .toList());
     StringBuilder out = new StringBuilder();
     add(ACCESSORS, accessors(texts), out, parts);
-    out.append(shared.functions());
+    out.append(PlainSpelling.of(shared.functions(), Set.of()));
     for (int i = 0; i < tests.size(); i++) {
-      String text = text(texts.get(i).comments(), start.apply(tests.get(i)), shared.lines(i), end);
+      String text = text(texts.get(i).comments(), start.apply(tests.get(i)), PlainSpelling.of(shared.lines(i), tests.get(i).locals()), end);
       add(SuiteParts.test(tests.get(i).test()), text, out, parts);
     }
     return out.toString();
@@ -245,9 +245,7 @@ public record CppSuite(
             "climits cmath cstdio cstdlib cstring limits string type_traits utility vector"
                 .split(" ", -1))
         .forEach(each -> out.append("#include <").append(each).append(">\n"));
-    if (tests.stream().anyMatch(each -> !ConsoleText.setUp(each.test()).isEmpty())) {
-      out.append("#include <sstream>\n");
-    }
+    out.append(ConsoleText.definitions(tests));
     out.append("\n#include <unistd.h>\n").append(includes);
     renamed.forEach(name -> out.append("#undef ").append(name).append('\n'));
     Stream.of(helpers, input, stubs.isEmpty() ? "" : resource("stubs.cpp"))

@@ -59,7 +59,7 @@ final class CppAssumptions {
   }
 
   private static boolean isOfLibrary(CppArgument argument) {
-    return argument instanceof CppArgument.Elements
+    return (argument instanceof CppArgument.Composite it && it.composed().beyond().isEmpty())
         || (argument instanceof CppArgument.Instance object
             && object.recipes().stream().noneMatch(CppAssumptions::isOfClass));
   }

@@ -264,6 +264,10 @@ template <class T> auto look(T &value, const Place &place, Rank<1>) -> decltype(
   see(value.load(), place.then(".load()"));
 }
 
+template <class T, class = typename T::allocator_type> auto look(T &value, const Place &place, Rank<1>)
+    -> decltype(void(value.tellp()), void(value.str())) {
+  see(value.str(), place.then(".str()"));
+}
 template <class T> void see(T &&value, const Place &place) {
   if (place.depth <= most_depth && lines < most_lines) look(value, place, Rank<9>());
 }

@@ -128,6 +128,9 @@ final class ConstructionPlan {
     if (destructible && classes.own(type, CXCursor_Constructor).isEmpty()) {
       implicit(inner(name, place)).map(each -> shared ? shared(each) : each).ifPresent(calls::add);
     }
+    if (destructible && !fake && !shared) {
+      arguments.view(type, name, place).ifPresent(calls::add);
+    }
     List<AstNode> candidates = new ArrayList<>();
     classes.constructors(type).stream()
         .filter(each -> constructible && CppClasses.isAvailable(each))

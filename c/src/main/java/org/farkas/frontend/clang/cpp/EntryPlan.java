@@ -69,9 +69,6 @@ final class EntryPlan {
   }
 
   private Optional<CppCall> call() {
-    if (clang_Cursor_isVariadic(function) != 0) {
-      return refused("it has variable arguments");
-    }
     if (CppNames.of(CppTypes.result(function)).contains("(lambda")) {
       return refused("it returns a lambda, which only its callers run");
     }
@@ -138,16 +135,17 @@ final class EntryPlan {
   private Optional<List<CppArgument>> own(ArgumentPlan.Place place) {
     CXType result = CppTypes.result(function);
     boolean mayRefer = result.kind() != CXType_Void && file.types().number(result).isEmpty();
-    List<CppArgument> own = new ArrayList<>();
-    for (CXType type : CppTypes.parameters(CppTypes.of(function))) {
-      String name = ArgumentPlan.parameterName(function, own.size());
-      Optional<CppArgument> argument = arguments.of(type, name, mayRefer ? place.keeping() : place);
-      if (argument.isEmpty()) {
-        return refused("parameters of type '%s' are not supported".formatted(CppNames.of(type)));
-      }
-      own.add(argument.get());
-    }
-    return Optional.of(own);
+    List<CppArgument> own = arguments.ofUnit(function, mayRefer ? place.keeping() : place);
+    return arguments
+        .sufficient(function, own)
+        .or(
+            () ->
+                refused(
+                    CppTypes.parameters(CppTypes.of(function)).stream()
+                        .skip(own.size())
+                        .map(it -> "parameters of type '%s' are not supported".formatted(CppNames.of(it)))
+                        .findFirst()
+                        .orElse("it has only variable arguments")));
   }
 
   private <T> Optional<T> refused(String reason) {

@@ -271,7 +271,7 @@ final class HiddenMembers {
               .formatted(function, ownerName, CppTypes.declarable(clang_getUnqualifiedType(given))),
           "class Pointer, Pointer member",
           (number
-                  ? "auto old = %1$s; %1$s = static_cast<decltype(old)>(value); (void)old;"
+                  ? "%1$s = static_cast<__typeof__(%1$s)>(value);"
                   : "%s = value;")
               .formatted(target),
           "decltype(&%1$s), &%1$s".formatted(member));

@@ -256,6 +256,9 @@ final class ObjectPlan {
     if (found.isEmpty()) {
       return "an object of type %s, which tests cannot build".formatted(name);
     }
+    if (!CppClasses.isUsers(type) && isDirect(found.getFirst())) {
+      return "another value of type " + name;
+    }
     boolean histories =
         CppClasses.isUsers(type)
             && file.types().read(type).isEmpty()
@@ -267,14 +270,14 @@ final class ObjectPlan {
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, String owner, Place place) {
-    if (CppClasses.isUsers(type) && file.types().read(type).isEmpty()) {
+    if ((CppClasses.isUsers(type) || arguments.isReadable(type)) && file.types().read(type).isEmpty()) {
       return recipes.of(type, id, name, owner, place);
     }
     Optional<CppArgument> value =
         file.types().read(type).isPresent()
             ? arguments.of(type, name + "_value", place)
             : signature.attempt(() -> arguments.temporary(type, name + "_value", place));
-    return value.map(each -> holding(CppNames.unqualified(type), each));
+    return value.map(each -> holding(CppNames.unqualified(type), each)).or(() -> arguments.foreign(type, id, name, place));
   }
 
   /** Null is offered only to code that tests for it; elsewhere it would only yield false alarms. */

@@ -112,6 +112,7 @@ final class ObserverPlan {
     add(CppTypes.target(result));
     return new CppEntry.Effects(
         result.kind() != CXType_Void,
+        CppNames.of(result).replaceFirst(".*?(&*)$", "$1"),
         uses.of(clang_getCursorSpelling(function).getString()).assigned(),
         observers);
   }

@@ -50,7 +50,7 @@ public final class Startup {
     List<String> initialisers = take(StartupLists.INITIALISERS);
     change(
         List.of(RUNTIME + "library_type"),
-        each -> unknown(each, "the type of a standard exception"));
+        each -> unknown(each, "the type of a standard exception, or a std::error_category"));
     initialisers.forEach(this::run);
     for (String variable : immutable) {
       if (isInitialised(variable)) {
@@ -85,6 +85,10 @@ public final class Startup {
       variables.add(
           variable("cin_value", global(ConsoleInput.VALUES), Long.BYTES, Optional.empty()));
       variables.add(variable("cin_form", global(ConsoleInput.FORMS), 1, Optional.empty()));
+    }
+    if (module.globals().containsKey(ConsoleInput.CLOCK)) {
+      variables.add(
+          variable("clock_milliseconds", global(ConsoleInput.CLOCK), Integer.BYTES, Optional.empty()));
     }
     StandardStreams.VARIABLES.stream()
         .filter(each -> module.globals().containsKey(each) && global(each).initialiser().isEmpty())

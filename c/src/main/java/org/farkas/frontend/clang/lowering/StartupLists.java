@@ -22,6 +22,7 @@ import static org.bytedeco.llvm.global.LLVM.LLVMGlobalGetValueType;
 import static org.bytedeco.llvm.global.LLVM.LLVMIntegerTypeKind;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsGlobalConstant;
+import static org.bytedeco.llvm.global.LLVM.LLVMIsThreadLocal;
 import static org.bytedeco.llvm.global.LLVM.LLVMMetadataAsValue;
 import static org.bytedeco.llvm.global.LLVM.LLVMPointerTypeInContext;
 import static org.bytedeco.llvm.global.LLVM.LLVMSetInitializer;
@@ -90,7 +91,7 @@ final class StartupLists {
             .filter(each -> !name(each).contains("__farkas_") && !name(each).startsWith("llvm."))
             .toList();
     add(INITIALISERS, initialisers());
-    add(IMMUTABLE, variables.stream().filter(this::isImmutable).toList());
+    add(IMMUTABLE, variables.stream().filter(each -> LLVMIsThreadLocal(each) == 0 && isImmutable(each)).toList());
     add(
         NUMERIC,
         variables.stream().filter(each -> isNumeric(LLVMGlobalGetValueType(each))).toList());
