@@ -88,7 +88,8 @@ public record CppCall(
   /** Its text with these expressions as arguments. */
   public String text(List<String> values) {
     return switch (form) {
-      case FUNCTION, ACCESSOR, POINTER_FUNCTION, OWNER_FUNCTION, HIDDEN -> callee + parenthesised(values);
+      case FUNCTION, ACCESSOR, POINTER_FUNCTION, OWNER_FUNCTION, HIDDEN ->
+          callee + parenthesised(values);
       case METHOD, REFERENCE_METHOD, POINTER_METHOD, OWNER_METHOD ->
           member(values) + parenthesised(values.subList(1, values.size()));
       case ASSIGNMENT -> member(values) + " = " + values.getLast();

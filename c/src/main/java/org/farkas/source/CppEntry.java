@@ -68,7 +68,8 @@ public record CppEntry(
    * @param reference the {@code &} or {@code &&} of its result's type; or empty
    * @param written the names of the data members that it may change
    */
-  public record Effects(boolean returnsValue, String reference, Set<String> written, Observers observers) {}
+  public record Effects(
+      boolean returnsValue, String reference, Set<String> written, Observers observers) {}
 
   /**
    * What the tests of a file can look at. A recording run of the suite finds the values.

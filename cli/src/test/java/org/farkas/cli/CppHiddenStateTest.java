@@ -1,14 +1,14 @@
 package org.farkas.cli;
 
-import java.util.stream.Stream;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Members that are not public: proofs for any of their values, and tests that use them. */
@@ -51,7 +51,9 @@ class CppHiddenStateTest extends CppFixture {
         .filteredOn(each -> each.endsWith(" infeasible"))
         .containsExactlyInAnyOrder("count_ < 5 true infeasible", "x <= count_ true infeasible");
     assertThat(left).noneMatch(each -> each.startsWith("value < 18"));
-    assertThat(tests()).contains("call_protected_Base_onValue(object, ").doesNotContain("_private_");
+    assertThat(tests())
+        .contains("call_protected_Base_onValue(object, ")
+        .doesNotContain("_private_");
     assertCertified();
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }
@@ -71,9 +73,17 @@ class CppHiddenStateTest extends CppFixture {
 
   private List<String> project(String... options) throws IOException {
     Stream<String> fixed =
-        Stream.of("generate", source(HEATER).toString(), "--out=" + results(), "--budget=1s", "--strengthen=off", "--framework=plain", "--format=none");
+        Stream.of(
+            "generate",
+            source(HEATER).toString(),
+            "--out=" + results(),
+            "--budget=1s",
+            "--strengthen=off",
+            "--framework=plain",
+            "--format=none");
     assertThat(farkas(Stream.concat(fixed, Stream.of(options)).toList())).as(said()).isZero();
-    return notCovered(new ObjectMapper().readTree(results().resolve("modules/unit/result.json").toFile()));
+    return notCovered(
+        new ObjectMapper().readTree(results().resolve("modules/unit/result.json").toFile()));
   }
 
   private String tests() throws IOException {

@@ -304,7 +304,9 @@ final class CppCalls {
           case OBJECT ->
               call.form() == CppCall.Form.CONSTRUCTOR || call.form() == CppCall.Form.BRACES
                   ? "%s %s%s;".formatted(type, name, initialiser)
-                  : call.form() == CppCall.Form.VALUE ? expressions.declaration(type, name, call.arguments().getFirst()) : "auto %s = %s;".formatted(name, source);
+                  : call.form() == CppCall.Form.VALUE
+                      ? expressions.declaration(type, name, call.arguments().getFirst())
+                      : "auto %s = %s;".formatted(name, source);
           case REFERENCE -> "%s &%s = %s;".formatted(type, name, source);
           case POINTER, OWNER -> "%s &%s = *%s;".formatted(type, name, source);
         });

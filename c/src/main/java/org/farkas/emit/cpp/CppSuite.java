@@ -178,7 +178,12 @@ public record CppSuite(
     add(ACCESSORS, accessors(texts), out, parts);
     out.append(PlainSpelling.of(shared.functions(), Set.of()));
     for (int i = 0; i < tests.size(); i++) {
-      String text = text(texts.get(i).comments(), start.apply(tests.get(i)), PlainSpelling.of(shared.lines(i), tests.get(i).locals()), end);
+      String text =
+          text(
+              texts.get(i).comments(),
+              start.apply(tests.get(i)),
+              PlainSpelling.of(shared.lines(i), tests.get(i).locals()),
+              end);
       add(SuiteParts.test(tests.get(i).test()), text, out, parts);
     }
     return out.toString();

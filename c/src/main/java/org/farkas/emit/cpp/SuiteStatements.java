@@ -132,7 +132,8 @@ record SuiteStatements(CppScenario test) {
           List.of(
               new CppCheck(only.path().replace(RESULT, test.call), only.kind(), only.expected())));
     }
-    lines.addFirst("auto %s%s = %s;".formatted(test.entry.effects().reference(), RESULT, test.call));
+    lines.addFirst(
+        "auto %s%s = %s;".formatted(test.entry.effects().reference(), RESULT, test.call));
     return lines;
   }
 

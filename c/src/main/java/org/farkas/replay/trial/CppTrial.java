@@ -53,7 +53,11 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
               + "integer-divide-by-zero,pointer-overflow,nonnull-attribute,vla-bound,builtin");
 
   private static final List<String> RECORDER_LINK_FLAGS =
-      Stream.of("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj".split(" ", -1))
+      Stream.of(
+              ("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj time clock clock_gettime"
+                   + " gettimeofday _ZNSt6chrono3_V212system_clock3nowEv"
+                   + " _ZNSt6chrono3_V212steady_clock3nowEv")
+                  .split(" ", -1))
           .map(name -> "-Wl,--wrap=" + name)
           .toList();
 

@@ -113,7 +113,9 @@ public final class FuzzSearch implements Search {
 
   @Override
   public long joinsAfterMillis() {
-    if (task.ledger().undecided().size() >= VERY_MANY_TARGETS || linksMuchCode) {
+    if (task.ledger().undecided().size() >= VERY_MANY_TARGETS
+        || linksMuchCode
+        || confirmer.needsNativeSearch()) {
       return -LEAD_MILLIS;
     }
     boolean promising =
@@ -148,6 +150,9 @@ public final class FuzzSearch implements Search {
    */
   @Override
   public boolean onlyAssists() {
+    if (confirmer.needsNativeSearch()) {
+      return tools != null && isStale(ASSISTING_PATIENCE / 2); // no solver can follow these runs
+    }
     if (essential == null) {
       essential =
           isLarge()
@@ -265,7 +270,10 @@ public final class FuzzSearch implements Search {
     for (Candidate test : tests.subList(sharedTests, tests.size())) {
       ready.inputs().addCallsOf(test.inputs());
       if (ready.inputs().lacksCalls(test.run().stubCalls())) {
-        ready.inputs().addCallsOf(ready.machine().withCalls(test.inputs(), MAX_INSTRUCTIONS));
+        ready
+            .inputs()
+            .addCallsOf(
+                ready.machine().withCalls(test.inputs(), test.run().stubCalls(), MAX_INSTRUCTIONS));
       }
       seeds.add(test.inputs());
     }

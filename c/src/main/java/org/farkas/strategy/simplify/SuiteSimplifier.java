@@ -28,6 +28,8 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.search.confirm.BoundaryMutants;
+import org.farkas.search.confirm.NativeCheck;
+import org.farkas.search.confirm.NativeShrinker;
 import org.farkas.search.confirm.RunComparison;
 import org.farkas.search.shrink.HistoryShrinker;
 import org.farkas.search.shrink.PlainValues;
@@ -167,6 +169,9 @@ public final class SuiteSimplifier {
     if (endless || isOver(before.inputs())) {
       return before;
     }
+    if (before.nativeOnly()) {
+      return new NativeShrinker(task.with(budget), this::relevant).test(before);
+    }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
     Essence essence =
         new Essence(
@@ -217,6 +222,9 @@ public final class SuiteSimplifier {
       return before;
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
+    if (NativeCheck.stopsEarly(old.end(), before.inputs())) {
+      return new NativeShrinker(task.with(budget), this::relevant).finding(before);
+    }
     Essence essence =
         new Essence(old.end(), Optional.empty(), List.of(), old.unfaithful().isEmpty());
     InputVector simpler = shrink(before.inputs(), essence);

@@ -5,11 +5,9 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isVariadic;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -143,7 +141,10 @@ final class EntryPlan {
                 refused(
                     CppTypes.parameters(CppTypes.of(function)).stream()
                         .skip(own.size())
-                        .map(it -> "parameters of type '%s' are not supported".formatted(CppNames.of(it)))
+                        .map(
+                            it ->
+                                "parameters of type '%s' are not supported"
+                                    .formatted(CppNames.of(it)))
                         .findFirst()
                         .orElse("it has only variable arguments")));
   }

@@ -270,9 +270,7 @@ final class HiddenMembers {
           "void %s(%s &object, %svalue)"
               .formatted(function, ownerName, CppTypes.declarable(clang_getUnqualifiedType(given))),
           "class Pointer, Pointer member",
-          (number
-                  ? "%1$s = static_cast<__typeof__(%1$s)>(value);"
-                  : "%s = value;")
+          (number ? "%1$s = static_cast<__typeof__(%1$s)>(value);" : "%s = value;")
               .formatted(target),
           "decltype(&%1$s), &%1$s".formatted(member));
       CppCall call =

@@ -270,14 +270,17 @@ final class ObjectPlan {
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, String owner, Place place) {
-    if ((CppClasses.isUsers(type) || arguments.isReadable(type)) && file.types().read(type).isEmpty()) {
+    if ((CppClasses.isUsers(type) || arguments.isReadable(type))
+        && file.types().read(type).isEmpty()) {
       return recipes.of(type, id, name, owner, place);
     }
     Optional<CppArgument> value =
         file.types().read(type).isPresent()
             ? arguments.of(type, name + "_value", place)
             : signature.attempt(() -> arguments.temporary(type, name + "_value", place));
-    return value.map(each -> holding(CppNames.unqualified(type), each)).or(() -> arguments.foreign(type, id, name, place));
+    return value
+        .map(each -> holding(CppNames.unqualified(type), each))
+        .or(() -> arguments.foreign(type, id, name, place));
   }
 
   /** Null is offered only to code that tests for it; elsewhere it would only yield false alarms. */

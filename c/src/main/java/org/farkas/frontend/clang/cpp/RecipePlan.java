@@ -102,7 +102,8 @@ final class RecipePlan {
                 type,
                 (method, values) -> preparing(type, method.cursor(), self, values))
             .steps(name, place, Set.copyOf(setters.values())));
-    preparation.addAll(new HiddenMembers(file, signature, arguments).assignments(type, self, name, place));
+    preparation.addAll(
+        new HiddenMembers(file, signature, arguments).assignments(type, self, name, place));
     return Optional.of(
         new Recipe(
             found.get().built(),

@@ -88,7 +88,8 @@ public final class Startup {
     }
     if (module.globals().containsKey(ConsoleInput.CLOCK)) {
       variables.add(
-          variable("clock_milliseconds", global(ConsoleInput.CLOCK), Integer.BYTES, Optional.empty()));
+          variable(
+              "clock_milliseconds", global(ConsoleInput.CLOCK), Integer.BYTES, Optional.empty()));
     }
     StandardStreams.VARIABLES.stream()
         .filter(each -> module.globals().containsKey(each) && global(each).initialiser().isEmpty())

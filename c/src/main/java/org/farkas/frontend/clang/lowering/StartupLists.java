@@ -91,7 +91,11 @@ final class StartupLists {
             .filter(each -> !name(each).contains("__farkas_") && !name(each).startsWith("llvm."))
             .toList();
     add(INITIALISERS, initialisers());
-    add(IMMUTABLE, variables.stream().filter(each -> LLVMIsThreadLocal(each) == 0 && isImmutable(each)).toList());
+    add(
+        IMMUTABLE,
+        variables.stream()
+            .filter(each -> LLVMIsThreadLocal(each) == 0 && isImmutable(each))
+            .toList());
     add(
         NUMERIC,
         variables.stream().filter(each -> isNumeric(LLVMGlobalGetValueType(each))).toList());
