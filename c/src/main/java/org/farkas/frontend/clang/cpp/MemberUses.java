@@ -18,6 +18,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
 import static org.bytedeco.llvm.global.clang.CXType_Bool;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
@@ -146,6 +147,7 @@ final class MemberUses {
         ? node.canonicalTypeKind() == CXType_Pointer
             && CppTypes.target(clang_getCanonicalType(node.type())).kind() != CXType_Record
         : node.kind() == CXCursor_DeclRefExpr
+            && node.referenced().kind() == CXCursor_VarDecl
             && clang_Cursor_hasVarDeclGlobalStorage(node.referenced()) == 1
             && !CTypeReader.constant(node.type());
   }
