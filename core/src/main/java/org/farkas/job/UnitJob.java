@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.farkas.base.DebugLog;
@@ -84,19 +85,43 @@ public final class UnitJob {
    * @param measured adds the time and memory used so far, if the report is to show them
    */
   public static Suite run(UnitOutcome searched, UnaryOperator<Report.Effort> measured) {
-    Suite best = attempt(searched, measured);
-    Suite last = best;
+    BiFunction<UnitOutcome, SuitePlan, Suite> tried =
+        (outcome, plan) -> reported(outcome, plan, deliver(outcome, plan), measured);
+    SuitePlan first = searched.plan();
+    Optional<Delivered> draft = searched.draft(first);
+    Suite best;
+    if (draft.isEmpty()) {
+      best = improved(tried.apply(searched, first), tried);
+    } else {
+      Suite chosen =
+          improved(
+              reported(searched, first, draft.get(), measured),
+              (outcome, plan) ->
+                  reported(
+                      outcome,
+                      plan,
+                      outcome.draft(plan).orElseGet(() -> deliver(outcome, plan)),
+                      measured));
+      best = tried.apply(chosen.outcome, chosen.plan);
+      best = chosen.supersedes(best) ? improved(best, tried) : best;
+    }
+    return best.report.criteria().contains(MutationCriterion.NAME)
+        ? withMutants(best, measured)
+        : best;
+  }
+
+  private static Suite improved(Suite first, BiFunction<UnitOutcome, SuitePlan, Suite> attempt) {
+    Suite best = first;
+    Suite last = first;
     for (int round = 0; round < REPLACEMENT_ROUNDS; round++) {
       Optional<UnitOutcome> next = last.replaced();
       if (next.isEmpty()) {
         break;
       }
-      last = attempt(next.get(), measured);
+      last = attempt.apply(next.get(), next.get().plan());
       best = last.supersedes(best) ? last : best;
     }
-    return best.report.criteria().contains(MutationCriterion.NAME)
-        ? withMutants(best, measured)
-        : best;
+    return best;
   }
 
   private static Suite withMutants(Suite suite, UnaryOperator<Report.Effort> measured) {
@@ -123,10 +148,12 @@ public final class UnitJob {
     return new Suite(suite.outcome, suite.plan, suite.delivered, report);
   }
 
-  private static Suite attempt(UnitOutcome outcome, UnaryOperator<Report.Effort> measured) {
+  private static Suite reported(
+      UnitOutcome outcome,
+      SuitePlan plan,
+      Delivered delivered,
+      UnaryOperator<Report.Effort> measured) {
     Subject.Unit unit = outcome.unit();
-    SuitePlan plan = outcome.plan();
-    Delivered delivered = deliver(outcome, plan);
     Ledger ledger = unit.ledger().withExistingTests();
     Report report =
         ReportBuilder.build(

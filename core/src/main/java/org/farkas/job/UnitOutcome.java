@@ -39,6 +39,14 @@ public interface UnitOutcome {
   Delivered deliver(SuitePlan plan);
 
   /**
+   * Says which tests delivery will leave out, as far as that is known without building the suite.
+   * Empty if that would save no time.
+   */
+  default Optional<Delivered> draft(SuitePlan plan) {
+    return Optional.empty();
+  }
+
+  /**
    * Searches for tests to replace those that delivery left out, while the budget lasts.
    *
    * @param leftOut their numbers in this outcome's ledger

@@ -478,6 +478,11 @@ public final class ClangEngine implements UnitEngine {
     return SuiteMutants.write(suites, program, order, options);
   }
 
+  /** See {@link org.farkas.job.UnitOutcome#draft}. */
+  public Optional<Delivered> draft(Supplier<SuiteOrder> order, GenerateOptions options) {
+    return suites.draft(order, options);
+  }
+
   @Override
   public Delivered deliver(Delivery delivery) {
     StoredPaths paths = StoredPaths.asGiven(request);

@@ -1,49 +1,73 @@
 package org.farkas.app.c;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
-import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.observe.Observation;
-import org.farkas.expr.simplify.Simplifications;
-import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.job.Delivered;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /** The suites of a C++ file: for GoogleTest, or plain programs. */
 @NullMarked
-record CppSuiteWriter(ClangEngine engine, CppTrial.Builds builds) implements SuiteWriter {
+final class CppSuiteWriter implements SuiteWriter {
   private static final long MAX_OBSERVED_INSTRUCTIONS = 2_000_000;
 
+  private final ClangEngine engine;
+  private final CppTrial.Builds builds;
+
+  /** Most tests are part of several drafts. */
+  private final Map<InputVector, Observation> observed = new ConcurrentHashMap<>();
+
   CppSuiteWriter(ClangEngine engine, Path scratch) {
-    this(engine, new CppTrial.Builds(scratch));
+    this.engine = engine;
+    this.builds = new CppTrial.Builds(scratch);
   }
 
   @Override
   public TriedSuite write(SuiteOrder order, GenerateOptions options) {
+    return delivery(order, options).deliver();
+  }
+
+  /** A failure shows again when the suite is written. */
+  @Override
+  public Optional<Delivered> draft(Supplier<SuiteOrder> order, GenerateOptions options) {
+    try {
+      return Optional.of(delivery(order.get(), options).draft());
+    } catch (DiagnosticException e) {
+      DebugLog.failure("drafting the suite", e);
+      return Optional.empty();
+    }
+  }
+
+  private CppDelivery delivery(SuiteOrder order, GenerateOptions options) {
     boolean stateful =
         order.functions().stream()
             .anyMatch(each -> !engine.unit(each, options.shapes()).variables().isEmpty());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
     CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.assertsAllCalls());
     return new CppDelivery(
-            engine.program(), order, form, inputs -> observe(inputs, options), builds)
-        .deliver();
+        engine.program(),
+        order,
+        form,
+        inputs -> observed.computeIfAbsent(inputs, this::observe),
+        builds);
   }
 
-  private Observation observe(InputVector inputs, GenerateOptions options) {
-    Program program = engine.program();
-    MachineOptions machine = MachineOptions.DEFAULT.withWrap(options.source().wrap());
-    return new Machine(program.module(), program.source(), Simplifications.newContext(), machine)
-        .observe(inputs, MAX_OBSERVED_INSTRUCTIONS);
+  private Observation observe(InputVector inputs) {
+    return engine.machine().observe(inputs, MAX_OBSERVED_INSTRUCTIONS);
   }
 
   @Override

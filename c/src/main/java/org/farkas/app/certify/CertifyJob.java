@@ -293,7 +293,7 @@ public final class CertifyJob {
 
   private void check(Request request, List<Stored> certificates, Path scratch) {
     user.status("", "reading " + request.source().file());
-    try (UnitEngine engine = engines.open(request.source())) {
+    try (UnitEngine engine = engines.open(withOwnEntries(request.source(), certificates))) {
       Path module = certificates.getFirst().folder().getParent();
       moduleVerdicts.stream()
           .filter(each -> each.folder().equals(module))
@@ -308,6 +308,15 @@ public final class CertifyJob {
                 each.unit(), each.certificate().id(), verdict(engine, each, scratch)));
       }
     }
+  }
+
+  /** Of a C++ file, only the functions with certificates need entries. */
+  private static SourceRequest withOwnEntries(SourceRequest request, List<Stored> certificates) {
+    Set<String> functions = new HashSet<>();
+    certificates.forEach(each -> functions.add(CallSequence.unitOf(each.certificate().function())));
+    return Language.of(request.file()).has(Language.Trait.GENERATED_ENTRIES)
+        ? request.withEntries(request.entries().only(each -> functions.contains(each.name())))
+        : request;
   }
 
   private CertifyResult.Verdict verdict(UnitEngine engine, Stored stored, Path scratch) {

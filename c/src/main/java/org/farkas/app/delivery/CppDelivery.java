@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
+import org.farkas.base.Background;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
 import org.farkas.emit.frameworks.PlainCpp;
@@ -102,14 +103,26 @@ public final class CppDelivery {
                 .toList());
   }
 
-  /** The program. Tests that do not build or pass are left out. */
-  public TriedSuite deliver() {
+  /** The tests that cannot be written, or in which the recording finds undefined behaviour. */
+  public Delivered draft() {
+    recorded(prepared().keySet(), Set.of(), false);
+    return new Delivered(List.of(), tests.remarks(order.plan()), Optional.empty());
+  }
+
+  /** The tests that can be written, with what they need. */
+  private Map<String, Set<String>> prepared() {
     Map<String, Set<String>> needs = writableTests();
     if (!needs.isEmpty()) {
       EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain();
       hidden = trial.hiddenNames(draft, sourceMacros);
       constants = constants.without(Set.copyOf(hidden)::contains);
     }
+    return needs;
+  }
+
+  /** The program. Tests that do not build or pass are left out. */
+  public TriedSuite deliver() {
+    Map<String, Set<String>> needs = prepared();
     // No stub is optional: the constructors of static objects may call it before any test.
     SuiteReduction.Result<Optional<Passing>> reduced =
         new SuiteReduction<>(needs, Set.of(), this::attempt).run();
@@ -156,7 +169,7 @@ public final class CppDelivery {
       }
       CppSuite suite = suite(chosen, omitted, false);
       EmittedFile tried = suite.plain();
-      CppTrial.Result result = trial.of(clang, tried, false);
+      CppTrial.Result result = withClang(suite, tried);
       if (result.problem().isEmpty() && recorded(chosen, omitted, true)) {
         continue;
       }
@@ -233,6 +246,25 @@ public final class CppDelivery {
       weakened |= reason != null && recordings.weaken(test, reason);
     }
     return weakened;
+  }
+
+  /** The trial with g++ runs at the same time, and its result is remembered. */
+  private CppTrial.Result withClang(CppSuite suite, EmittedFile plain) {
+    String clang = trial.clang().toString();
+    if (gcc.isEmpty() || Runtime.getRuntime().availableProcessors() == 1) {
+      return trial.of(clang, plain, false);
+    }
+    String compiler = gcc.get();
+    boolean framework = format.filter(PlainCpp.class::isInstance).isEmpty();
+    EmittedFile next = framework ? suite.googleTest() : plain;
+    try (Background<CppTrial.Result> other =
+        Background.start("trial", () -> trial.of(compiler, next, framework))) {
+      CppTrial.Result result = trial.of(clang, plain, false);
+      if (!result.warnings().isEmpty()) {
+        result.warnings().addAll(other.result().warnings()); // one round silences them all
+      }
+      return result;
+    }
   }
 
   private CppTrial.Result withGcc(EmittedFile plain, CppTrial.Result withClang) {

@@ -1,14 +1,17 @@
 package org.farkas.app.generate;
 
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
 import org.farkas.base.DiagnosticException;
@@ -21,6 +24,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SourceFunction;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +48,7 @@ public final class CSubject implements Subject, AutoCloseable {
       UserInterface user) {
     this.engines = engines;
     this.options = ResumedFlags.apply(options);
-    this.engine = engines.open(this.options.source());
+    this.engine = open();
     this.sections = sections.in(engine.source());
     this.user = user;
   }
@@ -83,10 +87,35 @@ public final class CSubject implements Subject, AutoCloseable {
     if (problem.isPresent()) {
       throw problem.get();
     }
+    if (engine instanceof ClangEngine clang && isCpp(options)) {
+      Set<String> inScope = new HashSet<>();
+      functions.forEach(
+          it -> inScope.addAll(options(it).scope().functions(model(), it, this::callees)));
+      clang.program().mutated().keepOnly(inScope);
+    }
     if (names.isEmpty()) {
       noteHeaderFunctions(functions);
     }
     return functions;
+  }
+
+  /** In C++, {@code --all} needs no entries for headers, unless the file has no function itself. */
+  private UnitEngine open() {
+    SourceRequest request = options.source();
+    if (isCpp(options) && request.entries().units().isEmpty()) {
+      Path file = request.file().normalize();
+      Predicate<FunctionInfo> own = each -> Path.of(each.where().file()).normalize().equals(file);
+      UnitEngine opened = engines.open(request.withEntries(request.entries().only(own)));
+      if (opened.source().functions().stream().anyMatch(own)) {
+        return opened;
+      }
+      opened.close();
+    }
+    return engines.open(request);
+  }
+
+  private static boolean isCpp(GenerateOptions options) {
+    return Language.of(options.file()).has(Language.Trait.GENERATED_ENTRIES);
   }
 
   private void noteHeaderFunctions(List<String> chosen) {

@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.StoredSeeds;
+import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TestedCalls;
 import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.app.search.ReplacementSearch;
@@ -210,8 +212,18 @@ final class TargetsUnit implements UnitOutcome {
 
   @Override
   public Delivered deliver(SuitePlan plan) {
-    return engine.deliver(
-        new UnitEngine.Delivery(unit.function(), options, result, plan, unit.folder()));
+    return engine.deliver(delivery(plan));
+  }
+
+  @Override
+  public Optional<Delivered> draft(SuitePlan plan) {
+    return engine instanceof ClangEngine clang
+        ? clang.draft(() -> SuiteOrder.of(delivery(plan), clang.program()), options)
+        : Optional.empty();
+  }
+
+  private UnitEngine.Delivery delivery(SuitePlan plan) {
+    return new UnitEngine.Delivery(unit.function(), options, result, plan, unit.folder());
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -43,6 +45,7 @@ import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -261,7 +264,15 @@ final class CModule implements Project.Source {
         .allMatch(each -> each.getValue() != project.headerFunctions.contains(each.getKey()));
   }
 
-  private Project.Opened compile(ModuleOptions options, String settings) {
+  /** The answers are kept, because the module may be opened again after it has claimed. */
+  private Predicate<FunctionInfo> claimable() {
+    Predicate<FunctionInfo> now = ModuleFunctions.mayClaim(project, source);
+    Map<String, Boolean> known = new ConcurrentHashMap<>();
+    return function -> known.computeIfAbsent(function.name(), _ -> now.test(function));
+  }
+
+  private Project.Opened compile(ModuleOptions given, String settings) {
+    ModuleOptions options = given.only(claimable());
     // Hashed first, so that an edit during the run is noticed by the next one.
     Map<String, String> before = ModuleState.hashes(List.of(file()), layout.root());
     Optional<LinkedFiles.Opened> opened = linked(options);

@@ -1,9 +1,15 @@
 package org.farkas.app.rerun;
 
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
+import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps the last opened file, because the suites of its functions follow each other. */
@@ -21,6 +27,9 @@ public final class LastEngine implements AutoCloseable {
   /** An engine that stays open until the next call. */
   UnitEngine open(SourceRequest request) {
     Open before = last.orElse(null);
+    if (before != null && isSameCppFile(before.request(), request)) {
+      return withEntries(before, request);
+    }
     if (before != null && before.request().equals(request)) {
       return before.engine();
     }
@@ -34,6 +43,31 @@ public final class LastEngine implements AutoCloseable {
       close();
       last = Optional.of(new Open(request, engines.open(request)));
     }
+    return last.orElseThrow().engine();
+  }
+
+  private static boolean isSameCppFile(SourceRequest one, SourceRequest other) {
+    return Language.of(one.file()).has(Language.Trait.GENERATED_ENTRIES)
+        && one.instrumentsLike(other);
+  }
+
+  /** If a function has no entry yet, all functions of its file or header get one. */
+  private UnitEngine withEntries(Open before, SourceRequest request) {
+    SourceModel source = before.engine().source();
+    Set<String> files =
+        request.entries().units().stream()
+            .flatMap(name -> source.function(name).stream())
+            .filter(each -> !each.callable())
+            .map(each -> each.where().file())
+            .collect(Collectors.toSet());
+    if (files.isEmpty()) {
+      return before.engine();
+    }
+    Predicate<FunctionInfo> wanted =
+        before.request().entries().wanted().or(each -> files.contains(each.where().file()));
+    SourceRequest wider = request.withEntries(request.entries().only(wanted));
+    close();
+    last = Optional.of(new Open(wider, engines.open(wider)));
     return last.orElseThrow().engine();
   }
 

@@ -5,8 +5,10 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
@@ -40,6 +42,8 @@ public final class RunUnits {
   private final ModuleSlicer slicer;
   private final IdentityHashMap<Module, ModuleSlicer> slicers = new IdentityHashMap<>();
 
+  private final Map<String, UnitReach> reaches = new ConcurrentHashMap<>();
+
   public RunUnits(Program program, CallGraph calls) {
     this.program = program;
     this.calls = calls;
@@ -55,6 +59,7 @@ public final class RunUnits {
         .filter(each -> each.defined() && !each.addressTaken())
         .map(FunctionInfo::name)
         .forEach(kept::remove);
+    kept.removeIf(name -> name.startsWith("_Z")); // the bodies of C++ functions
     program.source().sequences().stream()
         .map(FunctionInfo::name)
         .filter(PreparedEntry::isEntry)
@@ -198,7 +203,8 @@ public final class RunUnits {
   }
 
   private UnitReach reach(String function) {
-    return UnitReach.of(function, program.module(), calls, written, source());
+    return reaches.computeIfAbsent(
+        function, _ -> UnitReach.of(function, program.module(), calls, written, source()));
   }
 
   /** The function that calls a unit so often. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.StreamFunctions;
@@ -33,6 +34,9 @@ import org.farkas.testcase.InputObject;
  *     InputObject.EnvironmentVariable#marker markers} of environment variables
  */
 record UnitReach(Set<String> functions, Set<String> variables) {
+  private static final WeakIdentityCache<Function, Set<String>> NAMED =
+      new WeakIdentityCache<>(UnitReach::named);
+
   UnitReach {
     functions = Collections.unmodifiableSet(new LinkedHashSet<>(functions));
     variables = Collections.unmodifiableSet(new LinkedHashSet<>(variables));
@@ -50,7 +54,7 @@ record UnitReach(Set<String> functions, Set<String> variables) {
       Function body = module.functions().get(name);
       if (body != null && !body.declaration()) {
         functions.add(name);
-        named.addAll(named(body));
+        named.addAll(NAMED.get(body));
       }
     }
     Set<String> mutable =

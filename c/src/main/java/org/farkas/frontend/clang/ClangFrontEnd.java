@@ -240,6 +240,7 @@ public final class ClangFrontEnd {
         companions,
         flags.forSuites(),
         flags.preprocessed(),
+        new Program.NativeText(instrumented, flags.preprocessed()),
         tools.clang(),
         bitcodeFiles,
         module,
@@ -253,6 +254,7 @@ public final class ClangFrontEnd {
             new MutatedProgram.Recipe(
                 driver,
                 compilerFlags(flags, model),
+                Optional.empty(),
                 DEFINES,
                 () -> List.of(text.substring(source.instrumented().length())),
                 link.andThen(ModuleLinker.Linked::module)),

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.LibraryModels;
@@ -74,7 +75,15 @@ final class CppFrontEnd {
     Path instrumented = scratch.resolve(stem + ".instrumented.cpp");
     Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
     List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
-    compile(source, instrumented, flags, bitcode);
+    Optional<Preamble> preamble;
+    try {
+      preamble = compile(source, instrumented, flags, bitcode);
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().category() == Category.USER) {
+        driver.check(file, sources.flagsFor(file), true); // the error may be in the source
+      }
+      throw notInstrumented(e);
+    }
     BiFunction<Path, Columns, Startup> link =
         (own, places) -> {
           Module lowered =
@@ -96,6 +105,10 @@ final class CppFrontEnd {
         List.of(),
         sources.flags().forSuites(),
         flags,
+        preamble
+            .filter(each -> !each.hasAssembly())
+            .map(each -> new Program.NativeText(rest(), each.addedTo(flags)))
+            .orElse(new Program.NativeText(instrumented, flags)),
         tools.clang(),
         List.of(bitcode),
         module,
@@ -107,7 +120,12 @@ final class CppFrontEnd {
         new MutatedProgram(
             source.mutated(),
             new MutatedProgram.Recipe(
-                driver, flags, DEFINES, source::entriesForMutants, link.andThen(Startup::module)),
+                driver,
+                flags,
+                preamble,
+                DEFINES,
+                source::entriesForMutants,
+                link.andThen(Startup::module)),
             scratch.resolve(stem + ".mutated.cpp"),
             scratch.resolve(stem + ".mutated" + BitcodeFile.CPP_SUFFIX)));
   }
@@ -140,22 +158,49 @@ final class CppFrontEnd {
     }
   }
 
-  /** An entry, call or stub that clang refuses, for a private type say, is left out. */
-  private void compile(CppSource source, Path instrumented, List<String> flags, Path bitcode)
-      throws IOException {
-    try {
-      do {
-        Files.writeString(instrumented, source.text(), StandardCharsets.ISO_8859_1);
-      } while (!driver.compileOrRepair(instrumented, flags, DEFINES, bitcode, source::dropRefused));
-    } catch (DiagnosticException e) {
-      if (!e.diagnostic().code().equals("compile-error")) {
-        throw e;
+  /**
+   * Compiles the text, with a preamble if that works. An entry, call or stub that clang refuses,
+   * for a private type say, is left out.
+   */
+  private Optional<Preamble> compile(
+      CppSource source, Path instrumented, List<String> flags, Path bitcode) throws IOException {
+    Optional<Preamble> preamble = Preamble.of(source.text(), driver, flags, scratch);
+    while (true) {
+      String text = source.text();
+      Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
+      if (preamble.isPresent()) {
+        Files.writeString(rest(), Preamble.Split.of(text).rest(), StandardCharsets.ISO_8859_1);
       }
-      throw ClangFlags.notForCpp(
-          "the file compiles, but this C++ code cannot be instrumented: %s: %s"
-              .formatted(e.diagnostic().where(), e.diagnostic().message()),
-          "this is a fault of Farkas, not of the source; please report it");
+      try {
+        if (driver.compileOrRepair(
+            preamble.isPresent() ? rest() : instrumented,
+            preamble.map(each -> each.addedTo(flags)).orElse(flags),
+            DEFINES,
+            bitcode,
+            source::dropRefused)) {
+          return preamble;
+        }
+      } catch (DiagnosticException e) {
+        if (preamble.isEmpty() || e.diagnostic().category() == Category.RESOURCES) {
+          throw e;
+        }
+        preamble = Optional.empty();
+      }
     }
+  }
+
+  /** The text that follows the preamble. */
+  private Path rest() {
+    return scratch.resolve("rest.cpp");
+  }
+
+  private static DiagnosticException notInstrumented(DiagnosticException error) {
+    return error.diagnostic().code().equals("compile-error")
+        ? ClangFlags.notForCpp(
+            "the file compiles, but this C++ code cannot be instrumented: %s: %s"
+                .formatted(error.diagnostic().where(), error.diagnostic().message()),
+            "this is a fault of Farkas, not of the source; please report it")
+        : error;
   }
 
   /** The variables that only got storage have no known initial value. */

@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.farkas.base.DebugLog;
@@ -14,6 +16,7 @@ import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
+import org.farkas.ir.MutantSwitch;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,7 @@ public final class MutatedProgram {
   /**
    * How the instrumented text was compiled.
    *
+   * @param preamble serves as long as its headers have no mutants; their marks do no harm
    * @param entries the text that the front end adds behind the user's; each further one replaces it
    *     if it does not compile
    * @param link makes the whole program of the file's bitcode
@@ -30,6 +34,7 @@ public final class MutatedProgram {
   record Recipe(
       ClangDriver driver,
       List<String> flags,
+      Optional<Preamble> preamble,
       List<String> defines,
       Supplier<List<String>> entries,
       BiFunction<Path, Columns, Module> link) {}
@@ -40,6 +45,7 @@ public final class MutatedProgram {
   private final Path bitcode;
   private List<String> entries = List.of();
   private int attempt;
+  private Optional<Preamble> preamble;
   private @Nullable Module module;
 
   MutatedProgram(MutatedText text, Recipe recipe, Path file, Path bitcode) {
@@ -47,9 +53,17 @@ public final class MutatedProgram {
     this.recipe = recipe;
     this.file = file;
     this.bitcode = bitcode;
+    this.preamble = recipe.preamble();
   }
 
-  /** The text with the entries. It lacks the switch's definition. */
+  /** Leaves out the mutants of all other functions, unless the program is built already. */
+  public synchronized void keepOnly(Set<String> functions) {
+    if (module == null) {
+      text.keepOnly(functions);
+    }
+  }
+
+  /** The text with the entries. It lacks the switch's definition, and precompiled headers. */
   public Path file() {
     module();
     return file;
@@ -72,18 +86,32 @@ public final class MutatedProgram {
       Instrumenter.Instrumented written;
       do {
         written = text.write();
-        write(written.text() + entries.get(attempt));
-      } while (!recipe
-          .driver()
-          .compileOrRepair(file, recipe.flags(), recipe.defines(), bitcode, this::repair));
+      } while (!compile(written.text() + entries.get(attempt)));
       module = recipe.link().apply(bitcode, written.columns());
     }
     return module;
   }
 
+  private boolean compile(String all) {
+    Optional<Preamble.Split> split =
+        preamble
+            .map(_ -> Preamble.Split.of(all))
+            .filter(each -> !each.headers().contains(MutantSwitch.FUNCTION));
+    preamble = preamble.filter(_ -> split.isPresent());
+    write(split.map(each -> text.declaration() + each.rest()).orElse(all));
+    List<String> flags = preamble.map(each -> each.addedTo(recipe.flags())).orElse(recipe.flags());
+    return recipe.driver().compileOrRepair(file, flags, recipe.defines(), bitcode, this::repair);
+  }
+
   private boolean repair(String messages) {
     DebugLog.log("some mutants do not compile: %s", messages);
-    return text.dropRefused(messages) || ++attempt < entries.size();
+    if (text.dropRefused(messages) || ++attempt < entries.size()) {
+      return true;
+    }
+    boolean hadPreamble = preamble.isPresent();
+    preamble = Optional.empty();
+    attempt = 0;
+    return hadPreamble;
   }
 
   private void write(String all) {

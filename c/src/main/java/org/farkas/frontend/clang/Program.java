@@ -47,6 +47,7 @@ public record Program(
     List<Companion> companions,
     List<String> clangFlags,
     List<String> instrumentedFlags,
+    NativeText nativeText,
     Path clangExecutable,
     List<Path> bitcodeFiles,
     Module module,
@@ -87,6 +88,9 @@ public record Program(
    */
   public record Companion(
       Path originalFile, Path instrumentedFile, boolean definesMain, Set<String> undefined) {}
+
+  /** What native builds compile: the instrumented text, or its rest after a precompiled part. */
+  public record NativeText(Path file, List<String> flags) {}
 
   /** The words of the user's files, as far as they can still be read. */
   public SourceWords words() {

@@ -76,9 +76,9 @@ public record ReplaySource(
     }
     return new ReplaySource(
         program.source(),
-        program.instrumentedFile(),
+        program.nativeText().file(),
         program.companions().stream().map(Program.Companion::instrumentedFile).toList(),
-        program.instrumentedFlags(),
+        program.nativeText().flags(),
         program.clangExecutable(),
         stubs,
         endingStubs);

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
@@ -55,13 +57,19 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
   private static final List<String> RECORDER_LINK_FLAGS =
       Stream.of(
               ("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj time clock clock_gettime"
-                   + " gettimeofday _ZNSt6chrono3_V212system_clock3nowEv"
-                   + " _ZNSt6chrono3_V212steady_clock3nowEv")
+                      + " gettimeofday _ZNSt6chrono3_V212system_clock3nowEv"
+                      + " _ZNSt6chrono3_V212steady_clock3nowEv")
                   .split(" ", -1))
           .map(name -> "-Wl,--wrap=" + name)
           .toList();
 
   private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: ");
+
+  private static final Pattern SILENCING =
+      Pattern.compile("(?m)^\\n?#pragma GCC diagnostic ignored .*\\n");
+
+  /** The last such line ends the part of a program that its tests do not change. */
+  private static final Pattern INCLUSION = Pattern.compile("(?m)^#(include|pragma pop_macro).*\\n");
 
   /**
    * What a trial says.
@@ -88,6 +96,8 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
   public static final class Builds {
     private final Path scratch;
     private final Map<String, Built> known = new ConcurrentHashMap<>();
+    private final Map<String, Optional<Path>> precompiled = new ConcurrentHashMap<>();
+    private final Map<String, SortedSet<String>> hidden = new ConcurrentHashMap<>();
 
     public Builds(Path scratch) {
       this.scratch = scratch;
@@ -121,8 +131,10 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
    * @param ofSource the macros that the user's files define
    */
   public SortedSet<String> hiddenNames(EmittedFile file, Set<String> ofSource) {
-    return HiddenNames.in(
-        file, command(clang.toString()), ofSource::contains, folder, builds.scratch);
+    List<String> command = command(clang.toString());
+    return builds.hidden.computeIfAbsent(
+        new ContentHash().add(folder.toString()).add(command).add(file.content()).toString(),
+        _ -> HiddenNames.in(file, command, ofSource::contains, folder, builds.scratch));
   }
 
   /** The names of the C library that a source uses without including their headers. */
@@ -175,15 +187,15 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
       boolean googleTest,
       List<String> options,
       List<String> libraries) {
-    String key =
-        new ContentHash()
-            .add(List.of(compiler, folder, flags, options, libraries).toString())
-            .add(file.content())
-            .toString();
-    Built built = builds.known.get(key);
+    String command = List.of(compiler, folder, flags, options, libraries).toString();
+    String exact = new ContentHash().add(command).add(file.content()).toString();
+    // A program that builds without warnings stays the same if more warnings are switched off.
+    String quiet =
+        new ContentHash().add(command).add(SILENCING.matcher(file.content()).replaceAll("")) + "+";
+    Built built = builds.known.getOrDefault(exact, builds.known.get(quiet));
     if (built == null) {
       built = build(compiler, file, googleTest, options, libraries);
-      builds.known.put(key, built);
+      builds.known.put(built.ran() ? quiet : exact, built);
     }
     return built;
   }
@@ -202,8 +214,11 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
       String object = work.resolve("program.o").toString();
       List<String> command = command(compiler);
       command.addAll(options);
-      command.addAll(List.of("-fno-pie", "-c", "-", "-o", object));
-      Path input = Files.writeString(work.resolve("program.cpp"), file.content());
+      command.add("-fno-pie");
+      String text =
+          options.equals(RECORDER_FLAGS) ? precompile(file.content(), command) : file.content();
+      command.addAll(List.of("-c", "-", "-o", object));
+      Path input = Files.writeString(work.resolve("program.cpp"), text);
       ToolRun built = ToolRun.run(command, folder, input, log, NativeBuild.TIMEOUT_MILLIS);
       if (!built.succeeded() || OWN_WARNING.matcher(built.output()).find()) {
         return new Built(built, false, false);
@@ -232,6 +247,31 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(builds.scratch, e);
     }
+  }
+
+  /**
+   * Precompiles the source and its headers, because a recording is repeated for each new test. Adds
+   * the flags for that to a command, and returns the text with empty lines in place of that part.
+   */
+  private String precompile(String text, List<String> command) throws IOException {
+    int end = INCLUSION.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0);
+    String head = text.substring(0, end);
+    String key = new ContentHash().add(folder.toString()).add(command).add(head).toString();
+    Optional<Path> header = builds.precompiled.get(key);
+    if (header == null) {
+      Path work = Files.createTempDirectory(builds.scratch, "head");
+      Path output = work.resolve("head.pch");
+      List<String> own = new ArrayList<>(command);
+      own.addAll(
+          List.of("-fpch-instantiate-templates", "-x", "c++-header", "-", "-o", output.toString()));
+      Path input = Files.writeString(work.resolve("head.h"), head);
+      ToolRun run =
+          ToolRun.run(own, folder, input, work.resolve("output.txt"), NativeBuild.TIMEOUT_MILLIS);
+      header = Optional.of(output).filter(_ -> run.succeeded());
+      builds.precompiled.put(key, header);
+    }
+    header.ifPresent(each -> command.addAll(ClangDriver.including(each)));
+    return header.isEmpty() ? text : head.replaceAll("[^\\n]+", "") + text.substring(end);
   }
 
   private static Result refused(String compiler, String output) {

@@ -95,7 +95,7 @@ final class LibraryAssumptions {
   }
 
   private void called(Function function, String name, Instruction.Call call) {
-    if (userDefines(name)) {
+    if (name.startsWith("__farkas_") || userDefines(name)) {
       return;
     }
     used(name);

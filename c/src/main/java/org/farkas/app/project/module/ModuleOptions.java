@@ -3,6 +3,7 @@ package org.farkas.app.project.module;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
@@ -10,6 +11,7 @@ import org.farkas.app.SourceRequest;
 import org.farkas.criteria.Scope;
 import org.farkas.job.existing.Measurement;
 import org.farkas.model.DecisionModel;
+import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,6 +35,18 @@ public record ModuleOptions(
 
   public ModuleOptions withExisting(Optional<Measurement> measurement, RecordedCalls calls) {
     return new ModuleOptions(general, sections, settings, fixedBudgets, measurement, calls);
+  }
+
+  /** The same with entries only for some C++ functions. */
+  public ModuleOptions only(Predicate<FunctionInfo> functions) {
+    SourceRequest source = general.source();
+    return new ModuleOptions(
+        general.withSource(source.withEntries(source.entries().only(functions))),
+        sections,
+        settings,
+        fixedBudgets,
+        existing,
+        recorded);
   }
 
   /** A function has the criterion and the program of its module. */

@@ -1,6 +1,7 @@
 package org.farkas.app.project.module;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.json.RecordJson;
+import org.farkas.criteria.Target;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UnitJob;
@@ -113,6 +115,7 @@ public final class ModuleRun {
       return Optional.of(result(suite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
+    module.engine.program().mutated().keepOnly(Set.copyOf(module.functions));
     time.forEach(List.of(module.engine), ClangEngine::prepare);
     module.engine.uncontainedNote().ifPresent(module.user::note);
     try {
@@ -125,9 +128,7 @@ public final class ModuleRun {
             .collect(
                 Collectors.partitioningBy(
                     each -> module.helpers.isSearchedThroughCallers(each.name())));
-    long millis =
-        time.takeForPasses(
-            weight, (int) all.stream().filter(each -> each.untried() || each.wanted() > 0).count());
+    long millis = time.takeForPasses(weight, functionsToSearch(all));
     boolean limited = options.totalMillis().isPresent();
     long reserved =
         limited && module.options.general().work().strengthen()
@@ -160,6 +161,21 @@ public final class ModuleRun {
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     time.forEach(all, each -> each.finish(complete));
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
+  }
+
+  /** The default budget also counts the C++ functions that only their callers can search. */
+  private int functionsToSearch(List<FunctionSearch> all) {
+    Set<String> functions = new HashSet<>();
+    for (FunctionSearch each : all) {
+      if (each.untried() || each.wanted() > 0) {
+        functions.add(each.name());
+        each.scopeTargets().stream()
+            .map(Target::function)
+            .filter(name -> !module.isCallable(name))
+            .forEach(functions::add);
+      }
+    }
+    return functions.size();
   }
 
   private UnitJob.Suite suite() {

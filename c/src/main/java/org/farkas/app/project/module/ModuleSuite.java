@@ -123,13 +123,20 @@ final class ModuleSuite implements UnitOutcome {
         && plan.findings().isEmpty()) {
       return new Delivered(List.of(), Map.of(), Optional.empty());
     }
-    Path folder = module.layout.resolve(ProjectLayout.TESTS);
-    SuiteOrder order =
-        SuiteOrder.ofModule(
-            module.name, folder, result, plan, module.engine.program(), module.layout.root());
-    TriedSuite written = module.engine.suite(order, module.options.general());
+    TriedSuite written = module.engine.suite(order(plan), module.options.general());
     build = written.build();
     return written.delivered();
+  }
+
+  @Override
+  public Optional<Delivered> draft(SuitePlan plan) {
+    return module.engine.draft(() -> order(plan), module.options.general());
+  }
+
+  private SuiteOrder order(SuitePlan plan) {
+    Path folder = module.layout.resolve(ProjectLayout.TESTS);
+    return SuiteOrder.ofModule(
+        module.name, folder, result, plan, module.engine.program(), module.layout.root());
   }
 
   /**

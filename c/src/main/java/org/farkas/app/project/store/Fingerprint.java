@@ -8,6 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,8 +44,12 @@ public record Fingerprint(String code, String numbering) {
   /** Through function pointers, each function of a module may reach all the others. */
   private static final WeakIdentityCache<Function, Part> FUNCTIONS =
       new WeakIdentityCache<>(
-          function ->
-              Part.of(IrPrinter.print(function), function.blocks().stream().flatMap(Operands::of)));
+          function -> {
+            Part part =
+                Part.of(
+                    IrPrinter.print(function), function.blocks().stream().flatMap(Operands::of));
+            return function.name().startsWith("_Z") ? part.shortened() : part;
+          });
 
   /** Whole lines of the hashed text, with and without the numbers of marks, and what they name. */
   private record Part(String exact, String unnumbered, List<String> symbols) {
@@ -53,6 +59,16 @@ public record Fingerprint(String code, String numbering) {
           exact,
           MARK.matcher(exact).replaceAll("$1"),
           used.flatMap(Operands::symbolsIn).distinct().toList());
+    }
+
+    /** Hashes in place of the texts, for C++, where each function reaches thousands of others. */
+    Part shortened() {
+      Matcher literals = LITERAL.matcher(unnumbered);
+      String named = literals.results().map(MatchResult::group).collect(Collectors.joining(" "));
+      return new Part(
+          new ContentHash().add(exact) + "\n",
+          new ContentHash().add(literals.replaceAll("")) + " " + named + "\n",
+          symbols);
     }
   }
 

@@ -155,7 +155,7 @@ public final class CppSource {
             observers,
             new IdleAssignments(declarations, text, types, classes),
             entries.cpp());
-    units = new CppUnits(named, file, thrown.all(), original);
+    units = new CppUnits(named, file, thrown.all(), original, entries.wanted());
     variables = new CppVariables(file, original);
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());

@@ -60,13 +60,23 @@ public final class ClangDriver {
     return language;
   }
 
-  /** Compiles the user's file and drops the result: all of the user's errors appear here. */
+  /**
+   * Compiles the user's file and drops the result: all of the user's errors appear here. For C++ it
+   * generates no code, which takes long and fails only for bad assembly and attributes.
+   */
   public void check(Path file, List<String> flags) {
+    check(file, flags, language.equals("c"));
+  }
+
+  /** The same, with or without generating code. */
+  public void check(Path file, List<String> flags, boolean generates) {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", WITH_SMALL_STACK, "sh", clang.toString()));
     command.addAll(flags);
     command.addAll(COMMON);
-    command.addAll(List.of("-O0", "-c", "-emit-llvm", "-o", "/dev/null", "-x", language));
+    command.addAll(
+        generates ? List.of("-c", "-emit-llvm", "-o", "/dev/null") : List.of("-fsyntax-only"));
+    command.addAll(List.of("-O0", "-x", language));
     command.add(argument(file));
     run(command);
   }
@@ -145,6 +155,24 @@ public final class ClangDriver {
     List<String> command = bitcodeCommand(text, flags, defines, output);
     command.add("-ferror-limit=0");
     return run(command, repair);
+  }
+
+  /** Precompiles a C++ header with the templates that it uses. Returns whether it compiles. */
+  public boolean precompile(Path header, List<String> flags, Path output) {
+    List<String> command = new ArrayList<>(List.of(clang.toString()));
+    command.addAll(flags);
+    command.addAll(COMMON);
+    command.addAll(BuildSettings.SEMANTICS_FLAGS);
+    command.addAll(List.of("-fbracket-depth=100000", "-fpch-instantiate-templates"));
+    command.addAll(List.of("-o", output.toString(), "-x", "c++-header", argument(header)));
+    return run(command, _ -> true);
+  }
+
+  /**
+   * The flags that include a precompiled header, also in a build with sanitizers or more macros.
+   */
+  public static List<String> including(Path precompiled) {
+    return List.of("-include-pch", precompiled.toString(), "-Xclang", "-fno-validate-pch");
   }
 
   private List<String> bitcodeCommand(

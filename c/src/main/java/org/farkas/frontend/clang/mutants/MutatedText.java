@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.mutants;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -103,6 +104,16 @@ public final class MutatedText {
         each -> text.substring(each.start(), each.end()),
         instrumenter,
         CPP_SWITCH);
+  }
+
+  /** Leaves out the mutants of all other functions. */
+  public void keepOnly(Set<String> functions) {
+    changes.removeIf(each -> !functions.contains(each.mutant().function()));
+  }
+
+  /** What a text with switches must declare first. */
+  public String declaration() {
+    return declaration;
   }
 
   /** Writes the text, without the entries. */
