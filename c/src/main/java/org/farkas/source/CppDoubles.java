@@ -1,17 +1,58 @@
 package org.farkas.source;
 
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What Farkas defines in place of the rest of a C++ program.
  *
- * @param declarations of fakes and callbacks, by name
- * @param variables the definitions of plain variables that the file only declares, by symbol
+ * @param declarations of fakes, callbacks and other types that stubs need, by name
+ * @param variables the definitions of the variables that the file only declares, by symbol
+ * @param needs the declarations that a stub or variable names, by its symbol
+ * @param mocks by the names of the fakes that they can replace
  */
 @NullMarked
 public record CppDoubles(
-    Map<String, String> declarations, List<CppStub> stubs, Map<String, String> variables) {
-  public static final CppDoubles NONE = new CppDoubles(Map.of(), List.of(), Map.of());
+    Map<String, String> declarations,
+    List<CppStub> stubs,
+    Map<String, String> variables,
+    Map<String, Set<String>> needs,
+    Map<String, CppMock> mocks) {
+  /** Among the needs of a stub, it stands for the virtual table of its class. */
+  public static final String VIRTUAL = "virtual table";
+
+  public static final CppDoubles NONE =
+      new CppDoubles(Map.of(), List.of(), Map.of(), Map.of(), Map.of());
+
+  /** The same with only some stubs and variables. */
+  public CppDoubles retaining(Predicate<CppStub> stub, Predicate<String> variable) {
+    Map<String, String> kept = new LinkedHashMap<>(variables);
+    kept.keySet().removeIf(variable.negate());
+    return new CppDoubles(declarations, stubs.stream().filter(stub).toList(), kept, needs, mocks);
+  }
+
+  /**
+   * The declarations that a program needs: some fakes and callbacks, and all that their stubs, the
+   * other stubs and the variables name. It has the empty name, as the owner of the other stubs.
+   */
+  public Set<String> closure(Set<String> owners) {
+    Set<String> all = new HashSet<>(owners);
+    all.add("");
+    variables.keySet().forEach(each -> all.addAll(needs.getOrDefault(each, Set.of())));
+    int known;
+    do {
+      known = all.size();
+      for (CppStub each : stubs) {
+        if (all.contains(each.owner())) {
+          all.addAll(needs.getOrDefault(each.symbol(), Set.of()));
+        }
+      }
+    } while (all.size() > known);
+    return all;
+  }
 }

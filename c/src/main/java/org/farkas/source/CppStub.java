@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param passed the arguments of the stub of C
  * @param parts what a suite records of the other arguments
  * @param resultType of the stub of C, in C++
- * @param ending the last statement, in which {@code @} stands for the result of the stub of C
+ * @param ending its statements, in which {@code @} stands for the result of the stub of C
  * @param exceptions expressions that it may throw
  * @param incomplete whether the real function may do more than this body, so that no proof may pass
  *     through it
@@ -99,7 +99,7 @@ public record CppStub(
 
   /** Whether it returns nothing, and is neither a constructor nor a destructor. */
   public boolean procedure() {
-    return ending.equals("@;") && !isSpecialMember();
+    return head.matches("(?s).*inline void [^*].*") && !ending.contains("farkas_exit");
   }
 
   /** Whether it is a constructor or a destructor. */
@@ -127,7 +127,7 @@ public record CppStub(
     return symbol() + ".throws";
   }
 
-  /** The last statement, with the expression that calls the stub of C. */
+  /** The statements, with the expression that calls the stub of C. */
   public String ending(String call) {
     return ending.replace("@", call);
   }

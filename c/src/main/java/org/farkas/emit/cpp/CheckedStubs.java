@@ -40,6 +40,11 @@ record CheckedStubs(
     return all || !stub.procedure() || !CppStub.isDebugOutput(stub.symbol(), unit);
   }
 
+  /** Whether a test that checks it checks the number of its calls. */
+  boolean isCounted(CppStub stub) {
+    return isChecked(stub) && isCommand(stub);
+  }
+
   private Optional<Integer> calls(CppStub stub) {
     return plans.made(stub) == 0 ? Optional.of(0) : recording.calls(plans.name(stub));
   }
@@ -47,7 +52,7 @@ record CheckedStubs(
   /** The symbols of the commands that the unit calls. */
   List<String> commands() {
     return plans.called().stream()
-        .filter(each -> isChecked(each) && isCommand(each) && calls(each).orElse(0) > 0)
+        .filter(each -> isCounted(each) && calls(each).orElse(0) > 0)
         .map(CppStub::symbol)
         .toList();
   }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -81,15 +80,35 @@ final class CppPlans {
             .filter(i -> recorded.stream().noneMatch(each -> each.position() == i))
             .mapToObj("(void)a%d; "::formatted)
             .collect(Collectors.joining());
-    return "farkas_stub<%s> *%s;\n%s { %s%s }\n"
-        .formatted(resultType(stub), current(stub), stub.head(), unused, stub.ending(call));
+    return "farkas_stub<%s> *%s;\n%s {%s}\n"
+        .formatted(resultType(stub), current(stub), stub.head(), body(unused, stub, call));
+  }
+
+  /** A body with several statements has a line for each. */
+  private static String body(String unused, CppStub stub, String call) {
+    String ending = stub.ending();
+    List<String> lines = new ArrayList<>(unused.isEmpty() ? List.of() : List.of(unused.strip()));
+    int depth = 0;
+    int start = 0;
+    for (int i = 0; i < ending.length(); i++) {
+      char next = ending.charAt(i);
+      depth += next == '{' || next == '(' ? 1 : next == '}' || next == ')' ? -1 : 0;
+      if (depth == 0 && (next == ';' || ending.startsWith("} ", i)) || i + 1 == ending.length()) {
+        lines.add(ending.substring(start, i + 1).strip().replace("@", call));
+        start = i + 1;
+      }
+    }
+    return lines.size() <= 2
+        ? " " + String.join(" ", lines) + " "
+        : "\n  " + String.join("\n  ", lines) + "\n";
   }
 
   private static String resultType(CppStub stub) {
     return stub.resultType().equals("void") ? "farkas_nothing" : stub.resultType();
   }
 
-  private List<StubCall> planned(String symbol) {
+  /** The calls of a stub of C that the test plans and makes. */
+  List<StubCall> planned(String symbol) {
     int made = test.run().stubCalls().getOrDefault(symbol, 0);
     return test.inputs().stubCalls().stream()
         .filter(each -> each.function().equals(symbol) && each.call() < made)
@@ -118,17 +137,27 @@ final class CppPlans {
                               stub.recordedIndex(parameter),
                               objects.variable(id))));
     }
-    planned(stub.throwing()).forEach(call -> throwing(stub, call).ifPresent(lines::add));
+    thrown(stub)
+        .forEach(
+            (call, exception) ->
+                lines.add("%s.throws(%d, [] { throw %s; });".formatted(name, call, exception)));
     effects.put(stub, lines);
   }
 
-  private Optional<String> throwing(CppStub stub, StubCall call) {
-    int choice = (int) test.inputs().values().get(call.result().orElseThrow()).bits(0, Byte.SIZE);
-    return Optional.of(choice)
-        .filter(_ -> choice >= 1 && choice <= stub.exceptions().size())
-        .map(
-            _ ->
-                "%s.throws(%d, [] { throw %s; });"
-                    .formatted(name(stub), call.call(), stub.exceptions().get(choice - 1)));
+  /** The expressions that a stub throws, by the numbers of the calls. */
+  Map<Integer, String> thrown(CppStub stub) {
+    Map<Integer, String> thrown = new LinkedHashMap<>();
+    for (StubCall call : planned(stub.throwing())) {
+      int choice = (int) test.inputs().values().get(call.result().orElseThrow()).bits(0, Byte.SIZE);
+      if (choice >= 1 && choice <= stub.exceptions().size()) {
+        thrown.put(call.call(), stub.exceptions().get(choice - 1));
+      }
+    }
+    return thrown;
+  }
+
+  /** How many elements an object of the test has. */
+  long elements(int id) {
+    return test.inputs().object(id).count();
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.source.CppDoubles;
+import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,6 +42,7 @@ public record CppSuite(
   /** The part of a suite that lets tests read private members. */
   public static final String ACCESSORS = "accessors";
 
+  private static final String MOCK_HEADER = "#include <gmock/gmock.h>\n";
   private static final String WAIT = "#include <sys/wait.h>\n";
 
   /** The files that define what only some suites use. */
@@ -48,6 +51,7 @@ public record CppSuite(
           "EXPECT_ELEMENTS", "elements.cpp",
           "EXPECT_THROW_MESSAGE", "message.cpp",
           "FARKAS_FILL", "fill.cpp",
+          "FarkasPointsTo", "points_to.cpp",
           "FARKAS_PRIVATE", "private.cpp",
           "farkas_ignore_leaks", "leaks.cpp");
 
@@ -85,9 +89,11 @@ public record CppSuite(
   /** The program without a framework. */
   public EmittedFile plain() {
     Map<String, String> parts = new HashMap<>();
-    String bodies = bodies(test -> "static void %s() {".formatted(name(test)), "}", parts);
-    StringBuilder out = head("", WAIT, resource("plain.cpp") + helpersOf(bodies), parts);
-    out.append(bodies).append(startOfMain());
+    Bodies bodies =
+        bodies(test -> "static void %s() {".formatted(name(test)), "}", Map.of(), parts);
+    StringBuilder out =
+        head("", WAIT, resource("plain.cpp") + helpersOf(bodies.text()), bodies.doubles(), parts);
+    out.append(bodies.text()).append(startOfMain());
     out.append("  int failed = 0;\n  std::printf(\"1..%d\\n\");\n".formatted(tests.size()));
     int number = 1;
     for (CppTestBody test : tests) {
@@ -102,23 +108,56 @@ public record CppSuite(
         : "\nint farkas_main() __asm__(\"main\");\nint farkas_main() {\n";
   }
 
-  /** The program for GoogleTest. */
+  /** The program for GoogleTest, without gMock. */
   public EmittedFile googleTest() {
+    return googleTest(false);
+  }
+
+  /** Whether a program needs gMock. */
+  public static boolean hasMocks(EmittedFile program) {
+    return program.content().contains(MOCK_HEADER);
+  }
+
+  /**
+   * The program for GoogleTest.
+   *
+   * @param mocks whether fakes are mocks of gMock where that is possible
+   */
+  public EmittedFile googleTest(boolean mocks) {
     boolean alone = subject.stateful();
     Map<String, String> parts = new HashMap<>();
-    String bodies =
+    Bodies bodies =
         bodies(
             test ->
                 "TEST(%s, %s) {%s"
                     .formatted(
                         test.function().name(), name(test), alone ? " farkas_alone([] {" : ""),
             alone ? "}); }" : "}",
+            mocks ? availableMocks() : Map.of(),
             parts);
-    String helpers = (alone ? resource("googletest.cpp") : "") + helpersOf(bodies);
-    return file(
-        head(" -lgtest_main -lgtest -pthread", "#include <gtest/gtest.h>\n", helpers, parts)
-            .append(bodies),
-        parts);
+    String helpers = (alone ? resource("googletest.cpp") : "") + helpersOf(bodies.text());
+    boolean mocked = !bodies.mocks().isEmpty();
+    StringBuilder out =
+        head(
+            (mocked ? " -lgmock" : "") + " -lgtest_main -lgtest -pthread",
+            (mocked ? MOCK_HEADER : "") + "#include <gtest/gtest.h>\n",
+            helpers,
+            bodies.doubles(),
+            parts);
+    if (mocked) {
+      out.append("\nusing testing::_;\nusing testing::NiceMock;\nusing testing::Return;\n");
+      bodies.mocks().forEach(each -> out.append('\n').append(each.declaration()));
+    }
+    return file(out.append(bodies.text()), parts);
+  }
+
+  /** A fake that stubs build stays one, because tests do not have its objects. */
+  private Map<String, CppMock> availableMocks() {
+    Map<String, CppMock> mocks = new HashMap<>(doubles.mocks());
+    Stream.concat(
+            doubles.stubs().stream().map(CppStub::symbol), doubles.variables().keySet().stream())
+        .forEach(each -> mocks.keySet().removeAll(doubles.needs().getOrDefault(each, Set.of())));
+    return mocks;
   }
 
   /**
@@ -134,7 +173,9 @@ public record CppSuite(
             + resource("fill.cpp")
             + resource("private.cpp")
             + resource("recorder.cpp");
-    StringBuilder out = head("", WAIT, helpers, parts);
+    Set<String> used = new HashSet<>();
+    tests.forEach(each -> used.addAll(each.doubles()));
+    StringBuilder out = head("", WAIT, helpers, used, parts);
     if (withClasses) {
       out.append(RecorderText.members(tests.getFirst().observers(), refused, parts));
     }
@@ -155,9 +196,18 @@ public record CppSuite(
     return file(out.append(runs).append("  _exit(0);\n}\n"), parts);
   }
 
-  /** The tests, after the functions that they share. */
-  private String bodies(
-      Function<CppTestBody, String> start, String end, Map<String, String> parts) {
+  /**
+   * The tests, after the functions that they share.
+   *
+   * @param doubles the fakes and callbacks that they name
+   */
+  private record Bodies(String text, Set<String> doubles, List<CppMock> mocks) {}
+
+  private Bodies bodies(
+      Function<CppTestBody, String> start,
+      String end,
+      Map<String, CppMock> mocks,
+      Map<String, String> parts) {
     Map<String, Set<String>> watched =
         tests.stream()
             .collect(
@@ -166,7 +216,9 @@ public record CppSuite(
                     Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
     List<SuiteStatements.Text> texts =
         tests.stream()
-            .map(each -> each.forSuite(watched.getOrDefault(each.function().name(), Set.of())))
+            .map(
+                each ->
+                    each.forSuite(watched.getOrDefault(each.function().name(), Set.of()), mocks))
             .toList();
     SharedAssignments shared =
         new SharedAssignments(
@@ -177,6 +229,8 @@ public record CppSuite(
     StringBuilder out = new StringBuilder();
     add(ACCESSORS, accessors(texts), out, parts);
     out.append(PlainSpelling.of(shared.functions(), Set.of()));
+    Set<String> used = new HashSet<>();
+    Set<String> mocked = new TreeSet<>();
     for (int i = 0; i < tests.size(); i++) {
       String text =
           text(
@@ -185,8 +239,11 @@ public record CppSuite(
               PlainSpelling.of(shared.lines(i), tests.get(i).locals()),
               end);
       add(SuiteParts.test(tests.get(i).test()), text, out, parts);
+      Set<String> own = texts.get(i).mocked();
+      tests.get(i).doubles().stream().filter(each -> !own.contains(each)).forEach(used::add);
+      mocked.addAll(own);
     }
-    return out.toString();
+    return new Bodies(out.toString(), used, mocked.stream().map(mocks::get).toList());
   }
 
   /** The definitions that the tests need to read private members. */
@@ -233,9 +290,12 @@ public record CppSuite(
 
   /** The helpers precede the source, so that its macros cannot change them. */
   private StringBuilder head(
-      String libraries, String includes, String helpers, Map<String, String> parts) {
-    Set<String> used = new HashSet<>(Set.of(""));
-    tests.forEach(each -> used.addAll(each.doubles()));
+      String libraries,
+      String includes,
+      String helpers,
+      Set<String> named,
+      Map<String, String> parts) {
+    Set<String> used = doubles.closure(named);
     List<CppStub> stubs = doubles.stubs().stream().filter(it -> used.contains(it.owner())).toList();
     StringBuilder out = new StringBuilder(usage(libraries));
     String input =
@@ -257,10 +317,10 @@ public record CppSuite(
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each.stripLeading()));
     out.append('\n').append(source());
-    doubles.variables().forEach((name, text) -> add(SuiteParts.variable(name), text, out, parts));
     doubles.declarations().entrySet().stream()
         .filter(each -> used.contains(each.getKey()))
         .forEach(each -> add(SuiteParts.fake(each.getKey()), each.getValue(), out, parts));
+    doubles.variables().forEach((name, text) -> add(SuiteParts.variable(name), text, out, parts));
     if (helpers.contains("farkas_recorder")) {
       out.append(
           "#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n");

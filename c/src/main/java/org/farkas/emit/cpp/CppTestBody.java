@@ -2,6 +2,7 @@ package org.farkas.emit.cpp;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ import org.farkas.emit.request.SuiteParts;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -127,8 +129,8 @@ public final class CppTestBody {
   }
 
   /** Its text in a suite, given the {@link #effects} of all tests of its function. */
-  SuiteStatements.Text forSuite(Set<String> watched) {
-    SuiteStatements.Text text = new SuiteStatements(scenario.orElseThrow()).text(watched);
+  SuiteStatements.Text forSuite(Set<String> watched, Map<String, CppMock> mocks) {
+    SuiteStatements.Text text = new SuiteStatements(scenario.orElseThrow()).text(watched, mocks);
     return new SuiteStatements.Text(
         withInputs(text.lines()),
         Stream.of(
@@ -136,7 +138,8 @@ public final class CppTestBody {
                 privateAccess ? List.of(PRIVATE_ACCESS) : List.<String>of(),
                 text.comments())
             .flatMap(List::stream)
-            .toList());
+            .toList(),
+        text.mocked());
   }
 
   private List<String> withInputs(List<String> lines) {

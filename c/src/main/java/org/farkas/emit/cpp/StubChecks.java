@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record StubChecks(
     CppStub stub, String name, EmissionTest test, CppObjects objects, CppValues values) {
-  private static final String ANY = "FARKAS_ANY";
+  static final String ANY = "FARKAS_ANY";
   private static final int MOST_QUERIES = 4;
   private static final int MOST_ELEMENTS = 32;
   private static final int MOST_READ_CALLS = 16;
@@ -46,6 +46,24 @@ record StubChecks(
       }
     }
     return lines;
+  }
+
+  /** Whether all characters that it records end with a NUL. */
+  boolean readsOnlyTerminatedTexts() {
+    for (ObservedCall call : test.callsOf(stub.symbol())) {
+      for (int i = 0; i < stub.passed().size(); i++) {
+        ObservedCall.Contents contents = call.pointees().get(i);
+        if (contents != null
+            && stub.passed().get(i).type() instanceof CType.Pointer pointer
+            && pointer.pointee() instanceof CType.Int it
+            && it.spelling().equals("char")
+            && readable(call, i) > 0
+            && contents.stringLength(0).isEmpty()) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** The number of elements that an argument certainly points to, and that mean something. */
@@ -107,7 +125,8 @@ record StubChecks(
         .toList();
   }
 
-  private List<List<String>> arguments(CppRecording recording) {
+  /** For each of the first calls, what each recorded part is expected to be. */
+  List<List<String>> arguments(CppRecording recording) {
     List<List<Optional<CppRecording.Argument>>> calls = recording.arguments(name);
     List<CppStub.Part> parts = stub.recorded();
     int earlier = recording.earlierCalls(name);

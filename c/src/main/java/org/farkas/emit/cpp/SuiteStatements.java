@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.source.CppCall;
+import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,15 +29,17 @@ record SuiteStatements(CppScenario test) {
    * The statements for a suite.
    *
    * @param comments about what the test asserts
+   * @param mocked the fakes that mocks replace
    */
-  record Text(List<String> lines, List<String> comments) {}
+  record Text(List<String> lines, List<String> comments, Set<String> mocked) {}
 
   /**
    * The statements for a suite.
    *
    * @param watched the {@link CppScenario#effects} of all tests of the function
+   * @param available the mocks that may replace fakes
    */
-  Text text(Set<String> watched) {
+  Text text(Set<String> watched, Map<String, CppMock> available) {
     List<CppCheck> result = resultChecks();
     List<CppCheck> state =
         test.objectChecks.checks(
@@ -47,6 +50,10 @@ record SuiteStatements(CppScenario test) {
         test.entry.instances().stream().allMatch(it -> test.calls.variable(it).isEmpty());
     Map<CppStub, List<String>> stubs =
         test.checkedStubs.of(test.context.stubs(), watched, alone || test.context.allCalls());
+    // Nothing can call a fake or callback that the test does not have.
+    stubs
+        .keySet()
+        .removeIf(it -> !it.owner().isEmpty() && test.doubles().noneMatch(it.owner()::equals));
     if (result.isEmpty()
         && state.isEmpty()
         && after.isEmpty()
@@ -57,6 +64,9 @@ record SuiteStatements(CppScenario test) {
     }
     boolean compares =
         !result.isEmpty() || !state.isEmpty() || !after.isEmpty() || test.calls.ended();
+    boolean checksCalls = !stubs.isEmpty();
+    MockedFakes mocks = new MockedFakes(test, available, stubs.keySet());
+    stubs.keySet().removeIf(mocks::replaces);
     List<String> ofCalls = stubs.values().stream().flatMap(List::stream).toList();
     Map<String, String> releases = new LinkedHashMap<>(test.recording.releases());
     test.changes.pointers().stream()
@@ -64,11 +74,15 @@ record SuiteStatements(CppScenario test) {
         .forEach(it -> after.add(releases.remove(it)));
 
     boolean separates = stubs.keySet().stream().anyMatch(test.checkedStubs::isCalledBefore);
-    List<String> scope = test.setUp(separates ? List.of(CppScenario.END_OF_SET_UP) : List.of());
+    List<String> beforeUnit = new ArrayList<>(mocks.beforeUnit());
+    beforeUnit.addAll(separates ? List.of(CppScenario.END_OF_SET_UP) : List.of());
+    List<String> scope = test.setUp(beforeUnit);
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
+    scope.addAll(mocks.afterUnit());
     (test.checksCallsLast() ? after : scope).addAll(ofCalls);
     scope.addAll(CppCheck.statements(state));
     scope.addAll(releases.values());
+    scope = mocks.applied(scope);
 
     List<String> lines = new ArrayList<>();
     if (test.recording.leaks() > 0) {
@@ -77,7 +91,7 @@ record SuiteStatements(CppScenario test) {
               + " cannot free");
     }
     for (CppStub stub : test.context.stubs()) {
-      if (test.plans.isPlanned(stub) || stubs.containsKey(stub)) {
+      if ((test.plans.isPlanned(stub) && !mocks.replaces(stub)) || stubs.containsKey(stub)) {
         lines.addAll(
             test.plan(
                 stub,
@@ -94,7 +108,7 @@ record SuiteStatements(CppScenario test) {
       lines.add("}");
     }
     lines.addAll(after);
-    return new Text(lines, compares ? List.of() : List.of(excuse(!ofCalls.isEmpty())));
+    return new Text(lines, compares ? List.of() : List.of(excuse(checksCalls)), mocks.fakes());
   }
 
   private static String excuse(boolean checksCalls) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.farkas.base.DebugLog;
 import org.farkas.exec.memory.Contents;
 import org.farkas.exec.memory.Memory;
 import org.farkas.exec.memory.MemoryObject;
@@ -18,6 +19,7 @@ import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.ir.Value;
+import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
@@ -43,7 +45,11 @@ public final class StaticImage {
     this.globals = new LinkedHashMap<>(x.program.module().globals());
   }
 
-  /** The variables after a call; empty unless it returns and nothing outside had a part in it. */
+  /**
+   * The variables after a call; empty unless it returns and nothing outside had a part in it. The
+   * stubs of C++ return zeros, as they do before a test, so the caller must not trust their
+   * effects.
+   */
   public static Optional<SequencedMap<String, Global>> after(
       Module module, SourceModel source, String function) {
     Machine machine =
@@ -56,10 +62,15 @@ public final class StaticImage {
                 List.of(),
                 List.of(),
                 List.of()));
+    StepResult result = machine.run(state, MAX_INSTRUCTIONS);
     boolean returned =
-        machine.run(state, MAX_INSTRUCTIONS) instanceof StepResult.Ended ended
-            && ended.end() instanceof PathEnd.Returned;
-    return returned && state.inputState().callCounts().isEmpty()
+        result instanceof StepResult.Ended ended && ended.end() instanceof PathEnd.Returned;
+    if (!returned) {
+      DebugLog.log("the initialiser %s does not return: %s", function, result);
+    }
+    return returned
+            && state.inputState().callCounts().keySet().stream()
+                .allMatch(each -> each.startsWith(CppStub.PREFIX))
         ? new StaticImage(machine.execution(), state.memory()).read()
         : Optional.empty();
   }
@@ -69,6 +80,9 @@ public final class StaticImage {
       if (memory.find(object) == null) {
         continue; // freed; it stays, unused
       }
+      if (x.program.errorNumber().equals(Optional.of(object))) {
+        continue; // every call starts with an unknown errno
+      }
       if (!Objects.equals(memory.find(object), x.program.initial().find(object))) {
         pending.add(object);
       }
@@ -77,6 +91,7 @@ public final class StaticImage {
       MemoryObject object = pending.remove();
       Optional<Global.Initialiser> contents = contents(object);
       if (contents.isEmpty()) {
+        DebugLog.log("an initialiser leaves %s with unknown contents", object.name());
         return Optional.empty();
       }
       String name = blocks.getOrDefault(object, object.name());

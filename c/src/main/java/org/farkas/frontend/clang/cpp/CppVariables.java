@@ -2,34 +2,55 @@ package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXTLS_None;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isPODType;
 
 import java.lang.foreign.Linker;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.source.CType;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
 
 /** The variables of a C++ file that are inputs, and the definitions of those of other files. */
 @NullMarked
 final class CppVariables {
+  /** The file's own objects may use it in their constructors. */
+  private static final String FIRST = " __attribute__((init_priority(101)))";
+
   private final Map<String, VariableInfo> variables = new LinkedHashMap<>();
   private final Map<String, String> storage = new LinkedHashMap<>();
+  private final Map<String, Set<String>> needs = new HashMap<>();
 
-  CppVariables(CppFile file, OriginalText original) {
-    file.declarations().variables().forEach(each -> addVariable(each, file, original));
+  /**
+   * Reads the variables of a file.
+   *
+   * @param linked whether another file of the program defines one
+   */
+  CppVariables(CppFile file, OriginalText original, Predicate<AstNode> linked) {
+    file.declarations().variables().stream()
+        .filter(each -> !CppDeclarations.templated(each) && !linked.test(each))
+        .filter(each -> clang_getCursorTLSKind(each.cursor()) == CXTLS_None)
+        .forEach(each -> add(each, file, original));
   }
 
   List<VariableInfo> inputs() {
@@ -41,6 +62,11 @@ final class CppVariables {
     return storage;
   }
 
+  /** By symbol, the fakes that those definitions name. */
+  Map<String, Set<String>> needs() {
+    return needs;
+  }
+
   /** Leaves out a definition that the compiler has refused. Returns whether there was one. */
   boolean drop(String symbol) {
     if (storage.remove(symbol) == null) {
@@ -50,57 +76,92 @@ final class CppVariables {
     return true;
   }
 
-  /** A variable that the file only declares gets storage, unless it needs a constructor. */
-  private void addVariable(AstNode node, CppFile file, OriginalText original) {
+  private void add(AstNode node, CppFile file, OriginalText original) {
     CXCursor cursor = node.cursor();
+    CXType type = CppTypes.of(cursor);
+    String name = CppNames.qualified(cursor);
+    String symbol = CppDeclarations.symbol(node);
     boolean foreign =
         clang_Cursor_isNull(clang_getCursorDefinition(cursor)) != 0
             && file.stubs().isMentioned(node)
             && Linker.nativeLinker().defaultLookup().find(node.spelling()).isEmpty();
-    if (foreign || clang_isCursorDefinition(cursor) != 0) {
-      input(node, file.types(), original).ifPresent(each -> variables.put(each.irName(), each));
+    boolean settable = CppNames.isPublic(cursor) && !CTypeReader.constant(type);
+    Optional<CType> plain = file.types().read(type);
+    if (settable && (foreign || clang_isCursorDefinition(cursor) != 0)) {
+      plain.ifPresent(each -> variables.put(symbol, input(name, node, each, original)));
     }
-    if (foreign
-        && isSettable(node)
-        && clang_isPODType(node.type()) != 0
-        && clang_Type_getSizeOf(node.type()) > 0) {
-      storage.put(
-          CppDeclarations.symbol(node),
-          "__typeof__(%1$s) %1$s = {};\n".formatted(CppNames.qualified(cursor)));
+    if (!foreign || clang_Type_getSizeOf(type) <= 0 || storage.containsKey(symbol)) {
+      return;
+    }
+    if (file.options().firstEdition() || (settable && plain.isPresent())) {
+      if (settable && (plain.isPresent() || clang_isPODType(type) != 0)) {
+        storage.put(symbol, "__typeof__(%1$s) %1$s = {};\n".formatted(name));
+      }
+    } else if (file.stubs().context().hasInitialiser(node)) {
+      storage.put(symbol, "decltype(%1$s) %1$s;\n".formatted(name));
+    } else if (plain.isPresent() || CTypeReader.constant(type)) {
+      // Under this name the variable is not constant, so no compiler takes its value for the real
+      // one.
+      String alias = file.stubs().fresh("farkas_" + CppNames.identifier(name));
+      String declarator =
+          "%s%s __asm__(\"%s\")"
+              .formatted(CppTypes.declarable(clang_getUnqualifiedType(type)), alias, symbol);
+      plain.ifPresent(each -> variables.put(symbol, input(alias, node, each, original)));
+      define(node, declarator, Optional.empty(), file.stubs());
+    } else {
+      CXCursor scope = clang_getCursorSemanticParent(cursor);
+      define(
+          node,
+          "decltype(%1$s) %1$s".formatted(name),
+          Optional.of(scope).filter(it -> CppNames.isClass(it.kind())).map(CppTypes::of),
+          file.stubs());
     }
   }
 
-  private static boolean isSettable(AstNode variable) {
-    return !CppDeclarations.templated(variable)
-        && CppNames.isPublic(variable.cursor())
-        && !CTypeReader.constant(variable.type())
-        && clang_getCursorTLSKind(variable.cursor()) == CXTLS_None;
+  /** Adds a definition with zeros, or with an object that is built from zeros. */
+  private void define(AstNode node, String declarator, Optional<CXType> scope, StubPlan plan) {
+    CXType type = CppTypes.of(node.cursor());
+    StubContext file = plan.context();
+    StubValues zeros = new StubValues(plan, scope, Optional.empty());
+    boolean object =
+        CppTypes.isReference(type)
+            || ((type.kind() == CXType_Pointer || CppTypes.isOwner(type))
+                && file.types().read(type).isEmpty()
+                && file.seen().names(node.spelling())
+                && !file.seen().testsForNull(type));
+    Optional<String> initialiser;
+    if (object) {
+      initialiser = zeros.nonNull(type, "").map(" = "::concat);
+    } else if (type.kind() != CXType_Record || clang_isPODType(type) != 0) {
+      initialiser = Optional.of(" = {}");
+    } else if (CppClasses.isUsers(type)) {
+      initialiser =
+          zeros
+              .objects()
+              .direct(type, "")
+              .map(it -> FIRST + "{" + String.join(", ", it.arguments()) + "}");
+    } else {
+      initialiser = Optional.of(FIRST + "{}");
+    }
+    String symbol = CppDeclarations.symbol(node);
+    initialiser.ifPresent(each -> storage.put(symbol, declarator + each + ";\n"));
+    needs.put(symbol, zeros.needs());
   }
 
-  /** The variable, if tests can set it. */
-  private static Optional<VariableInfo> input(
-      AstNode node, PlainTypes types, OriginalText original) {
+  private static VariableInfo input(String name, AstNode node, CType type, OriginalText original) {
     CXCursor cursor = node.cursor();
-    if (!isSettable(node)) {
-      return Optional.empty();
-    }
-    boolean local = clang_getCursorLinkage(cursor) != CXLinkage_External;
-    return types
-        .read(node.type())
-        .map(
-            type ->
-                new VariableInfo(
-                    CppNames.qualified(cursor),
-                    CppDeclarations.symbol(node),
-                    type,
-                    false,
-                    true,
-                    false,
-                    local,
-                    clang_isCursorDefinition(cursor) != 0,
-                    false,
-                    false,
-                    Optional.empty(),
-                    original.whereNamed(node)));
+    return new VariableInfo(
+        name,
+        CppDeclarations.symbol(node),
+        type,
+        false,
+        true,
+        false,
+        clang_getCursorLinkage(cursor) != CXLinkage_External,
+        clang_isCursorDefinition(cursor) != 0,
+        false,
+        false,
+        Optional.empty(),
+        original.whereNamed(node));
   }
 }

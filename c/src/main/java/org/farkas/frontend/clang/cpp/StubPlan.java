@@ -1,29 +1,15 @@
 package org.farkas.frontend.clang.cpp;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_ExceptionSpecificationKind_BasicNoexcept;
-import static org.bytedeco.llvm.global.clang.CXCursor_ExceptionSpecificationKind_DynamicNone;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isInlineNamespace;
-import static org.bytedeco.llvm.global.clang.clang_getCursorExceptionSpecificationType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
-import static org.bytedeco.llvm.global.clang.clang_getResultType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
-import static org.bytedeco.llvm.global.clang.clang_isAttribute;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
-import static org.bytedeco.llvm.global.clang.clang_isFunctionTypeVariadic;
 
 import java.lang.foreign.Linker;
 import java.util.ArrayList;
@@ -34,15 +20,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
-import org.farkas.base.SourceSpan;
+import org.farkas.base.ContentHash;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
+import org.farkas.source.CppDoubles;
+import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -54,63 +44,55 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StubPlan {
   private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
-  private static final Pattern NO_RETURN = Pattern.compile("(?i)noreturn");
+  private static final int HASH_DIGITS = 6;
 
+  private final StubContext file;
   private final PlainTypes types;
   private final CppClasses classes;
-  private final String text;
-  private final Set<String> usedFields;
-  private final Optional<List<String>> caught;
-  private final boolean guarded;
   private final Map<String, Integer> mentions = new HashMap<>();
+  private final Map<String, Set<String>> namesakes = new HashMap<>();
   private final Set<String> names = new HashSet<>();
   private final Map<String, String> fakes = new HashMap<>();
   private final Map<String, CppStub> callbacks = new HashMap<>();
   private final Map<String, String> declarations = new LinkedHashMap<>();
-  private final Map<CppStub, FunctionInfo> stubs = new LinkedHashMap<>();
-
-  /** A function as far as a stub depends on it; a callback has no declaration. */
-  record Shape(String name, CXType type, Optional<AstNode> declaration) {
-    boolean is(int kind) {
-      return declaration.filter(each -> each.kind() == kind).isPresent();
-    }
-  }
+  private final Map<String, CppMock> mocks = new HashMap<>();
+  private final Map<String, List<Variant>> stubs = new LinkedHashMap<>();
 
   /**
-   * Starts without stubs.
+   * One definition of a stub.
    *
-   * @param text the preprocessed file
-   * @param usedFields the names of the data members that the file's functions mention
-   * @param caught expressions that the file's handlers catch; empty if it has no handler
-   * @param guarded whether an exception would run a destructor of the file
+   * @param ofC the stub of C that it calls
+   * @param needs the declarations that it names
    */
-  StubPlan(
-      PlainTypes types,
-      CppClasses classes,
-      String text,
-      Set<String> usedFields,
-      Optional<List<String>> caught,
-      boolean guarded) {
-    this.guarded = guarded;
-    this.types = types;
-    this.classes = classes;
-    this.text = text;
-    this.usedFields = usedFields;
-    this.caught = caught;
+  record Variant(CppStub stub, FunctionInfo ofC, Set<String> needs) {}
+
+  StubPlan(StubContext file) {
+    this.file = file;
+    this.types = file.types();
+    this.classes = file.classes();
     IDENTIFIER
-        .matcher(text)
+        .matcher(file.text())
         .results()
         .forEach(each -> mentions.merge(each.group(), 1, Integer::sum));
   }
 
-  /** The stubs, each with the stub of C that it calls. */
-  Map<CppStub, FunctionInfo> stubs() {
+  StubContext context() {
+    return file;
+  }
+
+  /** By symbol, the variants of each stub. The first one that compiles is used. */
+  Map<String, List<Variant>> variants() {
     return stubs;
   }
 
-  /** Of fakes and callbacks, by name. */
+  /** Of fakes, callbacks and other types that stubs need, by name. */
   Map<String, String> declarations() {
     return declarations;
+  }
+
+  /** By the names of the fakes that they can replace. */
+  Map<String, CppMock> mocks() {
+    return mocks;
   }
 
   /** Whether anything but its declaration may name it. */
@@ -118,7 +100,26 @@ final class StubPlan {
     return mentions.getOrDefault(declaration.spelling(), 2) > 1;
   }
 
-  /** Adds a function that the file declares and does not define. The C library keeps its own. */
+  /**
+   * Adds the functions that the file declares and does not define.
+   *
+   * @param linked whether another file of the program defines a function
+   */
+  void declare(TranslationUnit unit, CppDeclarations own, Predicate<AstNode> linked) {
+    for (AstNode each : own.classes()) {
+      namesakes
+          .computeIfAbsent(each.spelling(), _ -> new HashSet<>())
+          .add(CppNames.qualified(each.cursor()));
+    }
+    List<AstNode> functions = new ArrayList<>(own.undefined());
+    if (!file.options().firstEdition()) {
+      functions.addAll(MissingFunctions.specialisations(unit));
+      functions.addAll(file.seen().missing().ofLibraries(classes));
+    }
+    functions.stream().filter(linked.negate()).forEach(this::declared);
+  }
+
+  /** Adds one of them. The C library keeps its own. */
   void declared(AstNode function) {
     CXCursor cursor = function.cursor();
     String symbol = CppDeclarations.symbol(function);
@@ -129,53 +130,60 @@ final class StubPlan {
     if (!library
         && !function.spelling().matches("main|operator (new|delete).*")
         && (isMentioned(function) || clang_CXXMethod_isVirtual(cursor) != 0)) {
-      add(new Shape(CppNames.qualified(cursor), CppTypes.of(cursor), Optional.of(function)), "");
+      add(StubShape.of(CppNames.qualified(cursor), function), "");
     }
   }
 
-  /** The name of the class that implements an abstract one with stubs. */
+  /** Whether the types of its pure virtual methods are known. */
+  boolean canFake(CXType type) {
+    return classes.pureMethods(type).stream()
+        .noneMatch(each -> CppTypes.isDependent(CppTypes.of(each.cursor())));
+  }
+
+  /**
+   * The name of a derived class with public constructors, which implements the pure virtual methods
+   * with stubs. It does not depend on which other fakes there are.
+   */
   String fake(CXType type) {
     String base = CppNames.unqualified(type);
     String known = fakes.get(base);
     if (known != null) {
       return known;
     }
-    String name =
-        fresh("Fake" + clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString());
+    String simple = clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString();
+    boolean unique = namesakes.getOrDefault(simple, Set.of()).equals(Set.of(base));
+    String stem = unique || file.options().firstEdition() ? simple : simple + "_" + hash(base);
+    String name = fresh((CppClasses.isAbstract(type) ? "Fake" : "Testable") + stem);
     fakes.put(base, name);
-    StringBuilder out = new StringBuilder("struct %s final : %s {\n".formatted(name, base));
-    if (!classes.constructors(type).isEmpty()) {
-      out.append(
-          """
-            template <typename... Arguments>
-            explicit %s(Arguments &&...arguments)
-                : %s(static_cast<Arguments &&>(arguments)...) {}
-          """
-              .formatted(name, base));
-    }
+    FakeText text = new FakeText(base, !classes.constructors(type).isEmpty());
     for (AstNode method : classes.pureMethods(type)) {
-      CXType own = CppTypes.of(method.cursor());
-      Optional<AstNode> declaration = Optional.of(method);
-      out.append(
-          "  %s override;\n".formatted(head(new Shape(method.spelling(), own, declaration))));
-      add(new Shape(name + "::" + method.spelling(), own, declaration), name);
+      CppStub stub = add(StubShape.of(name + "::" + method.spelling(), method), name);
+      text.add(stub, StubShape.of(method.spelling(), method));
     }
-    declarations.put(name, out.append("};\n").toString());
+    declarations.put(name, text.fake(name));
+    text.mock(fresh("Mock" + stem)).ifPresent(mock -> mocks.put(name, mock));
     return name;
   }
 
   /** The function that stands for all callbacks of a type. */
   CppStub callback(CXType type) {
-    return callbacks.computeIfAbsent(
-        CppNames.of(type),
-        _ -> {
-          Shape shape = new Shape(fresh("fake_callback"), type, Optional.empty());
-          declarations.put(shape.name(), "");
-          return add(shape, shape.name());
-        });
+    String key = CppNames.of(type);
+    CppStub stub = callbacks.get(key);
+    if (stub == null) {
+      String name = fresh("fake_callback" + (file.options().firstEdition() ? "" : "_" + hash(key)));
+      declarations.put(name, "");
+      stub = add(new StubShape(name, type, Optional.empty()), name);
+      callbacks.put(key, stub);
+    }
+    return stub;
   }
 
-  private String fresh(String stem) {
+  private static String hash(String type) {
+    return new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
+  }
+
+  /** An identifier that the file does not use. */
+  String fresh(String stem) {
     String name = stem;
     for (int number = 2; mentions.containsKey(name); number++) {
       name = stem + number;
@@ -184,17 +192,46 @@ final class StubPlan {
     return name;
   }
 
-  private CppStub add(Shape shape, String owner) {
+  private CppStub add(StubShape shape, String owner) {
     String stem = CppNames.identifier(shape.name());
     String name = stem;
     for (int number = 2; !names.add(name); number++) {
       name = stem + "_" + number;
     }
-    List<CXType> declared = CppTypes.parameters(shape.type());
+    StubResults results = new StubResults(this, shape);
+    List<StubResults.Outcome> outcomes = new ArrayList<>(List.of(results.simple()));
+    Set<String> completed = Set.of();
+    if (shape.neverReturns(file.text())) {
+      StubResults.Outcome simple = outcomes.removeFirst();
+      String ending = StubResults.SKIPPED + "farkas_exit(0);";
+      outcomes.add(
+          new StubResults.Outcome(simple.type(), simple.spelling(), ending, simple.complete()));
+    } else if (!file.options().firstEdition()) {
+      outcomes.addFirst(results.withObjects(name));
+      completed = IncompleteClasses.define(shape, classes, declarations);
+    }
+    List<Variant> variants = variants(name, shape, owner, outcomes, completed);
+    stubs.put(variants.getFirst().stub().symbol(), variants);
+    return variants.getFirst().stub();
+  }
+
+  private List<Variant> variants(
+      String name,
+      StubShape shape,
+      String owner,
+      List<StubResults.Outcome> outcomes,
+      Set<String> completed) {
+    List<CXType> declared = shape.parameters();
     List<CppStub.Passed> passed = new ArrayList<>();
     List<CppStub.Part> parts = new ArrayList<>();
     List<FunctionInfo.Parameter> parameters = new ArrayList<>();
-    boolean incomplete = clang_isFunctionTypeVariadic(shape.type()) != 0;
+    boolean throwing = file.caught().isPresent() && !shape.isNoexcept();
+    boolean incomplete =
+        shape.isVariadic()
+            || throwing
+            || (file.seen().seesUnwinding() && !shape.isNoexcept() && !shape.isOfC())
+            || (owner.isEmpty() && changesObject(shape))
+            || shape.declaration().filter(MissingFunctions::isOfLibrary).isPresent();
     for (int i = 0; i < declared.size(); i++) {
       if (pass(shape, i, passed, parameters)) {
         parts.addAll(StubArguments.pointedTo(passed.getLast()));
@@ -203,40 +240,50 @@ final class StubPlan {
         parts.addAll(new StubArguments(types, classes).parts(declared.get(i), i));
       }
     }
-    CXType result = clang_getResultType(shape.type());
-    StubResults.Outcome outcome = new StubResults(types).outcome(shape, result);
-    boolean returns = !neverReturns(shape);
-    boolean throwing = caught.isPresent() && !isNoexcept(shape);
-    CppStub stub =
-        new CppStub(
-            name,
-            shape.declaration().map(each -> CppNames.signature(each.cursor())).orElse("callback"),
-            owner,
-            friendDeclaration(shape) + "inline " + head(shape) + initialisers(shape),
-            declared.size(),
-            passed,
-            parts,
-            outcome.spelling(),
-            returns ? outcome.ending() : StubResults.SKIPPED + "farkas_exit(0);",
-            throwing ? caught.orElseThrow() : List.of(),
-            incomplete
-                || throwing
-                || (guarded && !isNoexcept(shape) && !isOfC(shape))
-                || !outcome.complete()
-                || (owner.isEmpty() && changesObject(shape)));
-    stubs.put(
-        stub,
-        new FunctionInfo(
-            stub.symbol(),
-            new CType.Function(
-                outcome.type(), passed.stream().map(CppStub.Passed::type).toList(), false, true),
-            parameters,
-            false,
-            false,
-            false,
-            false,
-            SourceSpan.UNKNOWN));
-    return stub;
+    // What noexcept(…) evaluates to is unknown, so the stub must not throw.
+    boolean throwsCaught =
+        throwing && shape.conditionalExceptions().filter(it -> !it.contains("(false)")).isEmpty();
+    Map<CppStub, Variant> variants = new LinkedHashMap<>();
+    for (StubResults.Outcome outcome : outcomes) {
+      CppStub stub =
+          new CppStub(
+              name,
+              shape.declaration().map(each -> CppNames.signature(each.cursor())).orElse("callback"),
+              owner,
+              shape.definition() + outcome.initialisers(),
+              declared.size(),
+              passed,
+              parts,
+              outcome.spelling(),
+              outcome.ending(),
+              throwsCaught ? file.caught().orElseThrow() : List.of(),
+              incomplete || !outcome.complete() || needsOtherMembers(shape));
+      CType.Function type =
+          new CType.Function(
+              outcome.type(), passed.stream().map(CppStub.Passed::type).toList(), false, true);
+      Set<String> needs = new HashSet<>(completed);
+      needs.addAll(outcome.needs());
+      shape
+          .declaration()
+          .filter(each -> owner.isEmpty() && clang_CXXMethod_isVirtual(each.cursor()) != 0)
+          .ifPresent(_ -> needs.add(CppDoubles.VIRTUAL));
+      variants.putIfAbsent(
+          stub, new Variant(stub, StubText.ofC(stub.symbol(), type, parameters), needs));
+    }
+    return List.copyOf(variants.values());
+  }
+
+  /** Whether a real constructor could give other arguments to the constructors of its parts. */
+  private boolean needsOtherMembers(StubShape shape) {
+    return shape.is(CXCursor_Constructor)
+        && !file.options().firstEdition()
+        && classes.hierarchy(shape.owner().orElseThrow()).stream()
+            .flatMap(
+                each ->
+                    Stream.of(CXCursor_FieldDecl, CXCursor_CXXBaseSpecifier)
+                        .flatMap(kind -> classes.own(each, kind).stream()))
+            .map(each -> CppTypes.referred(CppTypes.of(each.cursor())))
+            .anyMatch(each -> !classes.constructors(each).isEmpty() && CppClasses.isUsers(each));
   }
 
   static boolean isResult(CType type) {
@@ -245,15 +292,15 @@ final class StubPlan {
 
   /** Hands a parameter on to the stub of C, if it is a number, or points to something plain. */
   private boolean pass(
-      Shape shape, int index, List<CppStub.Passed> passed, List<FunctionInfo.Parameter> named) {
-    CXType type = CppTypes.parameters(shape.type()).get(index);
+      StubShape shape, int index, List<CppStub.Passed> passed, List<FunctionInfo.Parameter> named) {
+    CXType type = shape.parameters().get(index);
     CXType referred = CppTypes.referred(type);
     boolean written = CppTypes.isReference(type) && !CTypeReader.constant(referred);
     Optional<CType> plain =
         types
             .read(referred)
             .filter(each -> isResult(each) && (written || !(each instanceof CType.Record)));
-    if (plain.isEmpty()) {
+    if (plain.isEmpty() || (StubShape.isArgumentList(type) && !file.options().firstEdition())) {
       return false;
     }
     CType own = written ? types.pointerTo(referred) : plain.get();
@@ -270,13 +317,7 @@ final class StubPlan {
       own = pointer.to(pointer.pointee(), array.count());
     }
     passed.add(new CppStub.Passed(index, written, own));
-    named.add(
-        new FunctionInfo.Parameter(
-            shape
-                .declaration()
-                .map(each -> ArgumentPlan.parameterName(each.cursor(), index))
-                .orElse(""),
-            declared));
+    named.add(new FunctionInfo.Parameter(shape.parameterName(index), declared));
     return true;
   }
 
@@ -291,113 +332,13 @@ final class StubPlan {
   }
 
   /** Whether the real method could change its object visibly, or call its virtual methods. */
-  private boolean changesObject(Shape shape) {
+  private boolean changesObject(StubShape shape) {
     return shape
-        .declaration()
-        .filter(each -> clang_CXXMethod_isStatic(each.cursor()) == 0)
-        .map(each -> clang_getCursorSemanticParent(each.cursor()))
-        .filter(scope -> CppNames.isClass(scope.kind()))
-        .map(CppTypes::of)
+        .receiver()
         .filter(
             owner ->
-                classes.showsState(owner, usedFields)
+                classes.showsState(owner, file.usedFields())
                     || (classes.isPolymorphic(owner) && !shape.is(CXCursor_Destructor)))
         .isPresent();
-  }
-
-  private boolean neverReturns(Shape shape) {
-    return NO_RETURN.matcher(CppNames.of(shape.type())).find()
-        || shape.declaration().stream()
-            .flatMap(each -> each.children().stream())
-            .filter(each -> clang_isAttribute(each.kind()) != 0)
-            .filter(each -> each.start() < each.end() && each.end() <= text.length())
-            .anyMatch(each -> NO_RETURN.matcher(text.substring(each.start(), each.end())).find());
-  }
-
-  private static boolean isOfC(Shape shape) {
-    return shape
-        .declaration()
-        .map(CppDeclarations::symbol)
-        .filter(name -> !name.isEmpty() && !name.startsWith("_Z"))
-        .isPresent();
-  }
-
-  private static boolean isNoexcept(Shape shape) {
-    return shape.is(CXCursor_Destructor)
-        || CppNames.of(shape.type()).matches(".*\\)[ a-z&]* (noexcept|throw\\(\\))")
-        || shape
-            .declaration()
-            .map(each -> clang_getCursorExceptionSpecificationType(each.cursor()))
-            .filter(
-                kind ->
-                    kind == CXCursor_ExceptionSpecificationKind_BasicNoexcept
-                        || kind == CXCursor_ExceptionSpecificationKind_DynamicNone)
-            .isPresent();
-  }
-
-  /**
-   * Only its class may have declared a friend. Its namespace must declare it too before it can be
-   * defined by its qualified name.
-   */
-  private static String friendDeclaration(Shape shape) {
-    Optional<AstNode> friend =
-        shape
-            .declaration()
-            .filter(it -> it.parent() != null && it.parent().kind() == CXCursor_FriendDecl);
-    if (friend.isEmpty() || !shape.is(CXCursor_FunctionDecl) || !shape.name().contains("::")) {
-      return "";
-    }
-    String text =
-        "inline %s;".formatted(head(new Shape(friend.get().spelling(), shape.type(), friend)));
-    CXCursor scope = clang_getCursorSemanticParent(friend.get().cursor());
-    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
-      if (scope.kind() == CXCursor_Namespace) {
-        text =
-            "%snamespace %s { %s }"
-                .formatted(
-                    clang_Cursor_isInlineNamespace(scope) != 0 ? "inline " : "",
-                    clang_getCursorSpelling(scope).getString(),
-                    text);
-      }
-    }
-    return text + "\n";
-  }
-
-  private static String head(Shape shape) {
-    List<CXType> declared = CppTypes.parameters(shape.type());
-    List<String> parameters = new ArrayList<>();
-    declared.forEach(each -> parameters.add(CppTypes.declarable(each) + "a" + parameters.size()));
-    if (clang_isFunctionTypeVariadic(shape.type()) != 0) {
-      parameters.add("...");
-    }
-    boolean typed =
-        Stream.of(CXCursor_Constructor, CXCursor_Destructor, CXCursor_ConversionFunction)
-            .noneMatch(shape::is);
-    boolean constant =
-        shape.declaration().filter(each -> clang_CXXMethod_isConst(each.cursor()) != 0).isPresent();
-    return (typed ? CppTypes.declarable(clang_getResultType(shape.type())) : "")
-        + "%s(%s)".formatted(shape.name(), String.join(", ", parameters))
-        + (constant ? " const" : "")
-        + (isNoexcept(shape) && !shape.is(CXCursor_Destructor) ? " noexcept" : "");
-  }
-
-  /** A constructor sets its members to zero, or to the argument that a reference can bind. */
-  private String initialisers(Shape shape) {
-    if (!shape.is(CXCursor_Constructor)) {
-      return "";
-    }
-    CXType owner =
-        CppTypes.of(clang_getCursorSemanticParent(shape.declaration().orElseThrow().cursor()));
-    List<String> parameters = CppTypes.parameters(shape.type()).stream().map(CppNames::of).toList();
-    List<String> members = new ArrayList<>();
-    for (AstNode field : classes.own(owner, CXCursor_FieldDecl)) {
-      CXType type = CppTypes.of(field.cursor());
-      int source = CppTypes.isReference(type) ? parameters.indexOf(CppNames.of(type)) : -1;
-      if (!field.spelling().isEmpty()
-          && (type.kind() != CXType_Record || types.read(type).isPresent())) {
-        members.add("%s(%s)".formatted(field.spelling(), source < 0 ? "" : "a" + source));
-      }
-    }
-    return members.isEmpty() ? "" : " : " + String.join(", ", members);
   }
 }

@@ -1,8 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
@@ -20,28 +18,27 @@ final class StubText {
 
   private StubText() {}
 
-  static String of(CppDoubles doubles, Map<CppStub, FunctionInfo> ofC) {
+  static String of(CppDoubles doubles, List<StubPlan.Variant> stubs) {
     StringBuilder out = new StringBuilder(choice("__farkas_beyond", CppStub.BEYOND));
-    Stream.of(doubles.variables(), doubles.declarations())
+    Stream.of(doubles.declarations(), doubles.variables())
         .forEach(all -> all.forEach((name, text) -> out.append(marker(name)).append(text)));
-    for (CppStub each : doubles.stubs()) {
-      out.append(marker(each.symbol()));
-      out.append(definition(each, Objects.requireNonNull(ofC.get(each)).type()));
+    for (StubPlan.Variant each : stubs) {
+      out.append(marker(each.stub().symbol())).append(definition(each.stub(), each.ofC().type()));
     }
     return out.toString();
   }
 
   /** The description of a stub of C that only makes a choice. */
   static FunctionInfo choice(String symbol) {
+    return ofC(
+        symbol, new CType.Function(EntrySignature.SELECTOR, List.of(), false, true), List.of());
+  }
+
+  /** The description of a stub of C. */
+  static FunctionInfo ofC(
+      String symbol, CType.Function type, List<FunctionInfo.Parameter> parameters) {
     return new FunctionInfo(
-        symbol,
-        new CType.Function(EntrySignature.SELECTOR, List.of(), false, true),
-        List.of(),
-        false,
-        false,
-        false,
-        false,
-        SourceSpan.UNKNOWN);
+        symbol, type, parameters, false, false, false, false, SourceSpan.UNKNOWN);
   }
 
   private static String choice(String identifier, String symbol) {

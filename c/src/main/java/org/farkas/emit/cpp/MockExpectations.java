@@ -1,0 +1,157 @@
+package org.farkas.emit.cpp;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.source.CppMock;
+import org.farkas.source.CppStub;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The statements of gMock that plan and check one method of one object.
+ *
+ * @param early follow the object's declaration
+ * @param beforeUnit precede the call of the unit
+ * @param verifies whether destructors call the method, so that it must be verified before them
+ */
+@NullMarked
+record MockExpectations(List<String> early, List<String> beforeUnit, boolean verifies) {
+  private static final String ANY_NUMBER = ".Times(testing::AnyNumber())";
+  private static final int MOST_QUERIES = 4;
+
+  /**
+   * Empty if gMock cannot say the same.
+   *
+   * @param checked whether the test checks the calls
+   */
+  static Optional<MockExpectations> of(
+      CppScenario test, CppStub stub, CppMock.Method method, String object, boolean checked) {
+    MockActions actions = new MockActions(stub, test.plans, test.objects);
+    Writer writer = new Writer(object, new MockMatchers(stub, method), actions.byDefault());
+    return actions
+        .ofCalls()
+        .flatMap(
+            all -> checked ? writer.checked(test, stub, all) : Optional.of(writer.planned(all)));
+  }
+
+  private record Writer(String object, MockMatchers matchers, String byDefault) {
+    /** Only the behaviour. */
+    MockExpectations planned(List<String> actions) {
+      if (actions.stream().allMatch(byDefault::equals)) {
+        return new MockExpectations(List.of(), List.of(), false);
+      }
+      String line =
+          isUniform(actions)
+              ? "ON_CALL(%s, %s).WillByDefault(%s);"
+                  .formatted(object, matchers.any(), actions.getFirst())
+              : expect(matchers.any(), ANY_NUMBER + will(actions));
+      return new MockExpectations(List.of(line), List.of(), false);
+    }
+
+    Optional<MockExpectations> checked(CppScenario test, CppStub stub, List<String> actions) {
+      StubChecks checks = test.checkedStubs.checks().apply(stub);
+      String name = test.plans.name(stub);
+      int first = test.recording.earlierCalls(name);
+      int end = actions.isEmpty() ? 0 : first + test.recording.calls(name).orElse(-1 - first);
+      if (end < 0 || end > actions.size() || !checks.readsOnlyTerminatedTexts()) {
+        return Optional.empty();
+      }
+      List<String> others = new ArrayList<>(actions.subList(0, first));
+      List<String> late = actions.subList(end, actions.size());
+      others.addAll(first == 0 || isUniform(actions) ? late : List.of());
+      // An expectation without an action gets that of ON_CALL.
+      Writer unit =
+          others.isEmpty() || !isUniform(others)
+              ? this
+              : new Writer(object, matchers, others.getFirst());
+      if (!late.stream().allMatch(unit.byDefault::equals)) {
+        return Optional.empty();
+      }
+      List<List<String>> arguments = checks.arguments(test.recording);
+      List<String> calls =
+          IntStream.range(0, end - first)
+              .mapToObj(
+                  i -> i < arguments.size() ? matchers.call(arguments.get(i)) : matchers.any())
+              .toList();
+      List<String> own = actions.subList(first, end);
+      List<String> lines =
+          calls.isEmpty() || test.checkedStubs.isCounted(stub)
+              ? unit.counted(calls, own)
+              : unit.queried(calls, own, arguments);
+      return Optional.of(
+          test.context.allCalls()
+              ? new MockExpectations(lines, List.of(), false)
+              : new MockExpectations(planned(others).early(), lines, !late.isEmpty()));
+    }
+
+    /** Exactly these calls, in their order. */
+    private List<String> counted(List<String> calls, List<String> actions) {
+      List<String> lines = new ArrayList<>();
+      int start = 0;
+      for (int end = 1; end <= calls.size(); end++) {
+        if (end == calls.size() || !calls.get(end).equals(calls.get(start))) {
+          List<String> run = actions.subList(start, end);
+          String clauses =
+              run.size() == 1
+                  ? will(run).replace(".WillRepeatedly(", ".WillOnce(")
+                  : ".Times(%d)%s".formatted(run.size(), will(run));
+          lines.add(expect(calls.get(start), clauses));
+          start = end;
+        }
+      }
+      if (lines.size() <= 1) {
+        return lines.isEmpty() ? List.of(expect(matchers.any(), ".Times(0)")) : lines;
+      }
+      lines.addFirst("testing::InSequence order;");
+      lines.replaceAll(each -> "  " + each);
+      lines.addFirst("{");
+      lines.add("}");
+      return lines;
+    }
+
+    /** Each list of arguments occurs, in any order and however often. */
+    private List<String> queried(
+        List<String> calls, List<String> actions, List<List<String>> arguments) {
+      Map<String, List<String>> groups = new LinkedHashMap<>();
+      for (int i = 0; i < calls.size(); i++) {
+        groups.computeIfAbsent(calls.get(i), _ -> new ArrayList<>()).add(actions.get(i));
+      }
+      // Matchers with wildcards in different places could accept each other's calls.
+      long patterns =
+          arguments.stream()
+              .map(each -> each.stream().map(StubChecks.ANY::equals).toList())
+              .distinct()
+              .count();
+      if (groups.size() > 1
+          && (patterns > 1 || groups.size() > MOST_QUERIES || arguments.size() < calls.size())) {
+        return counted(calls, actions);
+      }
+      return groups.entrySet().stream()
+          .map(it -> expect(it.getKey(), ".Times(testing::AtLeast(1))" + will(it.getValue())))
+          .toList();
+    }
+
+    private String expect(String call, String clauses) {
+      return "EXPECT_CALL(%s, %s)%s;".formatted(object, call, clauses);
+    }
+
+    /** The clauses for the actions of successive calls. */
+    private String will(List<String> actions) {
+      if (actions.stream().allMatch(byDefault::equals)) {
+        return "";
+      }
+      String last = actions.getLast();
+      return actions.reversed().stream().dropWhile(last::equals).toList().reversed().stream()
+          .map(".WillOnce(%s)"::formatted)
+          .collect(Collectors.joining("", "", ".WillRepeatedly(%s)".formatted(last)));
+    }
+
+    private static boolean isUniform(List<String> actions) {
+      return actions.stream().distinct().count() <= 1;
+    }
+  }
+}

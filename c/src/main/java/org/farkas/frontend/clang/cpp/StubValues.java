@@ -1,0 +1,325 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
+import static org.bytedeco.llvm.global.clang.CXType_NullPtr;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getNumElements;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Writes the C++ that makes a value of any type inside one stub, or for one variable. The value is
+ * built from {@link PlannedValues} if there are any, else from zeros. A stub that uses this is
+ * incomplete, so no proof depends on these choices.
+ */
+@NullMarked
+final class StubValues {
+  private static final int MOST_DEPTH = 4;
+  private static final int VECTOR_NUMBERS = 4;
+  private static final int VECTOR_OBJECTS = 2;
+  private static final int MOST_ARRAY_ELEMENTS = 16;
+  private static final Pattern ONLY_RETURN = Pattern.compile("return ([^;]*);");
+
+  private final StubContext file;
+  private final StubPlan plan;
+  private final Optional<PlannedValues> planned;
+  private final StubInstances objects;
+  private final Set<String> needs = new LinkedHashSet<>();
+  private boolean alwaysNullable;
+  private int depth;
+
+  /**
+   * Starts one definition.
+   *
+   * @param scope the class whose private members it may use
+   */
+  StubValues(StubPlan plan, Optional<CXType> scope, Optional<PlannedValues> planned) {
+    this.file = plan.context();
+    this.plan = plan;
+    this.planned = planned;
+    this.objects = new StubInstances(plan, this, scope.map(CppNames::unqualified).orElse(""));
+  }
+
+  StubInstances objects() {
+    return objects;
+  }
+
+  /** The fakes and callbacks that the text so far names. */
+  Set<String> needs() {
+    return needs;
+  }
+
+  /** Where further values come from, if there is room for them. */
+  Optional<PlannedValues> source() {
+    return planned.filter(each -> each.hasRoom() && depth < MOST_DEPTH);
+  }
+
+  /** Makes pointers null unless a test plans otherwise; constructors could else recurse forever. */
+  void preferNull() {
+    alwaysNullable = true;
+  }
+
+  /** An expression of exactly this type; empty if there is none. */
+  Optional<String> expression(CXType type, String name) {
+    return expression(type, () -> statements(type, name));
+  }
+
+  private Optional<String> expression(CXType type, Supplier<Optional<String>> statements) {
+    depth++;
+    Optional<String> body = depth > 2 * MOST_DEPTH ? Optional.empty() : statements.get();
+    depth--;
+    return body.map(
+        text -> {
+          Matcher single = ONLY_RETURN.matcher(text);
+          return single.matches()
+              ? single.group(1)
+              : "[%s]() -> %s{ %s }()"
+                  .formatted(planned.isPresent() ? "&" : "", CppTypes.declarable(type), text);
+        });
+  }
+
+  /** The same for a raw or smart pointer that is not null, if an object can be built. */
+  Optional<String> nonNull(CXType type, String name) {
+    boolean raw = type.kind() == CXType_Pointer && file.types().read(type).isEmpty();
+    return raw || CppTypes.isOwner(type)
+        ? expression(type, () -> pointee(type, name, false)).or(() -> expression(type, name))
+        : expression(type, name);
+  }
+
+  /** Statements that return a value of this type. */
+  Optional<String> statements(CXType type, String name) {
+    if (CppTypes.isDependent(type)) {
+      return Optional.empty();
+    }
+    if (CppTypes.isReference(type)) {
+      return reference(type, name);
+    }
+    Optional<CType> plain = file.types().read(type).filter(StubPlan::isResult);
+    if (plain.isPresent() && source().isPresent()) {
+      return returning(source().get().add(name, plain.get(), declarable(type)));
+    }
+    if (type.kind() == CXType_Pointer || CppTypes.isOwner(type)) {
+      return pointer(type, name, false);
+    }
+    if (type.kind() != CXType_Record) {
+      return returning(zero(type));
+    }
+    if (CppClasses.isUsers(type) && plain.isEmpty()) {
+      return objects.value(type, name);
+    }
+    return source().flatMap(from -> library(type, name, from)).or(() -> returning(zero(type)));
+  }
+
+  private static String declarable(CXType type) {
+    return CppTypes.declarable(clang_getUnqualifiedType(type));
+  }
+
+  private static String zero(CXType type) {
+    String name = CppNames.unqualified(type);
+    return switch (type.kind()) {
+      case CXType_Record -> name + "{}";
+      case CXType_Pointer, CXType_NullPtr -> "static_cast<%s>(nullptr)".formatted(name);
+      default -> name.equals("int") ? "0" : "static_cast<%s>(0)".formatted(name);
+    };
+  }
+
+  private static Optional<String> returning(String expression) {
+    return Optional.of("return %s;".formatted(expression));
+  }
+
+  /** All calls refer to the object that the first one has built. */
+  private Optional<String> reference(CXType type, String name) {
+    CXType target = CppTypes.referred(type);
+    String result =
+        type.kind() == CXType_RValueReference
+            ? "static_cast<%s>(object)".formatted(CppNames.of(type))
+            : "object";
+    Optional<String> object;
+    if (CppClasses.isUsers(target) && file.types().read(target).isEmpty()) {
+      object = objects.shared(target, name, true);
+    } else if (target.kind() == CXType_ConstantArray || source().isEmpty()) {
+      object = Optional.of("static %sobject{};".formatted(declarable(target)));
+    } else {
+      object =
+          expression(target, name)
+              .map(value -> "static %sobject = %s;".formatted(declarable(target), value));
+    }
+    return object.map(each -> "%s return %s;".formatted(each, result));
+  }
+
+  /**
+   * Statements that return a raw or smart pointer. It can be null only if the file tests such
+   * pointers; elsewhere null would only yield false alarms.
+   *
+   * @param owned whether the caller gets to delete the object
+   */
+  Optional<String> pointer(CXType type, String name, boolean owned) {
+    Optional<String> none = returning(zero(type));
+    Optional<PlannedValues> from = source();
+    if (from.isEmpty()) {
+      return none;
+    }
+    boolean nullable = alwaysNullable || file.seen().testsForNull(type);
+    return pointee(type, name, owned)
+        .map(body -> nullable ? unless(from.get(), name, type) + body : body)
+        .or(() -> none);
+  }
+
+  private static String unless(PlannedValues from, String name, CXType type) {
+    return "if (!%s) return %s; "
+        .formatted(from.flag("has_" + name), type.kind() == CXType_Pointer ? "nullptr" : "{}");
+  }
+
+  private Optional<String> pointee(CXType type, String name, boolean owned) {
+    boolean smart = CppTypes.isOwner(type);
+    CXType target = smart ? CppTypes.argument(type, 0) : CppTypes.target(type);
+    String result = smart ? CppNames.unqualified(type) + "(%s)" : "%s";
+    if (target.kind() == CXType_FunctionProto) {
+      return returning("&" + callback(target));
+    }
+    if (CppClasses.isUsers(target) && file.types().read(target).isEmpty()) {
+      return smart || owned || file.seen().deletes(target)
+          ? objects
+              .allocated(target, name)
+              .map(it -> it + " return " + result.formatted("object") + ";")
+          : objects.shared(target, name, false).map(it -> it + " return &object;");
+    }
+    boolean known = file.types().read(target).isPresent() || isLibraryValue(target);
+    if (!known || target.kind() == CXType_ConstantArray) {
+      return Optional.empty();
+    }
+    return expression(target, name)
+        .map(
+            value ->
+                smart
+                    ? "return %s(new %s(%s));"
+                        .formatted(CppNames.unqualified(type), CppNames.unqualified(target), value)
+                    : "static %sobject; object = %s; return &object;"
+                        .formatted(declarable(target), value));
+  }
+
+  private String callback(CXType function) {
+    String name = plan.callback(function).owner();
+    needs.add(name);
+    return name;
+  }
+
+  /** Whether tests can plan values of this class of the standard library. */
+  static boolean isLibraryValue(CXType type) {
+    return CppTypes.text(type).isPresent()
+        || CppTypes.isOwner(type)
+        || CppTypes.template(type)
+            .matches(
+                "std::(optional|function|pair|tuple|array|vector|deque|list"
+                    + "|chrono::(duration|time_point))");
+  }
+
+  private Optional<String> library(CXType type, String name, PlannedValues from) {
+    String own = CppTypes.text(type).orElse(CppNames.unqualified(type));
+    if (CppTypes.text(type).isPresent()) {
+      String text = from.add(name, file.types().characters(), "const char *");
+      return returning("%s(%s ? %2$s : \"\")".formatted(own, text));
+    }
+    return switch (CppTypes.template(type)) {
+      case "std::optional" ->
+          nonNull(CppTypes.argument(type, 0), name)
+              .map(value -> unless(from, name, type) + "return %s(%s);".formatted(own, value));
+      case "std::function" ->
+          Optional.of(
+              (alwaysNullable || file.seen().testsForNull(type) ? unless(from, name, type) : "")
+                  + "return %s(&%s);".formatted(own, callback(CppTypes.argument(type, 0))));
+      case "std::chrono::duration" ->
+          listed(own + "(%s)", List.of(CppTypes.argument(type, 0)), name);
+      case "std::chrono::time_point" ->
+          listed(own + "(%s)", List.of(CppTypes.argument(type, 1)), name);
+      case "std::pair", "std::tuple" ->
+          listed(
+              own + "(%s)",
+              IntStream.range(0, clang_Type_getNumTemplateArguments(type))
+                  .mapToObj(i -> CppTypes.argument(type, i))
+                  .toList(),
+              name);
+      case "std::array" ->
+          CppTypes.extent(type)
+              .filter(length -> length > 0 && length <= MOST_ARRAY_ELEMENTS)
+              .map(length -> Collections.nCopies(length, CppTypes.argument(type, 0)))
+              .flatMap(elements -> listed(own + "{{%s}}", elements, name));
+      case "std::vector", "std::deque", "std::list" -> sequence(type, name, from);
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<String> listed(String format, List<CXType> elements, String name) {
+    List<String> values = new ArrayList<>();
+    for (CXType each : elements) {
+      expression(each, elements.size() == 1 ? name : name + "_" + values.size())
+          .ifPresent(values::add);
+    }
+    return returning(format.replace("%s", String.join(", ", values)))
+        .filter(_ -> values.size() == elements.size());
+  }
+
+  private Optional<String> sequence(CXType type, String name, PlannedValues from) {
+    CXType element = CppTypes.argument(type, 0);
+    int most = file.types().number(element).isPresent() ? VECTOR_NUMBERS : VECTOR_OBJECTS;
+    String size = from.add(name + "_size", EntrySignature.SELECTOR, "unsigned char ");
+    StringBuilder out = new StringBuilder(declarable(type) + "elements; ");
+    for (int i = 0; i < most; i++) {
+      String test = "if (%s > %d) ".formatted(size, i);
+      nonNull(element, name + "_" + i)
+          .ifPresent(value -> out.append(test).append("elements.push_back(%s); ".formatted(value)));
+    }
+    return Optional.of(out + "return elements;");
+  }
+
+  /**
+   * The statements that give planned values to an object, a member or a variable.
+   *
+   * @param place its expression
+   * @return empty if tests can plan nothing of it
+   */
+  String assignment(CXType type, String place, String name) {
+    if (source().isEmpty() || CppTypes.isReference(type) || CTypeReader.constant(type)) {
+      return "";
+    }
+    if (CppClasses.isUsers(type) && file.types().read(type).isEmpty()) {
+      depth++;
+      String members = objects.assignments(type, place + ".", name);
+      depth--;
+      return members;
+    }
+    if (type.kind() == CXType_ConstantArray) {
+      CXType element = clang_getArrayElementType(type);
+      return LongStream.range(0, Math.min(clang_getNumElements(type), 2 * VECTOR_NUMBERS))
+          .filter(_ -> file.types().number(element).isPresent())
+          .mapToObj(i -> assignment(element, "%s[%d]".formatted(place, i), name + "_" + i))
+          .collect(Collectors.joining());
+    }
+    int before = planned.orElseThrow().count();
+    return expression(type, name)
+        .filter(_ -> planned.orElseThrow().count() > before)
+        .map(value -> "%s = %s; ".formatted(place, value))
+        .orElse("");
+  }
+}
