@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.base.Background;
+import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
 import org.farkas.emit.frameworks.PlainCpp;
@@ -24,6 +25,7 @@ import org.farkas.emit.request.Workarounds;
 import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildSettings;
+import org.farkas.frontend.clang.lowering.UsedDoubles;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.CppTrial;
@@ -54,6 +56,7 @@ public final class CppDelivery {
   private Optional<String> gccRefusal = Optional.empty();
   private List<String> renamed = List.of();
   private boolean sourceChecked;
+  private boolean mocks = true;
   private NamedConstants constants;
 
   private record Passing(EmittedFile file, List<String> libraries) {}
@@ -82,7 +85,7 @@ public final class CppDelivery {
     this.order = order;
     this.stateful = form.stateful();
     this.format = form.format();
-    this.doubles = usedDoubles(program);
+    this.doubles = UsedDoubles.of(program.doubles(), program.module());
     this.sourceMacros = program.words().macros();
     List<String> flags =
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
@@ -174,10 +177,15 @@ public final class CppDelivery {
         continue;
       }
       if (result.passed() && format.filter(PlainCpp.class::isInstance).isEmpty()) {
-        EmittedFile framed = suite.googleTest();
+        EmittedFile framed = suite.googleTest(mocks);
         CppTrial.Result framework = trial.of(gcc.orElse(clang), framed, true);
         if (framework.passed()) {
           return passed(suite(chosen, omitted, framework.incomplete()), true);
+        }
+        if (CppSuite.hasMocks(framed) && quiet.containsAll(framework.warnings())) {
+          DebugLog.log("the suite does without gMock: %s", framework);
+          mocks = false;
+          continue;
         }
         if (quiet.addAll(framework.warnings()) || blamesRecording(framed, framework, chosen)) {
           continue;
@@ -289,14 +297,14 @@ public final class CppDelivery {
     return gccRefusal.isPresent() || !renamed.isEmpty();
   }
 
-  private static Attempt<Optional<Passing>> passed(CppSuite suite, boolean googleTest) {
+  private Attempt<Optional<Passing>> passed(CppSuite suite, boolean googleTest) {
+    EmittedFile file = googleTest ? suite.googleTest(mocks) : suite.plain();
     List<String> libraries =
         Stream.concat(
-                googleTest ? CppTrial.GOOGLE_TEST.stream() : Stream.empty(),
+                googleTest ? CppTrial.googleTest(file).stream() : Stream.empty(),
                 suite.build().linkFlags().stream())
             .toList();
-    return new Attempt.Passed<>(
-        Optional.of(new Passing(googleTest ? suite.googleTest() : suite.plain(), libraries)));
+    return new Attempt.Passed<>(Optional.of(new Passing(file, libraries)));
   }
 
   private CppSuite suite(Set<String> chosen, Set<String> omitted, boolean incomplete) {
@@ -332,16 +340,5 @@ public final class CppDelivery {
 
   private Path source() {
     return program.originalFile().toAbsolutePath().normalize();
-  }
-
-  /** The doubles that the compiled file uses. */
-  private static CppDoubles usedDoubles(Program program) {
-    CppDoubles all = program.doubles();
-    return new CppDoubles(
-        all.declarations(),
-        all.stubs().stream()
-            .filter(each -> program.module().functions().containsKey(each.symbol()))
-            .toList(),
-        all.variables());
   }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.CppModules;
 import org.farkas.frontend.clang.lowering.Startup;
 import org.farkas.frontend.clang.text.Columns;
-import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CType;
@@ -93,8 +91,7 @@ final class CppFrontEnd {
                       ModuleLinker.Inline.NONE,
                       missing -> LibraryBitcode.files(tools, given.original(), missing))
                   .module();
-          return new Startup(
-              declaring(lowered, source.doubles().variables().keySet()), source.model(file));
+          return new Startup(lowered, source.model(file), source.doubles().variables().keySet());
         };
     Startup startup = link.apply(bitcode, source.columns());
     Module module = startup.module();
@@ -201,17 +198,6 @@ final class CppFrontEnd {
                 .formatted(error.diagnostic().where(), error.diagnostic().message()),
             "this is a fault of Farkas, not of the source; please report it")
         : error;
-  }
-
-  /** The variables that only got storage have no known initial value. */
-  private static Module declaring(Module module, Set<String> foreign) {
-    LinkedHashMap<String, Global> globals = new LinkedHashMap<>(module.globals());
-    globals.replaceAll(
-        (name, it) ->
-            foreign.contains(name)
-                ? new Global(name, it.sizeBytes(), it.alignBytes(), false, false, Optional.empty())
-                : it);
-    return new Module(module.functions(), globals, module.pointerBytes(), module.littleEndian());
   }
 
   /** Mutable variables that tests cannot set are hidden, so that no proof rests on their values. */

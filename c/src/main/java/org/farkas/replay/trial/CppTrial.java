@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ToolRun;
+import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
@@ -104,6 +105,13 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
     }
   }
 
+  /** The libraries of a program for GoogleTest, with gMock if it has mocks. */
+  public static List<String> googleTest(EmittedFile program) {
+    return CppSuite.hasMocks(program)
+        ? Stream.concat(Stream.of("-lgmock"), GOOGLE_TEST.stream()).toList()
+        : GOOGLE_TEST;
+  }
+
   /** The machine's g++, if it has one. */
   public static Optional<String> gcc() {
     return TrialSource.compiler(true);
@@ -154,7 +162,8 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
 
   /** Builds and runs a program, which is for GoogleTest or for no framework. */
   public Result of(String compiler, EmittedFile file, boolean googleTest) {
-    Built built = run(compiler, file, googleTest, List.of(), googleTest ? GOOGLE_TEST : List.of());
+    Built built =
+        run(compiler, file, googleTest, List.of(), googleTest ? googleTest(file) : List.of());
     if (!built.ran()) {
       return refused(compiler, built.last().output());
     }

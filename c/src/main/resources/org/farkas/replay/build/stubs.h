@@ -83,6 +83,10 @@ static void farkas_act(const struct farkas_action *action, void *result, void **
 
 /* Called by the harness's stubs: fills the result and writes through the arguments. */
 void __farkas_stub(int stub, void *result, unsigned long size, void **arguments) {
+  if (!farkas_recorder.stub_counts) { /* the constructor of a global object calls it */
+    farkas_fill(result, 0, size);
+    return;
+  }
   uint64_t call = farkas_recorder.stub_counts[stub]++;
   if (farkas_calls_left > 0 && --farkas_calls_left == 0) {
     farkas_stop(0);

@@ -288,7 +288,8 @@ final class CppClasses {
   private static String overridable(AstNode method) {
     return method.spelling()
         + CppTypes.parameters(CppTypes.of(method.cursor())).stream().map(CppNames::of).toList()
-        + clang_CXXMethod_isConst(method.cursor());
+        + clang_CXXMethod_isConst(method.cursor())
+        + clang_Type_getCXXRefQualifier(method.type());
   }
 
   /** The classes that the file derives publicly from this one, and that are not abstract. */

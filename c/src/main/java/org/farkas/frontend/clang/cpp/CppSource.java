@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.cpp;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
 import org.farkas.base.Resources;
 import org.farkas.cfg.edges.FlowGraphs;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -36,7 +38,6 @@ import org.farkas.source.CompilerChoices;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
-import org.farkas.source.CppStub;
 import org.farkas.source.DataModel;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
@@ -63,9 +64,7 @@ public final class CppSource {
       Pattern.compile("(?m)^(%s|%s)([^/:]+)/?(\\d*):".formatted(EntryText.MARKER, StubText.MARKER));
 
   private final CppUnits units;
-  private final CppVariables variables;
-  private final Map<CppStub, FunctionInfo> stubs;
-  private final Map<String, String> fakes;
+  private final DoubleSet doubles;
   private final Map<String, List<CppEntry.DataMember>> state;
   private final DecisionFinder finder;
   private final Instrumenter.Instrumented instrumented;
@@ -140,8 +139,9 @@ public final class CppSource {
     CppClasses classes = new CppClasses(types, declarations.classes(), seen.seesClasses());
     StubPlan plan =
         new StubPlan(
-            types, classes, text, uses.usedAnywhere(), thrown.caught(), seen.seesUnwinding());
-    declarations.undefined().forEach(plan::declared);
+            new StubContext(
+                types, classes, text, uses.usedAnywhere(), thrown.caught(), seen, entries.cpp()));
+    plan.declare(unit, declarations, _ -> false);
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
     state = observers.state();
@@ -156,9 +156,7 @@ public final class CppSource {
             new IdleAssignments(declarations, text, types, classes),
             entries.cpp());
     units = new CppUnits(named, file, thrown.all(), original, entries.wanted());
-    variables = new CppVariables(file, original);
-    stubs = new LinkedHashMap<>(plan.stubs());
-    fakes = new LinkedHashMap<>(plan.declarations());
+    doubles = new DoubleSet(file, original, _ -> false);
     List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
     Probes.Text probed = probes.finishCpp(finder);
     instrumented = Instrumenter.instrumentCpp(text, probed.sites(), ends, probed.before());
@@ -189,18 +187,11 @@ public final class CppSource {
     Set<String> names =
         units.functions().stream().map(FunctionInfo::name).collect(Collectors.toSet());
     List<FunctionInfo> all = new ArrayList<>(units.functions());
-    all.add(StubText.choice(CppStub.BEYOND));
-    stubs.forEach(
-        (stub, ofC) -> {
-          all.add(ofC);
-          if (!stub.exceptions().isEmpty()) {
-            all.add(StubText.choice(stub.throwing()));
-          }
-        });
+    all.addAll(doubles.functions());
     return new SourceModel(
         file,
         all,
-        variables.inputs(),
+        doubles.inputs(),
         finder.decisions(),
         finder.conditions(),
         finder.switches(),
@@ -248,7 +239,7 @@ public final class CppSource {
     added.append(CppRuntime.libraryModels());
     added
         .append(Resources.text(CppSource.class, "entries.cpp"))
-        .append(StubText.of(doubles(), stubs))
+        .append(doubles.text())
         .append(helpers);
     for (FunctionInfo function : units.functions()) {
       function
@@ -263,7 +254,7 @@ public final class CppSource {
 
   /** The stubs, fakes and variables that stand for the rest of the program. */
   public CppDoubles doubles() {
-    return new CppDoubles(fakes, List.copyOf(stubs.keySet()), variables.storage());
+    return doubles.doubles();
   }
 
   public Columns columns() {
@@ -295,19 +286,16 @@ public final class CppSource {
         errors.add(error.lines().findFirst().orElse("").replaceFirst(".*?error: ", ""));
       }
     }
+    Set<String> refused = new HashSet<>();
     for (int i = 0; i < places.size(); i++) {
       Matcher place = places.get(i);
-      dropped |=
-          place.group(1).equals(StubText.MARKER)
-              ? dropDouble(place.group(2))
-              : units.dropEntry(place.group(2), place.group(3), errors.get(i));
+      if (place.group(1).equals(StubText.MARKER)) {
+        DebugLog.log("%s does not compile: %s", place.group(2), errors.get(i));
+        refused.add(place.group(2));
+      } else {
+        dropped |= units.dropEntry(place.group(2), place.group(3), errors.get(i));
+      }
     }
-    return dropped;
-  }
-
-  private boolean dropDouble(String name) {
-    return variables.drop(name)
-        || fakes.remove(name) != null
-        || stubs.keySet().removeIf(it -> it.symbol().equals(name));
+    return doubles.drop(refused) || dropped;
   }
 }

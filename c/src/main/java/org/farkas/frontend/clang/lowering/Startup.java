@@ -25,6 +25,7 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.source.CType;
 import org.farkas.source.ConsoleInput;
+import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.LayoutBuilder;
@@ -41,10 +42,22 @@ public final class Startup {
   private final List<String> numeric;
   private Module module;
 
-  /** Initialises a module that {@link CppLowering} has prepared. */
-  public Startup(Module lowered, SourceModel source) {
+  /** The variables whose values come from stubs or stand for those of other files. */
+  private final Set<String> guessed = new LinkedHashSet<>();
+
+  /**
+   * Initialises a module that {@link CppLowering} has prepared.
+   *
+   * @param foreign the variables that Farkas defines in place of other files
+   */
+  public Startup(Module lowered, SourceModel source, Set<String> foreign) {
     this.source = source;
     this.module = lowered;
+    foreign.stream().filter(this::isMutable).forEach(guessed::add);
+    change(
+        source.variables().stream().map(VariableInfo::irName).filter(foreign::contains).toList(),
+        it ->
+            new Global(it.name(), it.sizeBytes(), it.alignBytes(), false, false, Optional.empty()));
     this.numeric = take(StartupLists.NUMERIC);
     List<String> immutable = take(StartupLists.IMMUTABLE);
     List<String> initialisers = take(StartupLists.INITIALISERS);
@@ -53,10 +66,23 @@ public final class Startup {
         each -> unknown(each, "the type of a standard exception, or a std::error_category"));
     initialisers.forEach(this::run);
     for (String variable : immutable) {
-      if (isInitialised(variable)) {
+      if (isInitialised(variable) && reach(variable).stream().noneMatch(guessed::contains)) {
         change(reach(variable), Startup::constant);
       }
     }
+    // No proof rests on the value of a variable that other files can change.
+    change(
+        guessed,
+        it ->
+            new Global(it.name(), it.sizeBytes(), it.alignBytes(), false, false, it.initialiser()));
+  }
+
+  private boolean isMutable(String name) {
+    Global global = module.globals().get(name);
+    return global != null
+        && !global.constant()
+        && !LibraryModels.owns(name)
+        && !name.contains("__farkas_");
   }
 
   public Module module() {
@@ -164,6 +190,10 @@ public final class Startup {
     Optional<SequencedMap<String, Global>> after = StaticImage.after(module, source, initialiser);
     if (after.isPresent()) {
       set(after.get());
+      Set<String> reached = reach(initialiser);
+      if (reached.stream().anyMatch(it -> it.startsWith(CppStub.PREFIX) || guessed.contains(it))) {
+        reached.stream().filter(this::isMutable).forEach(guessed::add);
+      }
       return;
     }
     change(
