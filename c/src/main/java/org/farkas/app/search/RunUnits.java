@@ -1,5 +1,6 @@
 package org.farkas.app.search;
 
+import org.farkas.source.Language;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -69,12 +70,23 @@ public final class RunUnits {
 
   /** The part of another build of the program, such as that with mutants, for some entries. */
   synchronized Module slice(Module build, Collection<String> entries) {
-    return slicers.computeIfAbsent(build, _ -> slicer(build, CallGraph.of(build))).slice(entries);
+    return slice(
+        slicers.computeIfAbsent(build, _ -> slicer(build, CallGraph.of(build))), build, entries);
+  }
+
+  /** Large slices of C++ are replaced by the whole module, whose analyses are cached. */
+  private Module slice(ModuleSlicer parts, Module whole, Collection<String> entries) {
+    Module slice = parts.slice(entries);
+    return source().language().has(Language.Trait.CLASS_LIBRARY)
+            && 2 * slice.functions().size() > whole.functions().size()
+        ? whole
+        : slice;
   }
 
   /** The part of the program that a search of this unit needs. */
   Module module(UnitCode unit) {
-    return slicer.slice(
+    return slice(
+ slicer, program.module(),
         Stream.concat(
                 Stream.of(unit.function().name()),
                 unit.precondition().map(Precondition::name).stream())
