@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.cfg.CallGraph;
+import org.farkas.cfg.LiveCalls;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -20,10 +21,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CppCallees {
   private final CallGraph calls;
+  private final LiveCalls live;
   private final Map<String, List<String>> bodies = new LinkedHashMap<>();
 
   CppCallees(Program program, CallGraph calls) {
     this.calls = calls;
+    this.live = new LiveCalls(program.module());
     Map<SourceSpan, List<String>> byLine = new HashMap<>();
     program
         .module()
@@ -41,7 +44,15 @@ final class CppCallees {
   }
 
   Set<String> of(String name) {
-    Set<String> reached = calls.reachableFrom(bodies.getOrDefault(name, List.of()));
+    return functionsOf(calls.reachableFrom(bodies.getOrDefault(name, List.of())));
+  }
+
+  /** The same without the virtual methods and callbacks of objects that its entry cannot build. */
+  Set<String> likely(String name) {
+    return functionsOf(live.reachableFrom(bodies.getOrDefault(name, List.of()), name));
+  }
+
+  private Set<String> functionsOf(Set<String> reached) {
     Set<String> callees = new LinkedHashSet<>();
     bodies.forEach(
         (function, own) -> {

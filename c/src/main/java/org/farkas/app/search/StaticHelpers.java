@@ -97,14 +97,22 @@ public final class StaticHelpers {
             .map(FunctionInfo::name)
             .collect(Collectors.toSet());
     CppCallees callees = new CppCallees(program, calls);
+    Map<String, Set<String>> likely = new HashMap<>();
+    defined.stream()
+        .filter(FunctionInfo::callable)
+        .forEach(each -> likely.put(each.name(), callees.likely(each.name())));
+    Set<String> placed = likely.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
     for (FunctionInfo entry : defined) {
       if (entry.callable()) {
         Set<String> reached = callees.of(entry.name());
         reached.retainAll(candidates);
         reached.remove(entry.name());
-        helpers.put(entry.name(), reached);
         searchedThroughCallers.addAll(reached);
         reached.forEach(it -> callers.computeIfAbsent(it, _ -> new TreeSet<>()).add(entry.name()));
+        // A helper is searched only through its likely callers, if it has any.
+        Set<String> own = likely.getOrDefault(entry.name(), Set.of());
+        reached.removeIf(it -> placed.contains(it) && !own.contains(it));
+        helpers.put(entry.name(), reached);
       }
     }
     defined.stream()

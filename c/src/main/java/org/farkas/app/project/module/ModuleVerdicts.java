@@ -99,6 +99,11 @@ final class ModuleVerdicts {
   Ledger ledger(List<Candidate> tests) {
     Ledger ledger = module.ledger(Set.copyOf(module.functions));
     tests.forEach(test -> test.creditTo(ledger));
+    Set<String> untried =
+        searches.values().stream()
+            .filter(FunctionSearch::untried)
+            .map(FunctionSearch::name)
+            .collect(Collectors.toSet());
     for (Target target : ledger.targets()) {
       if (!ledger.covered(target)) {
         proof(target.function(), target)
@@ -106,7 +111,7 @@ final class ModuleVerdicts {
             .ifPresentOrElse(
                 proof -> ledger.markInfeasible(target, proof.certificate(), proof.assumptions()),
                 () -> {
-                  Verdict.Open open = open(target);
+                  Verdict.Open open = open(target, untried);
                   ledger.markOpen(target, open.reason(), open.where());
                 });
       }
@@ -114,7 +119,7 @@ final class ModuleVerdicts {
     return ledger;
   }
 
-  private Verdict.Open open(Target target) {
+  private Verdict.Open open(Target target, Set<String> untried) {
     Set<String> instances = module.helpers.instances(target.function());
     if (!instances.isEmpty() && instances.stream().allMatch(it -> proof(it, target).isPresent())) {
       return new Verdict.Open(
@@ -132,17 +137,10 @@ final class ModuleVerdicts {
         .filter(Verdict.Open.class::isInstance)
         .map(Verdict.Open.class::cast)
         .findFirst()
-        .orElse(new Verdict.Open(unsearched(target.function()), SourceSpan.UNKNOWN));
+        .orElse(new Verdict.Open(unsearched(target.function(), untried), SourceSpan.UNKNOWN));
   }
 
-  private boolean areCallersSearched(String function) {
-    return module.helpers.callers(function).stream()
-        .allMatch(
-            each ->
-                Optional.ofNullable(searches.get(each)).filter(FunctionSearch::untried).isEmpty());
-  }
-
-  private OpenReason unsearched(String function) {
+  private OpenReason unsearched(String function, Set<String> untried) {
     if (onlyMeasures) {
       return OpenReason.onlyMeasured();
     }
@@ -155,7 +153,7 @@ final class ModuleVerdicts {
         .filter(
             each ->
                 each.entry().isEmpty()
-                    && (!module.helpers.isHelper(function) || areCallersSearched(function)))
+                    && module.helpers.callers(function).stream().noneMatch(untried::contains))
         .<OpenReason>map(
             each ->
                 new OpenReason.Unsupported(
