@@ -10,6 +10,7 @@ import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.NumeralSearch;
 import org.farkas.search.spi.LateSearch;
 import org.farkas.search.spi.Search;
+import org.farkas.source.CallHistory;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.constraints.ConstraintSearch;
@@ -72,11 +73,19 @@ public final class Strategies {
         LateSearch.after(400, RowSearch::new),
         second,
         third,
-        LateSearch.after(150, InvariantSearch::new),
-        LateSearch.after(1_500, RefineSearch::new),
+        withoutHistories(LateSearch.after(150, InvariantSearch::new)),
+        withoutHistories(LateSearch.after(1_500, RefineSearch::new)),
         PairSearch::new,
         NumeralSearch::new,
         EvolveSearch::assisting);
+  }
+
+  /** The bound on an object's history leaves a prover nothing to prove. */
+  private static Search.Factory withoutHistories(Search.Factory prover) {
+    return (task, confirmer, statistics) ->
+        CallHistory.of(task.function()).isEmpty()
+            ? prover.open(task, confirmer, statistics)
+            : _ -> false;
   }
 
   /** A strategy as it runs in a large module: the portfolio then starts its fuzzer early. */

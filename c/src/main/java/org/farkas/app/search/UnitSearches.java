@@ -11,12 +11,14 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.criteria.cover.Minimisation;
+import org.farkas.emit.cpp.CallSummary;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.ir.Module;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.report.Report;
 import org.farkas.schedule.OptionalStep;
+import org.farkas.search.Finding;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
@@ -98,7 +100,7 @@ public final class UnitSearches {
     if (task.simplification().explainsPairs()) {
       explainMissingPairs(found);
     }
-    StrategyResult result = simplified(routes, found);
+    StrategyResult result = withCallsOfFindings(simplified(routes, found));
     return new UnitEngine.Outcome(
         result,
         result
@@ -158,6 +160,24 @@ public final class UnitSearches {
                     found,
                     (unit, tests) -> SuiteSimplifier.simplified(unit, tests, kept, unit.budget())))
         .orElse(found);
+  }
+
+  /** No C++ suite holds the test of a finding, so the message says how it builds its objects. */
+  private StrategyResult withCallsOfFindings(StrategyResult found) {
+    Supplier<List<Finding>> described =
+        () -> found.findings().stream().map(this::withCalls).toList();
+    return OptionalStep.get("the description of the findings", task.progress(), described)
+        .map(findings -> found.with(found.candidates(), findings, found.mismatches()))
+        .orElse(found);
+  }
+
+  private Finding withCalls(Finding finding) {
+    return CallSummary.of(direct.source(), finding.inputs())
+        .map(calls -> "%s (calls: %s)".formatted(finding.message(), calls))
+        .map(
+            text ->
+                new Finding(finding.kind(), finding.where(), text, finding.inputs(), finding.run()))
+        .orElse(finding);
   }
 
   private StrategyResult strategy(UnitTask unit) {

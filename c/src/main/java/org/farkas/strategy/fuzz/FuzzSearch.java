@@ -11,10 +11,12 @@ import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.Target;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.simplify.Simplifications;
+import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
 import org.farkas.search.OpenLabels;
 import org.farkas.search.Precondition;
@@ -23,11 +25,15 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.random.SeedVectors;
+import org.farkas.search.shrink.HistoryShrinker;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.source.CallHistory;
 import org.farkas.source.Language;
 import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.fuzz.Fuzzer;
 import org.farkas.testcase.fuzz.ImageFormat;
 import org.jspecify.annotations.NullMarked;
@@ -69,6 +75,7 @@ public final class FuzzSearch implements Search {
   /** Confirming a run that does not end takes long, so only a few may be in vain. */
   private static final int MAX_FUTILE_LONG_RUNS = 4;
 
+  private static final int MAX_LATE_STEPS = 12;
   private static final long MAX_INSTRUCTIONS = 1_000_000;
 
   private final UnitTask task;
@@ -76,6 +83,7 @@ public final class FuzzSearch implements Search {
   private final Deque<ImageDecoder> finds = new ArrayDeque<>();
   private final List<InputVector> seeds = new ArrayList<>();
   private final BranchFlipper flipper;
+  private final List<CallHistory> histories;
   private final boolean linksMuchCode;
   private final boolean sharesBuild;
   private @Nullable Tools tools;
@@ -85,6 +93,7 @@ public final class FuzzSearch implements Search {
   private int sharedExamples;
   private int futileLongRuns;
   private int flips;
+  private int lateSteps;
   private long batches;
   private long workNanos;
   private long workAtLastGain;
@@ -108,6 +117,7 @@ public final class FuzzSearch implements Search {
     this.task = task;
     this.confirmer = confirmer;
     this.flipper = new BranchFlipper(task, confirmer, statistics);
+    this.histories = CallHistory.of(task.function());
     this.linksMuchCode = linkedBlocks(task) >= MANY_LINKED_BLOCKS;
   }
 
@@ -117,6 +127,9 @@ public final class FuzzSearch implements Search {
         || linksMuchCode
         || confirmer.needsNativeSearch()) {
       return -LEAD_MILLIS;
+    }
+    if (!histories.isEmpty()) {
+      return 0; // one batch does more for an object's state than seconds of solving
     }
     boolean promising =
         task.ledger().undecided().size() >= SEVERAL_TARGETS
@@ -176,7 +189,7 @@ public final class FuzzSearch implements Search {
   @Override
   public boolean advance(Budget budget) {
     while (!unavailable && !task.ledger().undecided().isEmpty()) {
-      if (budget.exhausted()) {
+      if (budget.exhausted() && !isOwedTime()) {
         return true;
       }
       if (tools == null) {
@@ -195,6 +208,19 @@ public final class FuzzSearch implements Search {
       }
     }
     return false;
+  }
+
+  /**
+   * In C++ the build may take the unit's whole budget. The first batch then still runs, and the
+   * finds of the last one are confirmed.
+   */
+  private boolean isOwedTime() {
+    return tools != null
+        && task.function().cpp().isPresent()
+        && task.budget().exhausted()
+        && !task.budget().cancelled()
+        && (batches == 0 || !finds.isEmpty())
+        && lateSteps++ < MAX_LATE_STEPS;
   }
 
   /** Without memory for its process, the search ends, and the others go on. */
@@ -289,8 +315,8 @@ public final class FuzzSearch implements Search {
       return;
     }
     int reached = confirmer.reached();
-    if (confirm(ready, find.compact())
-        || (find.hasSpareRoom() && confirm(ready, find.whole()))
+    if (confirm(ready, withFewerCalls(find.compact()))
+        || (find.hasSpareRoom() && confirm(ready, withFewerCalls(find.whole())))
         || (!tooLong && confirmer.reached() > reached)) {
       noteGain();
     } else if (tooLong) {
@@ -308,6 +334,27 @@ public final class FuzzSearch implements Search {
       flipper.add(test);
     }
     return gained;
+  }
+
+  /** The machine takes long to confirm thousands of calls, and the budget may end after that. */
+  private InputVector withFewerCalls(InputVector test) {
+    if (histories.stream().allMatch(each -> new HistoryInputs(each, test).size() == 0)) {
+      return test;
+    }
+    NativeRun run = confirmer.probe(test);
+    List<Target> wanted = task.ledger().preview(run.trace()).newlyCovered();
+    if (wanted.isEmpty() || run.end().kind() == RunEnd.Kind.TIMEOUT) {
+      return test;
+    }
+    return HistoryShrinker.shortened(
+        histories,
+        test,
+        shorter -> {
+          NativeRun other = confirmer.probe(shorter);
+          return other.end().equals(run.end())
+              && other.undefinedOperations() <= run.undefinedOperations()
+              && task.ledger().preview(other.trace()).newlyCovered().containsAll(wanted);
+        });
   }
 
   /**

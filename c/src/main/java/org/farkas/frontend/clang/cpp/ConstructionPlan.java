@@ -8,6 +8,8 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
+import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isDefaultConstructor;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isExplicit;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
@@ -255,6 +257,17 @@ final class ConstructionPlan {
                     call.receiver()));
   }
 
+  /** Whether a public member has an explicit constructor that needs no arguments. */
+  private boolean isExplicit(AstNode field) {
+    return CppNames.isPublic(field.cursor())
+        && CppClasses.isUsers(CppTypes.of(field.cursor()))
+        && classes.constructors(CppTypes.of(field.cursor())).stream()
+            .anyMatch(
+                each ->
+                    clang_CXXConstructor_isDefaultConstructor(each.cursor()) != 0
+                        && clang_CXXMethod_isExplicit(each.cursor()) != 0);
+  }
+
   /** The implicit constructor; for an aggregate with references or constants, a list in braces. */
   private Optional<CppCall> implicit(Place place) {
     List<AstNode> fields = classes.own(type, CXCursor_FieldDecl);
@@ -262,8 +275,11 @@ final class ConstructionPlan {
         fields.stream().allMatch(each -> CppNames.isPublic(each.cursor()))
             && !fields.stream().allMatch(RecipePlan::isAssignable);
     if (!braces) {
-      return Optional.of(
-              new CppCall(signature.id(), CppCall.Form.CONSTRUCTOR, built(), List.of(), false, ""))
+      // Braces would initialise each member of an aggregate as if from empty braces.
+      boolean explicit =
+          !file.options().firstEdition() && fields.stream().anyMatch(this::isExplicit);
+      CppCall.Form form = explicit ? CppCall.Form.FUNCTION : CppCall.Form.CONSTRUCTOR;
+      return Optional.of(new CppCall(signature.id(), form, built(), List.of(), false, ""))
           .filter(_ -> classes.constructors(type).isEmpty());
     }
     return signature.attempt(

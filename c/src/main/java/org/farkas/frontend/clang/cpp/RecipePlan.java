@@ -84,7 +84,7 @@ final class RecipePlan {
     Set<String> wired = new HashSet<>();
     setters.forEach(
         (member, setter) ->
-            wiring(type, setter, self, name, place)
+            wiring(type, setter, leavesUnset(type, Set.of(member)), self, name, place)
                 .ifPresent(
                     step -> {
                       preparation.add(step);
@@ -156,12 +156,16 @@ final class RecipePlan {
         && CppClasses.returned(member).equals(target);
   }
 
-  /** Tests may omit the call only if the unit tests such a pointer. */
+  /**
+   * Tests may omit the call only if the unit tests such a pointer.
+   *
+   * @param unset whether the pointer has no value without the call
+   */
   private Optional<Step> wiring(
-      CXType type, AstNode setter, CppArgument self, String name, Place place) {
+      CXType type, AstNode setter, boolean unset, CppArgument self, String name, Place place) {
     CXType parameter = CppTypes.parameters(CppTypes.of(setter.cursor())).getFirst();
     boolean optional =
-        place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
+        !unset && place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
     if (optional && !signature.hasRoom()) {
       return Optional.empty();
     }
