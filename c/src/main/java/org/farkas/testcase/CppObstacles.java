@@ -3,7 +3,7 @@ package org.farkas.testcase;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** The runs that a C++ suite cannot repeat, although nothing in them is wrong. */
+/** The runs that a C++ suite cannot repeat, although the machine finds no fault in them. */
 @NullMarked
 public final class CppObstacles {
   private CppObstacles() {}
@@ -12,6 +12,9 @@ public final class CppObstacles {
   public static Optional<String> of(InputVector inputs, NativeRun run) {
     if (run.returned().isEmpty()) {
       return Optional.of("the function does not return");
+    }
+    if (run.undefinedOperations() > 0) {
+      return Optional.of("it has undefined behaviour that UBSan reports");
     }
     return inputs.failingAllocations().isEmpty()
         ? Optional.empty()

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.farkas.base.SourceSpan;
 import org.farkas.cfg.LoopEffects;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.MemoryAccess;
@@ -286,6 +288,14 @@ public final class Machine {
         completed(run.state()).isEmpty(),
         run.state().inputState().unplanned().unfaithful().isEmpty(),
         run.state().instructions());
+  }
+
+  /** Where the functions are defined that are running at the end of a run, the entry first. */
+  public List<SourceSpan> functionsAtEnd(InputVector inputs, long maxInstructions) {
+    State state = end(inputs, maxInstructions, Optional.empty()).state();
+    return IntStream.range(0, state.depth())
+        .mapToObj(i -> state.frame(i).code.function().where())
+        .toList();
   }
 
   /** The inputs with a plan for the first calls of each stub in their run, all of it zeros. */

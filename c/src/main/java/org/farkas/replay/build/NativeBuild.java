@@ -264,6 +264,9 @@ public final class NativeBuild {
         purpose == Purpose.SEARCHES // the fuzzer avoids what the machine would refuse
             ? "shift,array-bounds" + (wraps ? "" : ",signed-integer-overflow")
             : "shift-base,array-bounds,vla-bound" + (library ? "" : ",null,pointer-overflow");
+    if (library) {
+      checks += ",enum,bool,nonnull-attribute"; // a suite leaves out a test that fails these
+    }
     return List.of(
         "-fsanitize=" + checks, "-fsanitize-recover=" + checks, "-fsanitize-minimal-runtime");
   }

@@ -118,6 +118,8 @@ farkas_count_failures_of(out_of_bounds)
 farkas_count_failures_of(type_mismatch)
 farkas_count_failures_of(pointer_overflow)
 farkas_count_failures_of(vla_bound_not_positive)
+farkas_count_failures_of(load_invalid_value)
+farkas_count_failures_of(nonnull_arg)
 #ifdef FARKAS_SEARCH
 farkas_count_failures_of(add_overflow)
 farkas_count_failures_of(sub_overflow)

@@ -56,6 +56,11 @@ final class AssumedState {
     return !ones.equals(inputs) && !repeats(finding, ones, machine);
   }
 
+  /** Whether the machine stops at an unsupported construct before the fault. */
+  static boolean isBeyond(Finding finding, Machine machine) {
+    return course(finding.inputs(), machine).end() instanceof PathEnd.Unsupported;
+  }
+
   /** Whether other inputs have the same fault. */
   static boolean repeats(Finding finding, InputVector inputs, Machine machine) {
     return course(inputs, machine).end() instanceof PathEnd.Undefined fault

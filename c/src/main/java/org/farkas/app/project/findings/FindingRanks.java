@@ -18,6 +18,7 @@ import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
 import org.farkas.source.CallSequence;
 import org.farkas.source.Constructor;
+import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Postcondition;
 import org.farkas.source.Preparation;
@@ -74,10 +75,13 @@ public final class FindingRanks {
         && !overflowsSize(finding, unit)) {
       return Rank.EXTREME;
     }
-    if (InvalidArguments.areNeededBy(finding, machine)) {
-      return Rank.INPUT;
+    Optional<CppFaults> cpp =
+        unit.cpp().flatMap(CppFunction::entry).map(entry -> new CppFaults(finding, unit, entry));
+    Optional<Rank> ofInputs = cpp.flatMap(CppFaults::ofInputs);
+    if (ofInputs.isPresent() || InvalidArguments.areNeededBy(finding, machine)) {
+      return ofInputs.orElse(Rank.INPUT);
     }
-    Rank rank = ofCalls(finding, unit);
+    Rank rank = cpp.flatMap(each -> each.ofCalls(machine)).orElseGet(() -> ofCalls(finding, unit));
     Optional<Boolean> real = rank == Rank.FAULT ? withRealCallees.apply(finding) : Optional.empty();
     return real.orElseGet(() -> !AssumedStubs.areNeededBy(finding, machine)) ? rank : Rank.STUB;
   }

@@ -21,9 +21,13 @@ final class InvalidArguments {
   private InvalidArguments() {}
 
   static boolean areNeededBy(Finding finding, Machine machine) {
+    // Other values tell nothing about a fault that only a sanitizer sees.
+    boolean followed = !AssumedState.isBeyond(finding, machine);
     return AssumedState.reachable(finding.inputs()).stream()
         .filter(each -> each.origin() instanceof InputObject.Parameter)
-        .anyMatch(each -> isOutOfRange(finding, each) || isUnchecked(finding, each, machine));
+        .anyMatch(
+            each ->
+                isOutOfRange(finding, each) || (followed && isUnchecked(finding, each, machine)));
   }
 
   /** A negative number, or a value that its enumeration lacks. */
