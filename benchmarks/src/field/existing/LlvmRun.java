@@ -47,10 +47,11 @@ record LlvmRun(Path copy, List<JsonNode> functions, String warnings) {
       Files.writeString(script, compiler(each.getValue(), list));
       Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
+    // Each process gets a file: two programs can have one signature and different counters.
     Map<String, String> variables =
         Map.of(
             "PATH", bin + ":" + System.getenv("PATH"),
-            "LLVM_PROFILE_FILE", folder + "/profiles/%m.profraw");
+            "LLVM_PROFILE_FILE", folder + "/profiles/%p-%m.profraw");
     if (commands.runInCopy(folder, variables).isEmpty()) {
       return Optional.empty();
     }

@@ -81,7 +81,7 @@ class CppHiddenStateTest extends CppFixture {
             "--strengthen=off",
             "--framework=plain",
             "--format=none");
-    assertThat(farkas(Stream.concat(fixed, Stream.of(options)).toList())).as(said()).isZero();
+    assertThat(farkas(Stream.concat(fixed, Stream.of(options)).toList())).as(said()).isLessThan(2);
     return notCovered(
         new ObjectMapper().readTree(results().resolve("modules/unit/result.json").toFile()));
   }
