@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.farkas.base.ProjectFiles;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 class MeasureTest extends OwnTestsFixture {
@@ -80,6 +82,17 @@ class MeasureTest extends OwnTestsFixture {
     assertThat(results().resolve("tests")).doesNotExist();
     assertThat(farkas("explain", results().toString(), "lib.c:3")).isZero();
     assertThat(said()).contains("existing: unit_tests", "farkas generate --existing");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aDecisionWithTooManyRowsGetsAWarning() throws IOException {
+    signProject();
+    write("sign.c", "int sign(int x) {\n return " + "(x > 0 && x < 9) || ".repeat(17) + "x; }\n");
+
+    assertThat(run("measure", "--run", signTests("./test_sign 5 1"))).as(said()).isZero();
+
+    assertThat(said()).contains("sign.c:2: warning: existing tests earn no coverage");
   }
 
   @Test

@@ -15,6 +15,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.SourceSpan;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.console.Style;
@@ -127,6 +128,13 @@ public final class TestWorkspace implements AutoCloseable {
   /** An error whose message names the log. */
   public DiagnosticException error(String code, String message, String advice) {
     return DiagnosticException.user(code, message + "; its output is in " + log, advice);
+  }
+
+  /** Warns of a place in the copy, by its path in the project. */
+  public void warn(SourceSpan where, String message) {
+    user.note(
+        "%s:%d: warning: %s"
+            .formatted(where.file().replace(copy + "/", ""), where.line(), message));
   }
 
   /** Adds a line to the log. */

@@ -29,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
 /** Builds a C or C++ project with instrumentation, runs its tests, and reads what they covered. */
 @NullMarked
 public final class NativeMeter implements ExistingTests.Meter {
+  private static final String UNMARKED =
+      "existing tests earn no coverage for this decision: it has too many conditions, or calls"
+          + " setjmp";
 
   private final Predicate<Path> inScope;
   private final Set<Decision.Kind> marks;
@@ -114,6 +117,11 @@ public final class NativeMeter implements ExistingTests.Meter {
       into.fail(commands.test(), "it exits with " + exitCode);
     }
     build.skipped.forEach((file, reason) -> into.skip(file.toString(), reason));
+    build.units.stream()
+        .flatMap(unit -> unit.marks().unmarked())
+        .map(Decision::where)
+        .distinct()
+        .forEach(where -> workspace.warn(where, UNMARKED));
     credit(results, build.units, workspace.copy(), into);
     RecordedCallFile.read(records, results, build.units, calls);
     flags.add(build.flags, workspace.copy());

@@ -54,6 +54,11 @@ public final class HitMarks {
     return slots - count;
   }
 
+  /** The decisions that have no slots, and so earn no coverage. */
+  public Stream<Decision> unmarked() {
+    return model.decisions().stream().filter(each -> decisionSlots[each.id()] == NO_SLOT);
+  }
+
   /** The size of the array: whole pages, whose last byte is no slot. */
   public int sizeBytes() {
     return (slots / PAGE_BYTES + 1) * PAGE_BYTES;
