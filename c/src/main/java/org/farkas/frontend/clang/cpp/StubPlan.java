@@ -127,10 +127,14 @@ final class StubPlan {
         !symbol.isEmpty()
             && (LibraryModels.treatment(symbol) != LibraryModels.Treatment.STUB
                 || Linker.nativeLinker().defaultLookup().find(symbol).isPresent());
+    StubShape shape = StubShape.of(CppNames.qualified(cursor), function);
+    boolean implicit =
+        clang_CXXMethod_isVirtual(cursor) != 0
+            || (shape.isFactory() && !file.options().firstEdition());
     if (!library
         && !function.spelling().matches("main|operator (new|delete).*")
-        && (isMentioned(function) || clang_CXXMethod_isVirtual(cursor) != 0)) {
-      add(StubShape.of(CppNames.qualified(cursor), function), "");
+        && (isMentioned(function) || implicit)) {
+      add(shape, "");
     }
   }
 

@@ -92,6 +92,12 @@ record StubShape(String name, CXType type, Optional<AstNode> declaration) {
     return owner().filter(_ -> clang_CXXMethod_isStatic(declaration.orElseThrow().cursor()) == 0);
   }
 
+  /** Whether it is a static method that returns an object of its class, as a singleton has. */
+  boolean isFactory() {
+    return receiver().isEmpty()
+        && owner().filter(each -> StubInstances.pointsTo(result(), each)).isPresent();
+  }
+
   /** Whether it is declared so in the preprocessed text. */
   boolean neverReturns(String text) {
     return NO_RETURN.matcher(CppNames.of(type)).find()

@@ -94,8 +94,8 @@ final class StubValues {
           Matcher single = ONLY_RETURN.matcher(text);
           return single.matches()
               ? single.group(1)
-              : "[%s]() -> %s{ %s }()"
-                  .formatted(planned.isPresent() ? "&" : "", CppTypes.declarable(type), text);
+              : "[%s]() -> %s { %s }()"
+                  .formatted(planned.isPresent() ? "&" : "", CppNames.of(type), text);
         });
   }
 
