@@ -69,7 +69,9 @@ final class StubResults {
   Outcome withObjects(String stub) {
     PlannedValues planned = new PlannedValues(stub + "_values");
     boolean called =
-        shape.declaration().isEmpty() || shape.isFactory() || plan.context().seen().names(shape.simpleName());
+        shape.declaration().isEmpty()
+            || shape.isFactory()
+            || plan.context().seen().names(shape.simpleName());
     boolean constructor = shape.is(CXCursor_Constructor);
     StubValues values =
         new StubValues(
