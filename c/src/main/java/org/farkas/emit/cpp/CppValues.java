@@ -127,7 +127,7 @@ record CppValues(NamedConstants constants) {
         long number = it.underlying().signed() ? Literals.extended(bits, leaf.widthBits()) : bits;
         yield it.constants().stream()
             .filter(each -> each.value() == number)
-            .map(each -> it.spelling() + "::" + each.name())
+            .map(each -> scopeOf(it) + each.name())
             .findFirst()
             .orElse("static_cast<%s>(%d)".formatted(it.spelling(), number));
       }
@@ -138,6 +138,11 @@ record CppValues(NamedConstants constants) {
         yield unsigned && !text.contains("u") ? text + "u" : text;
       }
     };
+  }
+
+  /** An unnamed enumeration is spelled by its first enumerator, which is in the same scope. */
+  private static String scopeOf(CType.Enumeration type) {
+    return (type.spelling() + "::").replaceFirst("^decltype\\((.*::)?\\w+\\)::$", "$1");
   }
 
   /** The characters up to a NUL as a string literal. */

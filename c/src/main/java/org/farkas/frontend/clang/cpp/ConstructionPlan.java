@@ -138,9 +138,11 @@ final class ConstructionPlan {
         .filter(each -> constructible && CppClasses.isAvailable(each))
         .filter(each -> CppClasses.isCallable(each, fake))
         .forEach(candidates::add);
+    // The stub of a factory in another file is the only source of a singleton.
+    boolean stubbed = candidates.isEmpty() && calls.isEmpty() && !file.options().firstEdition();
     classes.visible(type, CXCursor_CXXMethod).stream()
         .filter(each -> !fake && clang_CXXMethod_isStatic(each.cursor()) != 0)
-        .filter(each -> each.definition().isPresent())
+        .filter(each -> each.definition().isPresent() || stubbed)
         .filter(each -> yields(each).isPresent())
         .forEach(candidates::add);
     int most = place.depth() <= 1 ? MOST_CONSTRUCTORS : 1;

@@ -85,9 +85,10 @@ final class CppNames {
   }
 
   static String of(CXType type) {
-    return clang_getTypeSpelling(clang_getCanonicalType(type))
-        .getString()
-        .replace("(anonymous namespace)::", "");
+    CXType canonical = clang_getCanonicalType(type);
+    String name =
+        clang_getTypeSpelling(canonical).getString().replace("(anonymous namespace)::", "");
+    return name.contains("(unnamed") ? UnnamedEnums.spelled(canonical, name) : name;
   }
 
   static String unqualified(CXType type) {

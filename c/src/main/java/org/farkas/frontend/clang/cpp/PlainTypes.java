@@ -69,6 +69,7 @@ final class PlainTypes {
   private final CTypeReader numbers;
   private final MemberReader members;
   private final boolean signedChar;
+  private final boolean firstEdition;
   private final Map<String, CType.Record> records = new HashMap<>();
   private final Map<String, Optional<CType>> known = new HashMap<>();
   private final Set<String> withInitialisers = new HashSet<>();
@@ -80,6 +81,7 @@ final class PlainTypes {
   PlainTypes(TranslationUnit unit, DataModel model, CppOptions options) {
     this.members = new MemberReader(unit, options);
     this.signedChar = model.signedChar();
+    this.firstEdition = options.firstEdition();
     this.unit = unit;
     this.numbers = new CTypeReader(unit);
   }
@@ -129,7 +131,9 @@ final class PlainTypes {
       case CXType_ConstantArray ->
           clang_getNumElements(type) > 0 && plain(clang_getArrayElementType(type), seen);
       case CXType_Record -> !seen.add(CppNames.unqualified(type)) || plainRecord(type, seen);
-      case CXType_Enum -> nameable(type) && numbers.read(type) instanceof CType.Enumeration;
+      case CXType_Enum ->
+          (nameable(type) || (!firstEdition && UnnamedEnums.isSpelled(type)))
+              && numbers.read(type) instanceof CType.Enumeration;
       case CXType_Float, CXType_Double -> true;
       default ->
           type.kind() >= CXType_Bool
