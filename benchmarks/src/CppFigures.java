@@ -24,6 +24,7 @@ public final class CppFigures {
   private final StringBuilder text = new StringBuilder();
   private final List<String> only;
   private final int hierarchies;
+  private final int states;
   private final boolean write;
   private boolean missed;
 
@@ -48,6 +49,7 @@ public final class CppFigures {
     root = Arguments.ROOT;
     only = given.list("--only");
     hierarchies = given.number("--hierarchies", 200);
+    states = given.number("--states", 20);
     write = given.has("--write");
     scratch = Files.createTempDirectory("farkas-cpp");
   }
@@ -55,7 +57,7 @@ public final class CppFigures {
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
     CppFigures figures =
-        new CppFigures(new Arguments("cpp --only=SUBJECT,... --hierarchies=N --write", arguments));
+        new CppFigures(new Arguments("cpp --only=SUBJECT,... --hierarchies=N --states=N --write", arguments));
     figures.run();
     System.exit(figures.missed ? 1 : 0);
   }
@@ -72,6 +74,7 @@ public final class CppFigures {
     table("The five programs of the thesis:", expected.required("thesis"), true);
     table("The twelve own subjects:", expected.required("own"), false);
     differential();
+    verdicts();
     System.out.println(text);
     if (write) {
       Results.writeSectionOf(root.resolve("docs/cpp-figures.md"), "cpp", text.toString());
@@ -142,8 +145,29 @@ public final class CppFigures {
         scratch);
   }
 
-  /** The oracle is part of the tests; it runs from its source. */
   private void differential() throws Exception {
+    long differences = count(oracle("CppDifferential", hierarchies), "difference: ");
+    missed |= differences > 0;
+    text.append(
+        "%nThe differential oracle finds %d differences on %d hierarchies.%n"
+            .formatted(differences, hierarchies));
+  }
+
+  private void verdicts() throws Exception {
+    String output = oracle("CppVerdictOracle", states);
+    long wrong = count(output, "wrong: ");
+    missed |= wrong > 0;
+    text.append(
+        "Native runs take %d of the %d infeasible branches of %d programs with templates and state.%n"
+            .formatted(wrong, count(output, "infeasible: "), states));
+  }
+
+  private static long count(String output, String start) {
+    return output.lines().filter(each -> each.startsWith(start)).count();
+  }
+
+  /** An oracle is part of the tests; it runs from its source. */
+  private String oracle(String name, int seeds) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
@@ -155,16 +179,12 @@ public final class CppFigures {
             "-Dorg.bytedeco.javacpp.nopointergc=true",
             "-cp",
             System.getProperty("java.class.path"),
-            System.getProperty("checkout")
-                + "/c/src/test/java/org/farkas/oracle/CppDifferential.java",
-            Integer.toString(hierarchies),
-            scratch.toString()));
+            root.resolve("c/src/test/java/org/farkas/oracle/" + name + ".java").toString(),
+            Integer.toString(seeds),
+            scratch.toString(),
+            root.resolve("farkas").toString()));
     Measured run = Measured.timed(command, scratch).decided();
     System.err.print(run.output());
-    long differences = run.output().lines().filter(each -> each.startsWith("difference: ")).count();
-    missed |= differences > 0;
-    text.append(
-        "%nThe differential oracle finds %d differences on %d hierarchies.%n"
-            .formatted(differences, hierarchies));
+    return run.output();
   }
 }

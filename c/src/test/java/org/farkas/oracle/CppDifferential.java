@@ -140,7 +140,7 @@ public final class CppDifferential {
         .orElse(run.end().toString());
   }
 
-  private static List<String> output(Path folder, String... command) throws Exception {
+  static List<String> output(Path folder, String... command) throws Exception {
     Path log = folder.resolve("output.txt");
     Process process =
         new ProcessBuilder(command)

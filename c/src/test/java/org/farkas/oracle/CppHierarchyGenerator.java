@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A random class hierarchy with virtual calls, casts and exceptions, without undefined behaviour.
+ * A random class hierarchy with virtual calls, casts, exceptions and templates, without undefined behaviour.
  * Its function {@code h<seed>::run} returns a hash of everything that happens.
  */
 final class CppHierarchyGenerator {
@@ -42,6 +42,14 @@ final class CppHierarchyGenerator {
         static unsigned long long hash;
         static int fuel;
         static void note(unsigned value) { hash = hash * 1000003 + value; }
+        template <class Base, class T, unsigned N> struct Wrapped final : Base {
+          T values[N] = {};
+          explicit Wrapped(unsigned x) : Base(x) { values[x %% N] = static_cast<T>(x); note(x ^ N); }
+          ~Wrapped() override {
+            if constexpr (sizeof(T) > 1) note(N); else note(values[N - 1] > 0);
+            for (T each : values) note(static_cast<unsigned>(each));
+          }
+        };
         """
             .formatted(seed));
     int classes = 3 + random.nextInt(5);
@@ -120,11 +128,16 @@ final class CppHierarchyGenerator {
   private String use() {
     int type = anyClass();
     int base = ancestor(type);
+    String name =
+        random.nextInt(3) > 0
+            ? "C" + type
+            : "Wrapped<C%d, %s, %d>"
+                .formatted(type, random.nextBoolean() ? "signed char" : "unsigned", 1 + random.nextInt(2));
     String start =
         random.nextBoolean()
-            ? "C%d object(x + %d); C%d *p = &object;".formatted(type, ++events, base)
-            : "C%d *p = new C%d(x + %d); struct Owner { C%1$d *p; ~Owner() { delete p; } } owner{p};"
-                .formatted(base, type, ++events);
+            ? "%s object(x + %d); C%d *p = &object;".formatted(name, ++events, base)
+            : "C%d *p = new %s(x + %d); struct Owner { C%1$d *p; ~Owner() { delete p; } } owner{p};"
+                .formatted(base, name, ++events);
     return "{ %s %s note(p->m%d(x * 3 + %d)); }"
         .formatted(start, cast("p"), ancestor(base), events);
   }

@@ -19,7 +19,7 @@ class UntestedCodeTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void templatesThatNoFunctionCallsHaveOpenTargets() throws IOException {
+  void templatesThatNothingInstantiatesHaveOpenTargets() throws IOException {
     file(
         "queue.hpp",
         """
@@ -30,7 +30,7 @@ class UntestedCodeTest extends ProjectFixture {
         };
         template <class T> T unused(T x) { return x; }
         """);
-    file("queue.cpp", "#include \"queue.hpp\"\ntemplate struct Queue<int>;\n");
+    file("queue.cpp", "#include \"queue.hpp\"\n");
     String[] options = {
       "--framework", "plain", "--require", "mcdc=10", "--format", "junit,lcov,cobertura,sarif"
     };

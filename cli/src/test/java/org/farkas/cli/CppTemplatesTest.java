@@ -1,0 +1,127 @@
+package org.farkas.cli;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+
+/** The instances of templates as units, and libraries that have only headers. */
+class CppTemplatesTest extends ProjectFixture {
+  private static final String RING =
+      """
+      template <class T, int N> class Ring {
+       public:
+        using Value = T;
+        bool push(const Value &v) { if (n_ == N) return false; a_[n_++] = v; return true; }
+        static bool fits(int n) { return n <= N; }
+        friend bool operator==(const Ring &a, const Ring &b) { return a.n_ == b.n_; }
+       private:
+        T a_[N] = {};
+        int n_ = 0;
+      };
+      """;
+
+  private int plain(Path path, String... options) {
+    return run(
+        path,
+        Stream.concat(Stream.of("--framework", "plain"), Stream.of(options)).toArray(String[]::new));
+  }
+
+  private List<String> gaps(String verdict) throws IOException {
+    return project().findParents("line").stream()
+        .filter(each -> each.path("verdict").asText().equals(verdict))
+        .map(each -> each.get("function").asText())
+        .toList();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void instancesShareTheTargetsOfTheirTemplate() throws Exception {
+    file(
+        "lib.hpp",
+        RING
+            + """
+            enum class Mode { slow, fast };
+            template <Mode M> int speed(int v) { return M == Mode::fast ? v : 0; }
+            template <class T> int sign(T v) { return v < 0 ? -1 : 1; }
+            template <class T> int large(T v) { return v > 300 ? 1 : 0; }
+            template <class T> int kind(T v) {
+              if constexpr (sizeof(T) == 1) return v == 7 ? 1 : 0; else return v == 700 ? 2 : 0;
+            }
+            template <class T> struct Text { int length() const { return value.size(); } T value; };
+            template <class T> int never(T) { return 0; }
+            struct Coin {
+              explicit Coin(int cents) : cents_(cents) {}
+              friend bool operator<(Coin a, Coin b) { return a.cents_ < b.cents_; }
+             private:
+              int cents_;
+            };
+            """);
+    file(
+        "use.cpp",
+        """
+        #include "lib.hpp"
+        int use(Ring<short, 2>, Text<int>) {
+          return speed<Mode::slow>(1) + speed<Mode::fast>(1) + sign(1u) + sign(1) + large('a')
+              + kind('a') + kind(1L);
+        }
+        """);
+
+    assertThat(plain(root())).as(said()).isEqualTo(1);
+    assertThat(project().get("untested").findValuesAsText("function"))
+        .containsExactly("Text::length", "never");
+    assertThat(said()).contains("nothing instantiates this template");
+    assertThat(project().at("/files/0/targets/open").asInt()).as(said()).isZero();
+    assertThat(gaps("infeasible")).containsExactly("large");
+    assertThat(text("farkas-out/tests/test_use.cpp"))
+        .contains("Ring<short, 2> object", "sign<int>(-", "kind<long>(", "operator<(");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+    assertThat(farkas("certify", output().toString())).as(said()).isZero();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aProofEndsWhenAnotherFileCanInstantiateTheTemplate() throws Exception {
+    file("large.hpp", "template <class T> int large(T v) { return v > 300 ? 1 : 0; }\n");
+    file("a.cpp", "#include \"large.hpp\"\nint a(char c) { return large(c); }\n");
+    assertThat(plain(root())).as(said()).isZero();
+    assertThat(gaps("infeasible")).containsExactly("large");
+
+    file("b.cpp", "#include \"large.hpp\"\nint b(int n) { return large(n); }\n");
+    plain(root());
+    assertThat(gaps("infeasible")).isEmpty();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aLibraryOfHeadersIsTestedWithTheRequestedInstances() throws Exception {
+    file("include/lib/ring.h", "#pragma once\n" + RING);
+    file("include/lib/all.hpp", "#include <lib/ring.h>\ntemplate <class T> T id(T x) { return x; }");
+    file("farkas.yaml", "instantiate: ['Ring<int, 1>', 'id<float>', 'Rung<int>']\n");
+
+    assertThat(plain(root())).as(said()).isEqualTo(2);
+    assertThat(said()).contains("--instantiate 'Rung<int>' adds no unit");
+    assertThat(project().at("/targets/covered")).isEqualTo(project().at("/targets/total"));
+    assertThat(searched()).contains("Ring::push", "id");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+
+    file("farkas.yaml", "instantiate: ['Ring<int, 1>', 'Ring<void, 1>']\n");
+    assertThat(plain(root())).isEqualTo(2);
+    assertThat(said()).contains("--instantiate 'Ring<void, 1>' does not compile");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aHeaderIsCppWhenItsIncludersAreAndATemplateNamesItsInstances() throws Exception {
+    Path header = file("ring.h", RING + "template class Ring<int, 1>;\n");
+    file("main.cpp", "#include \"ring.h\"\n");
+
+    assertThat(plain(header, "--function", "Ring::push")).as(said()).isZero();
+    assertThat(said()).contains("Ring<int, 1>::push");
+  }
+}
