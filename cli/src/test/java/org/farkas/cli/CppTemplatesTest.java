@@ -55,6 +55,12 @@ class CppTemplatesTest extends ProjectFixture {
             }
             template <class T> struct Text { int length() const { return value.size(); } T value; };
             template <class T> int never(T) { return 0; }
+            template <bool Checked> class Gate {
+              int check(int v) { return Checked ? v : count_; }
+              int count_ = 0;
+             public:
+              int pass(int v) { return check(v); }
+            };
             struct Coin {
               explicit Coin(int cents) : cents_(cents) {}
               friend bool operator<(Coin a, Coin b) { return a.cents_ < b.cents_; }
@@ -68,7 +74,7 @@ class CppTemplatesTest extends ProjectFixture {
         #include "lib.hpp"
         int use(Ring<short, 2>, Text<int>) {
           return speed<Mode::slow>(1) + speed<Mode::fast>(1) + sign(1u) + sign(1) + large('a')
-              + kind('a') + kind(1L);
+              + kind('a') + kind(1L) + Gate<true>().pass(1);
         }
         """);
 
@@ -77,7 +83,7 @@ class CppTemplatesTest extends ProjectFixture {
         .containsExactly("Text::length", "never");
     assertThat(said()).contains("nothing instantiates this template");
     assertThat(project().at("/files/0/targets/open").asInt()).as(said()).isZero();
-    assertThat(gaps("infeasible")).containsExactly("large");
+    assertThat(gaps("infeasible")).containsExactly("large", "Gate::check");
     assertThat(text("farkas-out/tests/test_use.cpp"))
         .contains("Ring<short, 2> object", "sign<int>(-", "kind<long>(", "operator<(");
     assertThat(shell("make -C farkas-out/tests test")).isZero();

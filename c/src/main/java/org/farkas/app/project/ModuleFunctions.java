@@ -66,7 +66,7 @@ final class ModuleFunctions {
     survey.unmarked().forEach(this::unmarked);
     Set<String> owned = Set.copyOf(names);
     instances.stream()
-        .filter(each -> each.obstacle().isEmpty() && owned.contains(each.template()))
+        .filter(each -> owned.contains(each.template()))
         .forEach(each -> names.add(each.name()));
   }
 

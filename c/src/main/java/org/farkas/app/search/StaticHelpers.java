@@ -113,6 +113,9 @@ public final class StaticHelpers {
         Set<String> own = likely.getOrDefault(entry.name(), Set.of());
         reached.removeIf(it -> placed.contains(it) && !own.contains(it));
         helpers.put(entry.name(), reached);
+      } else {
+        // An instance that tests cannot call may still have proofs for any state.
+        entry.template().ifPresent(it -> helpers.put(entry.name(), Set.of(it)));
       }
     }
     defined.stream()
@@ -127,11 +130,14 @@ public final class StaticHelpers {
             });
   }
 
-  /** Deduction, overloads or a virtual call could make an entry run another function. */
+  /** Deduction could make an entry call another instance of a function template. */
   private static boolean standsForInstance(FunctionInfo function, CallGraph calls) {
     CppFunction cpp = function.cpp().orElseThrow();
     return cpp.instance().orElseThrow().all()
-        && (cpp.symbol().isEmpty() || calls.directCallees(function.name()).contains(cpp.symbol()));
+        && (cpp.symbol().isEmpty()
+            || !function.callable()
+            || calls.addressTaken().contains(cpp.symbol()) // a virtual method
+            || calls.directCallees(function.name()).contains(cpp.symbol()));
   }
 
   private static Set<String> reached(String entry, Set<String> candidates, CallGraph calls) {

@@ -49,11 +49,10 @@ final class ModuleVerdicts {
    * The proof of a helper's target for every entry point that calls the helper, if there is one.
    */
   Optional<Verdict.Infeasible> fromCallers(Target target) {
-    List<String> callers =
-        module.helpers.callers(target.function()).stream()
-            .filter(each -> proof(each, target).isPresent())
-            .toList();
     Set<String> instances = module.helpers.instances(target.function());
+    List<String> callers =
+        (instances.isEmpty() ? module.helpers.callers(target.function()) : instances)
+            .stream().filter(each -> proof(each, target).isPresent()).sorted().toList();
     if (!module.helpers.areAllCallers(target.function(), Set.copyOf(callers))
         || (!instances.isEmpty()
             && !ExclusiveHeaders.seesAllInstances(module, target.function()))) {

@@ -44,6 +44,10 @@ final class CppUnits {
   /** All entries are compiled, and a library such as Eigen has thousands of instances. */
   private static final int MOST_PLANNED_INSTANCES = 300;
 
+  /** The obstacle of an instance that tests could call, until it is planned. */
+  private static final String TOO_MANY =
+      "the file has too many instances of templates; name this one with --instantiate";
+
   private static final String NOT_PUBLIC = "it is private; --private-access lets tests call it";
 
   private final Map<String, FunctionInfo> functions = new LinkedHashMap<>();
@@ -79,14 +83,14 @@ final class CppUnits {
     own.stream()
         .filter(each -> !each.function().helper() && wanted.test(each.function()))
         .forEach(each -> plan(each, file, exceptions));
+    instances.removeIf(each -> !wanted.test(each.function()));
+    instances.sort(Comparator.comparingInt(Unplanned::rank));
     instances.stream()
-        .filter(each -> wanted.test(each.function()))
-        .sorted(Comparator.comparingInt(Unplanned::rank))
+        .filter(each -> each.function().cpp().orElseThrow().obstacle().equals(TOO_MANY))
         .limit(MOST_PLANNED_INSTANCES)
         .forEach(each -> plan(each, file, exceptions));
     AnyStatePlan states = new AnyStatePlan(file);
-    own.stream()
-        .filter(each -> wanted.test(each.function()))
+    Stream.concat(own.stream().filter(each -> wanted.test(each.function())), instances.stream())
         .forEach(each -> states.of(each.function(), each.cursor()).ifPresent(anyStates::add));
   }
 
@@ -111,16 +115,22 @@ final class CppUnits {
     CXCursor cursor = node.cursor();
     boolean friend = node.parent() != null && node.parent().kind() == CXCursor_FriendDecl;
     String obstacle = "";
-    if (!isUnit(cursor, file)) {
-      obstacle = NOT_PUBLIC;
-    } else if (file.declarations().instances().isEmpty()) {
-      obstacle = friend || CppDeclarations.templated(node) ? "it is a template or a friend" : "";
+    Optional<TemplateInstances> templates = file.declarations().instances();
+    if (templates.isEmpty() && (friend || CppDeclarations.templated(node))) {
+      obstacle = "it is a template or a friend";
     } else if (CppDeclarations.templated(node)) {
-      TemplateInstances.Choice choice = file.declarations().instances().get().of(node);
-      for (TemplateInstances.Instance each : choice.instances()) {
-        instances.add(instance(name, cursor, where, choice, each, file));
-      }
-      obstacle = obstacle(choice);
+      TemplateInstances.Choice choice = templates.orElseThrow().of(node);
+      choice.instances().stream()
+          .filter(each -> each.made() || obstacle(each, file).equals(TOO_MANY))
+          .forEach(each -> instances.add(instance(name, cursor, where, choice, each, file)));
+      obstacle =
+          choice.instances().stream()
+              .map(each -> obstacle(each, file))
+              .map(it -> it.equals(TOO_MANY) ? "a template is tested only through its instances" : it)
+              .findFirst()
+              .orElse("nothing instantiates this template; name an instance with --instantiate");
+    } else if (!isUnit(cursor, file)) {
+      obstacle = NOT_PUBLIC;
     }
     CppFunction function =
         new CppFunction(
@@ -142,13 +152,11 @@ final class CppUnits {
     return CppNames.isPublic(function) || HiddenMembers.mayCall(function, file);
   }
 
-  private static String obstacle(TemplateInstances.Choice choice) {
-    if (!choice.instances().isEmpty()) {
-      return "a template is tested only through its instances";
+  private static String obstacle(TemplateInstances.Instance instance, CppFile file) {
+    if (!TemplateInstances.isNameable(instance.function())) {
+      return "tests cannot name the arguments of this template";
     }
-    return choice.instantiated()
-        ? "tests cannot name the arguments of this template"
-        : "nothing instantiates this template; name an instance with --instantiate";
+    return isUnit(instance.function(), file) ? TOO_MANY : NOT_PUBLIC;
   }
 
   private static Unplanned instance(
@@ -170,7 +178,7 @@ final class CppUnits {
             several ? "" : clang_Cursor_getMangling(cursor).getString(),
             true,
             Optional.empty(),
-            "the file has too many instances of templates; name this one with --instantiate",
+            obstacle(instance, file),
             Optional.of(
                 new CppFunction.Instance(
                     template,
@@ -178,7 +186,7 @@ final class CppUnits {
                     choice.all() && certain,
                     instance.request())));
     return new Unplanned(
-        info(file.declarations().instanceName(cursor), false, where, function, NO_ENTRY, List.of()),
+        info(file.declarations().instanceName(cursor), !CppNames.isPublic(cursor), where, function, NO_ENTRY, List.of()),
         cursor,
         instance.request().isEmpty() ? choice.instances().indexOf(instance) : -1);
   }

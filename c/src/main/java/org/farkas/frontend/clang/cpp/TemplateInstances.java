@@ -1,5 +1,14 @@
 package org.farkas.frontend.clang.cpp;
 
+import java.util.Comparator;
+import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import org.farkas.frontend.clang.ast.Expressions;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXThrowExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
@@ -36,28 +45,26 @@ import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.source.CppOptions;
 import org.jspecify.annotations.NullMarked;
 
-/** Chooses the instances of a file's templates that tests call. */
+/** Chooses the instances of a file's templates that tests call, or that proofs are about. */
 @NullMarked
 final class TemplateInstances {
   private static final int MOST_INSTANCES = 6;
 
-  /** For a member that the file does not use, so many instances of its class are tried. */
-  private static final int MOST_UNUSED = 2;
 
   /**
    * A function without template parameters.
    *
    * @param request the value of {@code --instantiate} that asks for it; or empty
+   * @param made whether the file instantiates it, and not only its class
    */
-  record Instance(CXCursor function, String request) {}
+  record Instance(CXCursor function, String request, boolean made) {}
 
   /**
    * The instances of one definition.
    *
    * @param all whether they include every instance that the file makes
-   * @param instantiated whether the file makes one, even if tests cannot name it
    */
-  record Choice(List<Instance> instances, boolean all, boolean instantiated) {}
+  record Choice(List<Instance> instances, boolean all) {}
 
   private final TranslationUnit unit;
   private final PlainTypes types;
@@ -80,7 +87,7 @@ final class TemplateInstances {
       CXCursor scope = clang_getCursorSemanticParent(each);
       addClass(CppTypes.of(scope));
       if (clang_CXXMethod_isVirtual(each) != 0 && CppClasses.isUsers(CppTypes.of(scope))) {
-        polymorphic.putIfAbsent(CppNames.of(CppTypes.of(scope)), node(scope));
+        polymorphic.putIfAbsent(CppNames.qualified(scope), node(scope));
       }
     }
     declarations.initialised().forEach(it -> addClass(CppTypes.target(CppTypes.of(it.cursor()))));
@@ -108,7 +115,7 @@ final class TemplateInstances {
         each ->
             requested
                 .computeIfAbsent(place(each), _ -> new ArrayList<>())
-                .add(new Instance(each.cursor(), value)));
+                .add(new Instance(each.cursor(), value, clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) == 0)));
   }
 
   private static Stream<AstNode> descendants(AstNode node) {
@@ -144,7 +151,7 @@ final class TemplateInstances {
         .filter(each -> clang_Cursor_getNumArguments(each.cursor()) >= 0);
   }
 
-  /** The instances with virtual methods, which tests can pass in place of their bases. */
+  /** One instance of each template with virtual methods; tests can pass it in place of a base. */
   Collection<AstNode> polymorphicClasses() {
     return polymorphic.values();
   }
@@ -156,8 +163,7 @@ final class TemplateInstances {
         for (CXCursor each : bodies.subList(0, Math.min(bodies.size(), MOST_INSTANCES))) {
           AstNode function = node(each);
           enter.accept(function);
-          List<AstNode> nodes =
-              CppSyntax.code(function).stream().flatMap(TemplateInstances::descendants).toList();
+          List<AstNode> nodes = nodes(function);
           nodes.forEach(look);
           if (nodes.stream().noneMatch(it -> it.kind() == CXCursor_CXXThrowExpr)) {
             break; // the others would only add the types of exceptions
@@ -174,24 +180,50 @@ final class TemplateInstances {
         isDependent(definition.cursor())
             ? made.getOrDefault(place, List.of())
             : List.of(definition.cursor());
-    List<Instance> chosen = new ArrayList<>(requested.getOrDefault(place, List.of()));
-    Set<String> names = new HashSet<>();
-    chosen.removeIf(each -> !names.add(identity(each.function())));
+    Map<String, Instance> chosen = new LinkedHashMap<>();
+    requested
+        .getOrDefault(place, List.of())
+        .forEach(each -> chosen.putIfAbsent(identity(each.function()), each));
+    int most = bodies.size() > 1 ? mostInstances(definition.cursor()) : 1;
     bodies.stream()
-        .filter(each -> isNameable(each) && !names.contains(identity(each)))
-        .limit(MOST_INSTANCES)
-        .forEach(each -> chosen.add(new Instance(each, "")));
-    if (chosen.isEmpty()) {
+        .sorted(Comparator.comparing(each -> !isNameable(each)))
+        .limit(most)
+        .forEach(each -> chosen.putIfAbsent(identity(each), new Instance(each, "", true)));
+    if (chosen.values().stream().map(Instance::function).noneMatch(TemplateInstances::isNameable)) {
       unused.getOrDefault(place, List.of()).stream()
-          .limit(MOST_UNUSED)
+          .limit(1)
           .filter(each -> MemberReader.mayCompile(node(each)))
-          .forEach(each -> chosen.add(new Instance(each, "")));
+          .forEach(each -> chosen.putIfAbsent(identity(each), new Instance(each, "", false)));
     }
-    chosen.forEach(each -> names.add(identity(each.function())));
-    return new Choice(
-        chosen,
-        bodies.stream().map(TemplateInstances::identity).allMatch(names::contains),
-        !bodies.isEmpty());
+    return new Choice(List.copyOf(chosen.values()), bodies.size() <= most);
+  }
+
+  /** Each instance costs time to compile. Without branches, only their callees can differ. */
+  private int mostInstances(CXCursor definition) {
+    try (PointerScope _ = new PointerScope()) {
+      List<AstNode> nodes = nodes(node(definition));
+      if (nodes.stream().anyMatch(TemplateInstances::branches)) {
+        return MOST_INSTANCES;
+      }
+      return nodes.stream().anyMatch(each -> each.kind() == CXCursor_CallExpr) ? 2 : 1;
+    }
+  }
+
+  private static boolean branches(AstNode node) {
+    return switch (node.kind()) {
+      case CXCursor_IfStmt,
+          CXCursor_SwitchStmt,
+          CXCursor_WhileStmt,
+          CXCursor_DoStmt,
+          CXCursor_ForStmt,
+          CXCursor_ConditionalOperator ->
+          true;
+      default -> Expressions.and(node) || Expressions.or(node);
+    };
+  }
+
+  private static List<AstNode> nodes(AstNode function) {
+    return CppSyntax.code(function).stream().flatMap(TemplateInstances::descendants).toList();
   }
 
   private static String identity(CXCursor function) {
@@ -207,7 +239,8 @@ final class TemplateInstances {
         .anyMatch(each -> CppNames.isTemplate(each.kind()));
   }
 
-  private static boolean isNameable(CXCursor function) {
+  /** Whether a test can name its class and the types of its parameters. */
+  static boolean isNameable(CXCursor function) {
     CXCursor scope = clang_getCursorSemanticParent(function);
     return (!CppNames.isClass(scope.kind()) || CppClasses.isUsers(CppTypes.of(scope)))
         && CppTypes.parameters(CppTypes.of(function)).stream().allMatch(CppTypes::isSpellable);
