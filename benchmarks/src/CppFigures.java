@@ -57,7 +57,8 @@ public final class CppFigures {
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
     CppFigures figures =
-        new CppFigures(new Arguments("cpp --only=SUBJECT,... --hierarchies=N --states=N --write", arguments));
+        new CppFigures(
+            new Arguments("cpp --only=SUBJECT,... --hierarchies=N --states=N --write", arguments));
     figures.run();
     System.exit(figures.missed ? 1 : 0);
   }

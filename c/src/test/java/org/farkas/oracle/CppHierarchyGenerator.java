@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A random class hierarchy with virtual calls, casts, exceptions and templates, without undefined behaviour.
- * Its function {@code h<seed>::run} returns a hash of everything that happens.
+ * A random class hierarchy with virtual calls, casts, exceptions and templates, without undefined
+ * behaviour. Its function {@code h<seed>::run} returns a hash of everything that happens.
  */
 final class CppHierarchyGenerator {
   static final String HEADER = "#include <stdexcept>\n";
@@ -132,7 +132,8 @@ final class CppHierarchyGenerator {
         random.nextInt(3) > 0
             ? "C" + type
             : "Wrapped<C%d, %s, %d>"
-                .formatted(type, random.nextBoolean() ? "signed char" : "unsigned", 1 + random.nextInt(2));
+                .formatted(
+                    type, random.nextBoolean() ? "signed char" : "unsigned", 1 + random.nextInt(2));
     String start =
         random.nextBoolean()
             ? "%s object(x + %d); C%d *p = &object;".formatted(name, ++events, base)

@@ -1,7 +1,8 @@
 package org.farkas.oracle;
 
-import java.util.Random;
 import java.util.List;
+import java.util.Random;
+
 /**
  * Random classes with state and templates, without undefined behaviour. Each condition stands alone
  * on its line, inside {@link #OPEN} and {@link #CLOSE}. Many are feasible only in some instances,
@@ -61,7 +62,14 @@ final class CppStateGenerator {
         }
         """
             .formatted(
-                namespace, statement(2, true), type("Box", true), type("Plain", false), random.nextInt(9), kept, size(), kept);
+                namespace,
+                statement(2, true),
+                type("Box", true),
+                type("Plain", false),
+                random.nextInt(9),
+                kept,
+                size(),
+                kept);
     String uses = instance("first") + (random.nextBoolean() ? instance("second") : "");
     object("Plain", "int", "");
     object("Derived", "int", "case 4: o.raise(any()); break;");
@@ -69,25 +77,25 @@ final class CppStateGenerator {
     return new Program(header, uses, instance("other"), calls.toString());
   }
 
-
   private String type(String name, boolean template) {
     return """
-        class %1$s {
-        public:
-        explicit %1$s(%2$s x) : a(%3$d), b(static_cast<unsigned>(x) & 3) {}
-        %4$s
-        void step(%2$s x) {
-        %5$sa = (a + 1) %% %6$d; }
-        unsigned read(%2$s x) {
-        %7$sreturn check(x); }
-        friend void poke(%1$s &o, %2$s x) { o.a ^= static_cast<unsigned>(x) & %8$d; }
-        private:
-        unsigned check(%2$s x) {
-        %9$sreturn a; }
-        unsigned a;
-        protected:
-        unsigned b;
-        };"""
+    class %1$s {
+    public:
+    explicit %1$s(%2$s x) : a(%3$d), b(static_cast<unsigned>(x) & 3) {}
+    %4$s
+    void step(%2$s x) {
+    %5$sa = (a + 1) %% %6$d; }
+    unsigned read(%2$s x) {
+    %7$sreturn check(x); }
+    friend void poke(%1$s &o, %2$s x) { o.a ^= static_cast<unsigned>(x) & %8$d; }
+    private:
+    unsigned check(%2$s x) {
+    %9$sreturn a; }
+    unsigned a;
+    protected:
+    unsigned b;
+    };\
+    """
         .formatted(
             name,
             template ? "T" : "int",
@@ -142,11 +150,11 @@ final class CppStateGenerator {
     object("Box" + arguments, type, "");
     calls.append("%s::pick%s(static_cast<%s>(any()));\n".formatted(namespace, arguments, type));
     return """
-        namespace %1$s {
-        unsigned %2$s(%3$s x) { return pick%4$s(x); }
-        %5$s
-        }
-        """
+    namespace %1$s {
+    unsigned %2$s(%3$s x) { return pick%4$s(x); }
+    %5$s
+    }
+    """
         .formatted(
             namespace,
             user,

@@ -1,14 +1,14 @@
 package org.farkas.oracle;
 
-import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.List;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Checks the verdicts of a project run on the programs of {@link CppStateGenerator}: no branch that
@@ -98,7 +98,8 @@ public final class CppVerdictOracle {
     Path out = folder.resolve("out");
     String options =
         "--criterion=branch --budget=200ms --deterministic --strengthen=off --framework=plain";
-    List<String> arguments = new ArrayList<>(List.of("generate", project.toString(), "--out=" + out));
+    List<String> arguments =
+        new ArrayList<>(List.of("generate", project.toString(), "--out=" + out));
     arguments.addAll(List.of(options.split(" ", -1)));
     farkas.run(arguments);
     List<String> infeasible = new ArrayList<>();

@@ -1,14 +1,14 @@
 package org.farkas.cli;
 
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
 
 /** The instances of templates as units, and libraries that have only headers. */
 class CppTemplatesTest extends ProjectFixture {
@@ -29,7 +29,8 @@ class CppTemplatesTest extends ProjectFixture {
   private int plain(Path path, String... options) {
     return run(
         path,
-        Stream.concat(Stream.of("--framework", "plain"), Stream.of(options)).toArray(String[]::new));
+        Stream.concat(Stream.of("--framework", "plain"), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private List<String> gaps(String verdict) throws IOException {
@@ -107,7 +108,8 @@ class CppTemplatesTest extends ProjectFixture {
   @InTier(Tier.ALL)
   void aLibraryOfHeadersIsTestedWithTheRequestedInstances() throws Exception {
     file("include/lib/ring.h", "#pragma once\n" + RING);
-    file("include/lib/all.hpp", "#include <lib/ring.h>\ntemplate <class T> T id(T x) { return x; }");
+    file(
+        "include/lib/all.hpp", "#include <lib/ring.h>\ntemplate <class T> T id(T x) { return x; }");
     file("farkas.yaml", "instantiate: ['Ring<int, 1>', 'id<float>', 'Rung<int>']\n");
 
     assertThat(plain(root())).as(said()).isEqualTo(2);

@@ -2,9 +2,9 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.oracle.CppVerdictOracle;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
-import org.farkas.oracle.CppVerdictOracle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,8 +14,7 @@ class CppVerdictOracleTest extends CommandLineFixture {
   @ValueSource(ints = {1, 3, 5})
   @InTier(Tier.ALL)
   void noBranchThatARunTakesIsInfeasible(int firstSeed) throws Exception {
-    CppVerdictOracle.Verdicts verdicts =
-        CppVerdictOracle.check(firstSeed, 2, folder, this::farkas);
+    CppVerdictOracle.Verdicts verdicts = CppVerdictOracle.check(firstSeed, 2, folder, this::farkas);
 
     assertThat(verdicts.wrong()).isEmpty();
     assertThat(verdicts.infeasible()).as(said()).isNotEmpty();

@@ -171,7 +171,8 @@ class UntestedCodeTest extends ProjectFixture {
         #include "size.hpp"
         #include "one.h"
         int main() {}
-        int sum(int n, ...) { return n; }
+        struct Row;
+        int sum(int Row::*) { return 1; }
         """);
     file("c.c", "#include \"one.h\"\n");
     file(

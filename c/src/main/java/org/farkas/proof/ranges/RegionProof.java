@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.NecessaryMarks;
+import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Target;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.Block;
@@ -40,7 +41,13 @@ public final class RegionProof {
     this.terms = terms;
     this.data = new Data(terms, unit.module().pointerBytes());
     this.refutations = refutations;
+    Set<String> reached =
+        CallGraph.of(unit.module()).reachableFrom(List.of(unit.function().name()));
     for (Function function : unit.module().functions().values()) {
+      // The instances of a C++ template share their marks, and a unit may run only some of them.
+      if (function.name().startsWith("_Z") && !reached.contains(function.name())) {
+        continue;
+      }
       for (Block block : function.blocks()) {
         for (Instruction instruction : block.instructions()) {
           MarkCall.of(instruction)

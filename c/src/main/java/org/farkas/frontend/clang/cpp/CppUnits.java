@@ -53,14 +53,6 @@ final class CppUnits {
   private final Map<String, FunctionInfo> functions = new LinkedHashMap<>();
   private final List<FunctionInfo> anyStates = new ArrayList<>();
 
-  CppUnits(
-      Map<String, AstNode> definitions,
-      CppFile file,
-      List<String> exceptions,
-      OriginalText original) {
-    this(definitions, file, exceptions, original, _ -> true);
-  }
-
   /**
    * Plans the entries.
    *
@@ -126,7 +118,9 @@ final class CppUnits {
       obstacle =
           choice.instances().stream()
               .map(each -> obstacle(each, file))
-              .map(it -> it.equals(TOO_MANY) ? "a template is tested only through its instances" : it)
+              .map(
+                  it ->
+                      it.equals(TOO_MANY) ? "a template is tested only through its instances" : it)
               .findFirst()
               .orElse("nothing instantiates this template; name an instance with --instantiate");
     } else if (!isUnit(cursor, file)) {
@@ -186,7 +180,13 @@ final class CppUnits {
                     choice.all() && certain,
                     instance.request())));
     return new Unplanned(
-        info(file.declarations().instanceName(cursor), !CppNames.isPublic(cursor), where, function, NO_ENTRY, List.of()),
+        info(
+            file.declarations().instanceName(cursor),
+            !CppNames.isPublic(cursor),
+            where,
+            function,
+            NO_ENTRY,
+            List.of()),
         cursor,
         instance.request().isEmpty() ? choice.instances().indexOf(instance) : -1);
   }

@@ -74,10 +74,6 @@ final class PlainTypes {
   private final Map<String, Optional<CType>> known = new HashMap<>();
   private final Set<String> withInitialisers = new HashSet<>();
 
-  PlainTypes(TranslationUnit unit, DataModel model) {
-    this(unit, model, CppOptions.FIRST_EDITION);
-  }
-
   PlainTypes(TranslationUnit unit, DataModel model, CppOptions options) {
     this.members = new MemberReader(unit, options);
     this.signedChar = model.signedChar();

@@ -1,18 +1,16 @@
 package org.farkas.frontend.clang.cpp;
 
-import java.util.Comparator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXThrowExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
-import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
-import org.farkas.frontend.clang.ast.Expressions;
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXThrowExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
@@ -27,6 +25,7 @@ import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,6 +39,7 @@ import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.source.CppOptions;
@@ -49,7 +49,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TemplateInstances {
   private static final int MOST_INSTANCES = 6;
-
 
   /**
    * A function without template parameters.
@@ -115,7 +114,11 @@ final class TemplateInstances {
         each ->
             requested
                 .computeIfAbsent(place(each), _ -> new ArrayList<>())
-                .add(new Instance(each.cursor(), value, clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) == 0)));
+                .add(
+                    new Instance(
+                        each.cursor(),
+                        value,
+                        clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) == 0)));
   }
 
   private static Stream<AstNode> descendants(AstNode node) {
