@@ -18,6 +18,7 @@ import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.AnyState;
+import org.farkas.source.FunctionInfo;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.explore.ExploreSearch;
@@ -91,7 +92,8 @@ public final class AnyStateSearch implements Route {
 
   /** Adds proofs about the function's own targets to the ledger, and returns their certificates. */
   public StrategyResult prove(UnitTask outer) {
-    String function = AnyState.runBy(code.function().name());
+    String name = AnyState.runBy(code.function().name());
+    String function = code.source().function(name).flatMap(FunctionInfo::template).orElse(name);
     Ledger ledger = outer.ledger();
     Ledger own =
         ledger.only(

@@ -214,12 +214,13 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   /** The targets that an {@link AnyStatePass} would try to prove. */
   List<Target> wantedProofs() {
+    String own = module.engine.source().function(name).orElseThrow().template().orElse(name);
     boolean due = searched || !result.progress().finished();
     return due
             && status == ExitStatus.DECIDED
             && options.strategy().name().equals(Strategies.DEFAULT)
             && module.engine.hasAnyState(name)
-        ? uncoveredTargets().stream().filter(each -> each.function().equals(name)).toList()
+        ? uncoveredTargets().stream().filter(each -> each.function().equals(own)).toList()
         : List.of();
   }
 

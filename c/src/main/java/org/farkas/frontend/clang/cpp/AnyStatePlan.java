@@ -64,7 +64,9 @@ final class AnyStatePlan {
     List<FunctionInfo.Parameter> parameters = new ArrayList<>();
     CXCursor scope = clang_getCursorSemanticParent(function);
     boolean method = CppNames.isClass(scope.kind()) && clang_CXXMethod_isStatic(function) == 0;
-    boolean objects = !CppNames.isPublic(function);
+    boolean objects =
+        !CppNames.isPublic(function)
+            || (described.template().isPresent() && !TemplateInstances.isNameable(function));
     List<Optional<CType>> types = new ArrayList<>();
     if (method) {
       types.add(pointerTo(CppTypes.of(scope)));

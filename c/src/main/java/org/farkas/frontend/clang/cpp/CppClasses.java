@@ -19,6 +19,8 @@ import static org.bytedeco.llvm.global.clang.CXCursor_UsingDeclaration;
 import static org.bytedeco.llvm.global.clang.CXRefQualifier_RValue;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CX_CXXPrivate;
+import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
+import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
@@ -47,6 +49,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
@@ -172,8 +175,14 @@ final class CppClasses {
             own(type, CXCursor_Constructor).stream(),
             bases(type, false).stream()
                 .filter(_ -> inherits)
-                .flatMap(base -> constructors(base).stream()))
+                .flatMap(base -> constructors(base).stream())
+                .filter(each -> each.template().isEmpty() || !copiesOrMoves(each.cursor())))
         .toList();
+  }
+
+  private static boolean copiesOrMoves(CXCursor constructor) {
+    return clang_CXXConstructor_isCopyConstructor(constructor) != 0
+        || clang_CXXConstructor_isMoveConstructor(constructor) != 0;
   }
 
   /** Whether a test can destroy it; a fake can also call a protected destructor. */
