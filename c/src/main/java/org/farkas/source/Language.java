@@ -16,7 +16,7 @@ public enum Language {
 
   /** What holds for one language and not for the other. Each names its language. */
   public enum Trait {
-    /** Other files of the program can be linked, by {@code --with} or {@code --callees real}. */
+    /** Single functions of other files can be linked, and stubs follow their source. */
     LINKED_FILES(C),
     /** Tests can call a setup function and constructors of handles; see {@link PreparedEntry}. */
     PREPARED_CALLS(C),

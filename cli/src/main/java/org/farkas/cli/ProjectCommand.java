@@ -22,7 +22,6 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.json.ProjectJson;
-import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** {@code farkas generate} for C and C++: runs a project or single functions. */
@@ -39,16 +38,13 @@ final class ProjectCommand {
   ExitStatus call() {
     String callees = options.configuration().given().get(Options.CALLEES);
     if (options.isSourceFile() && Set.of("auto", "real").contains(callees)) {
-      boolean links = Language.of(options.path()).has(Language.Trait.LINKED_FILES);
       session
           .console()
           .note(
               "--callees "
                   + callees
-                  + (links
-                      ? " finds no other file to link: name the folder instead of the file, or use"
-                          + " --with"
-                      : " does not apply to C++ files: their calls into other files are stubs"));
+                  + " finds no other file to link: name the folder instead of the file, or use"
+                  + " --with");
     }
     return options.choosesFunctions() ? functions() : project();
   }

@@ -158,9 +158,9 @@ class LinkedCalleesTest extends ProjectFixture {
   }
 
   @Test
-  void aCppFileIsNotOfferedTheOptionWith() throws Exception {
+  void aSingleCppFileIsOfferedTheOptionWith() throws Exception {
     run(file("a.cpp", "int f(int x) { return x; }\n"), "--callees=real", "--strengthen=off");
 
-    assertThat(said()).contains("--callees real does not apply to C++").doesNotContain("--with");
+    assertThat(said()).contains("--callees real finds no other file", "--with");
   }
 }

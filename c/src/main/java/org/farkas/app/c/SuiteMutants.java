@@ -25,8 +25,10 @@ import org.farkas.criteria.MutantRun;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.job.Delivered;
 import org.farkas.job.Subject;
@@ -153,6 +155,19 @@ final class SuiteMutants {
     List<Program.Companion> others = program.companions();
     for (int i = 0; i < others.size(); i++) {
       List<String> renamings = build.parts().get(build.parts().size() - others.size() + i).flags();
+      if (cpp) {
+        Path file = others.get(i).originalFile();
+        trial.compile(
+            file,
+            Stream.of(
+                    program.clangFlags(),
+                    BuildSettings.SEMANTICS_FLAGS,
+                    List.of(OtherFile.RENAMES_MAIN))
+                .flatMap(List::stream)
+                .filter(Language.of(file)::takesFlag)
+                .toList());
+        continue;
+      }
       trial.compile(
           others.get(i).instrumentedFile(),
           Stream.concat(flags.stream(), renamings.stream().filter(each -> each.startsWith("-D")))

@@ -20,6 +20,7 @@ import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.exec.observe.Observation;
@@ -31,6 +32,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
@@ -90,7 +92,8 @@ public final class CppDelivery {
     List<String> flags =
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
     flags.addAll(BuildSettings.SEMANTICS_FLAGS);
-    this.trial = new CppTrial(program.clangExecutable(), order.folder(), flags, builds);
+    this.trial =
+        new CppTrial(program.clangExecutable(), order.folder(), flags, others(flags), builds);
     this.recordings = new CppRecordings(trial);
     this.allCalls = form.allCalls();
     Set<String> undefined = program.words().undefined();
@@ -104,6 +107,20 @@ public final class CppDelivery {
             order.tests().stream()
                 .map(test -> test.finding().isEmpty() ? TestStates.observing(test, observer) : test)
                 .toList());
+  }
+
+  private List<CppTrial.Other> others(List<String> flags) {
+    List<CppTrial.Other> others = new ArrayList<>();
+    for (Program.Companion each : program.companions()) {
+      Path file = each.originalFile().toAbsolutePath().normalize();
+      List<String> own = new ArrayList<>(flags);
+      own.removeIf(flag -> !Language.of(file).takesFlag(flag));
+      if (each.definesMain()) {
+        own.add(OtherFile.RENAMES_MAIN);
+      }
+      others.add(new CppTrial.Other(order.folder().relativize(file).toString(), own));
+    }
+    return others;
   }
 
   /** The tests that cannot be written, or in which the recording finds undefined behaviour. */
@@ -142,6 +159,9 @@ public final class CppDelivery {
             SuiteBuild.ofCpp(
                 names.getFirst(),
                 trial.flags(),
+                trial.others().stream()
+                    .map(it -> new SuiteBuild.Part(it.source(), it.flags()))
+                    .toList(),
                 passing.orElseThrow().libraries(),
                 gccRefusal.isPresent()));
   }
@@ -264,7 +284,7 @@ public final class CppDelivery {
     }
     String compiler = gcc.get();
     boolean framework = format.filter(PlainCpp.class::isInstance).isEmpty();
-    EmittedFile next = framework ? suite.googleTest() : plain;
+    EmittedFile next = framework ? suite.googleTest(mocks) : plain;
     try (Background<CppTrial.Result> other =
         Background.start("trial", () -> trial.of(compiler, next, framework))) {
       CppTrial.Result result = trial.of(clang, plain, false);
@@ -326,6 +346,7 @@ public final class CppDelivery {
             incomplete ? CppTrial.WITHOUT_OTHER_FILES : List.of(),
             List.copyOf(quiet),
             renamed,
+            trial.others().stream().map(CppTrial.Other::arguments).toList(),
             gccRefusal),
         doubles,
         new Workarounds(omitted, hidden),

@@ -9,6 +9,7 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.dialect.HostCopies;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,7 +35,7 @@ public record SuiteBuild(
   /** A file to compile, with the flags that only it gets. */
   public record Part(String source, List<String> flags) {
     public boolean cpp() {
-      return source.endsWith(".cpp");
+      return Language.of(Path.of(source)) == Language.CPP;
     }
   }
 
@@ -62,12 +63,16 @@ public record SuiteBuild(
 
   /** The build of the suite of a C++ file. */
   public static SuiteBuild ofCpp(
-      String file, List<String> flags, List<String> libraries, boolean needsClang) {
+      String file,
+      List<String> flags,
+      List<Part> others,
+      List<String> libraries,
+      boolean needsClang) {
     return new SuiteBuild(
         file.replaceFirst("\\.cpp$", ""),
         needsClang,
         ClangFrontEnd.widthFlags(flags),
-        List.of(new Part(file, flags)),
+        Stream.concat(Stream.of(new Part(file, flags)), others.stream()).toList(),
         libraries,
         "",
         false,

@@ -170,7 +170,9 @@ final class CModule implements Project.Source {
   private ReadTask program(ModuleOptions options) {
     List<String> others =
         namedOthers(options).stream()
-            .filter(_ -> Language.of(source.file()).has(Language.Trait.LINKED_FILES))
+            .filter(
+                each ->
+                    Language.of(source.file()) == Language.CPP || Language.of(each) == Language.C)
             .filter(each -> !each.equals(source.file()))
             .distinct()
             .map(Path::toString)

@@ -185,10 +185,7 @@ public final class CProject implements Project, AutoCloseable {
             layout,
             new ProjectCode(
                 layout.root(),
-                found.files().stream()
-                    .filter(each -> !filter.excludes(each.file()))
-                    .filter(each -> Language.of(each.file()).has(Language.Trait.LINKED_FILES))
-                    .toList(),
+                found.files().stream().filter(each -> !filter.excludes(each.file())).toList(),
                 options.cores()),
             selection.callees(),
             user);

@@ -1,6 +1,8 @@
 package org.farkas.app.project;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.campaign.TaskPlace;
 import org.farkas.app.project.callees.Callees;
+import org.farkas.app.project.callees.CppLinkPlan;
 import org.farkas.app.project.callees.LinkPlan;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.callees.ModuleCallees;
@@ -26,10 +29,14 @@ import org.farkas.app.project.summaries.SourceSummaries;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
+import org.farkas.frontend.clang.PlainBitcode;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
+import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.replay.build.NativeBuild;
 import org.farkas.source.Language;
 import org.farkas.source.Preparations;
 import org.jspecify.annotations.NullMarked;
@@ -148,7 +155,7 @@ final class LinkedFiles implements AutoCloseable {
     List<String> wanted = callees.stream().filter(symbols.needed()::contains).toList();
     LinkPlan plan = LinkPlan.ofSome(code, ownFiles(alone), symbols, wanted);
     Path folder = code.scratch().resolve(new ContentHash().add(wanted).toString());
-    SourceRequest request = with(plan, alone, folder).request(code.root(), options);
+    SourceRequest request = with(plan.parts(), alone, folder).request(code.root(), options);
     return summarised(ClangEngine.open(request), request, Path.of(module.file()));
   }
 
@@ -166,24 +173,55 @@ final class LinkedFiles implements AutoCloseable {
 
   /** Chooses a module's files, and writes their wrappers. */
   ReadTask link(ReadTask alone, ModuleOptions options) {
-    if (!policy.links() || !Language.of(Path.of(alone.file())).has(Language.Trait.LINKED_FILES)) {
+    boolean cpp = Language.of(Path.of(alone.file())) == Language.CPP;
+    if (!policy.links() || (cpp && policy.callees() == Callees.STUB)) {
       return alone;
     }
-    Set<String> setups = setups(alone.request(code.root(), options).entries().preparations());
+    Path folder = code.root().resolve(policy.wrappers()).normalize();
+    SourceRequest request = alone.request(code.root(), options);
+    if (cpp) {
+      CppLinkPlan plan =
+          new CppLinkPlan(
+              code, ownFiles(alone), cppSymbols(request), policy.callees(), alone.stubbed());
+      noteLimits(alone, plan.beyondLimits());
+      return with(plan.parts(), alone, folder);
+    }
     LinkPlan plan =
         LinkPlan.of(
             code,
             ownFiles(alone),
             symbols(alone, options),
             policy.callees(),
-            setups,
+            setups(request.entries().preparations()),
             alone.stubbed());
-    if (policy.callees() == Callees.REAL && !plan.beyondLimits().isEmpty()) {
+    noteLimits(alone, plan.beyondLimits());
+    return with(plan.parts(), alone, folder);
+  }
+
+  private void noteLimits(ReadTask module, Set<String> stubs) {
+    if (policy.callees() == Callees.REAL && !stubs.isEmpty()) {
       user.note(
           "%s: its callees reach too much code, so these stay stubs: %s"
-              .formatted(alone.file(), Suggestions.listing(List.copyOf(plan.beyondLimits()))));
+              .formatted(
+                  module.file(),
+                  Suggestions.listing(
+                      stubs.stream().map(Demangler::readable).distinct().toList())));
     }
-    return with(plan, alone, code.root().resolve(policy.wrappers()).normalize());
+  }
+
+  private List<BitcodeSymbols> cppSymbols(SourceRequest request) {
+    List<BitcodeSymbols> symbols = new ArrayList<>();
+    try {
+      for (Path file :
+          Stream.concat(Stream.of(request.file()), request.others().stream()).toList()) {
+        List<String> flags =
+            request.clangFlags().stream().filter(Language.of(file)::takesFlag).toList();
+        symbols.add(PlainBitcode.of(file, flags, code.scratch()).symbols());
+      }
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(code.scratch(), e);
+    }
+    return symbols;
   }
 
   private ModuleSymbols symbols(ReadTask alone, ModuleOptions options) {
@@ -203,9 +241,9 @@ final class LinkedFiles implements AutoCloseable {
   }
 
   /** The module with the files of a plan, whose wrappers are written below a folder. */
-  private ReadTask with(LinkPlan plan, ReadTask alone, Path folder) {
+  private ReadTask with(List<LinkPlan.Part> parts, ReadTask alone, Path folder) {
     LinkWrappers link =
-        LinkWrappers.of(plan.parts(), alone.source(), code.root(), folder.resolve(alone.name()));
+        LinkWrappers.of(parts, alone.source(), code.root(), folder.resolve(alone.name()));
     LinkWrappers.write(link.texts(), code.root());
     return alone.with(link);
   }

@@ -7,21 +7,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.search.StaticHelpers;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
+import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -101,12 +105,24 @@ record StubFallback(
 
   /** The linked functions that the module calls from the functions with uncovered targets. */
   private static Set<String> suspects(Program program, ModuleReport report) {
-    Set<String> real = program.source().otherFunctions();
+    Set<String> real = program.linkedFunctions();
     CallGraph calls = CallGraph.of(program.module());
-    List<String> uncovered =
+    SourceModel source = program.source();
+    Set<String> shown =
         report.gaps().stream()
             .filter(gap -> gap.kind().needsJustification())
             .map(ModuleReport.Gap::function)
+            .collect(Collectors.toSet());
+    // A C++ function without an entry is reached through its callers.
+    StaticHelpers helpers = new StaticHelpers(program);
+    List<String> uncovered =
+        source.functions().stream()
+            .filter(each -> shown.contains(source.shownName(each.name())))
+            .flatMap(
+                each ->
+                    each.callable()
+                        ? Stream.of(each.name())
+                        : helpers.callers(each.name()).stream())
             .toList();
     return calls.reachableFrom(uncovered).stream()
         .filter(name -> !real.contains(name))
@@ -133,7 +149,13 @@ record StubFallback(
           .user()
           .note(
               "%s: these callees are stubs, because tests then cover more: %s"
-                  .formatted(program.file(), Suggestions.listing(program.stubbed())));
+                  .formatted(
+                      program.file(),
+                      Suggestions.listing(
+                          program.stubbed().stream()
+                              .map(Demangler::readable)
+                              .distinct()
+                              .toList())));
       ModuleSurvey survey = ModuleSurvey.of(module, options.general(), layout.root(), path -> path);
       return Optional.of(
           new Outcome(second.get(), Optional.of(new Relinked(program, survey.hashes()))));

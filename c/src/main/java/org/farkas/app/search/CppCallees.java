@@ -22,11 +22,13 @@ import org.jspecify.annotations.NullMarked;
 final class CppCallees {
   private final CallGraph calls;
   private final LiveCalls live;
+  private final Set<String> withoutMarks;
   private final Map<String, List<String>> bodies = new LinkedHashMap<>();
 
   CppCallees(Program program, CallGraph calls) {
     this.calls = calls;
     this.live = new LiveCalls(program.module());
+    this.withoutMarks = program.linkedFunctions();
     Map<SourceSpan, List<String>> byLine = new HashMap<>();
     program
         .module()
@@ -56,7 +58,7 @@ final class CppCallees {
     Set<String> callees = new LinkedHashSet<>();
     bodies.forEach(
         (function, own) -> {
-          if (own.stream().anyMatch(reached::contains)) {
+          if (own.stream().anyMatch(it -> reached.contains(it) && !withoutMarks.contains(it))) {
             callees.add(function);
           }
         });

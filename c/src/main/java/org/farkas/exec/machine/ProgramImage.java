@@ -35,7 +35,6 @@ import org.farkas.model.Assumption;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language.Trait;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
@@ -356,11 +355,8 @@ final class ProgramImage {
 
   private String foreign(Global global) {
     return global.sizeBytes() > LayoutBuilder.MAX_VARIABLE_BYTES
-        ? "variable '%s' of another file is too large to be an input (%d bytes)%s"
-            .formatted(
-                global.name(),
-                global.sizeBytes(),
-                source.language().has(Trait.LINKED_FILES) ? "; link that file with --with" : "")
+        ? "variable '%s' of another file is too large to be an input (%d bytes); link that file with --with"
+            .formatted(global.name(), global.sizeBytes())
         : "variable '" + global.name() + "' is declared but not defined";
   }
 

@@ -40,7 +40,6 @@ import org.farkas.source.CppDoubles;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
-import org.farkas.source.Language.Trait;
 import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 
@@ -108,12 +107,11 @@ public final class ClangFrontEnd {
     requireReadable(file);
     others.forEach(ClangFrontEnd::requireReadable);
     List<Path> files = Stream.concat(Stream.of(file), others.stream()).toList();
-    if (!others.isEmpty()
-        && !files.stream().allMatch(each -> Language.of(each).has(Trait.LINKED_FILES))) {
-      throw ClangFlags.notForCpp(
-          "--with is not supported for C++ files", "test one file at a time");
-    }
     Language language = Language.of(file);
+    if (language == Language.C && others.stream().anyMatch(each -> Language.of(each) != language)) {
+      throw ClangFlags.notForCpp(
+          "a C file cannot be linked with C++ files", "remove them from --with");
+    }
     ClangFlags given = ClangFlags.of(language, clangFlags);
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = driver(language, tools.clang(), scratchDir);
@@ -127,7 +125,7 @@ public final class ClangFrontEnd {
     try (Background<?> _ = tools.loadLibrariesAhead()) {
       return switch (Language.of(file)) {
         case C -> loadC(files, given, marks, entries);
-        case CPP -> new CppFrontEnd(tools, driver, scratchDir).load(file, given, marks, entries);
+        case CPP -> new CppFrontEnd(tools, driver, scratchDir).load(files, given, marks, entries);
       };
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {
@@ -171,7 +169,8 @@ public final class ClangFrontEnd {
       Files.writeString(copy, text.instrumented(), StandardCharsets.ISO_8859_1);
       compile(driver, copy, sources.flags(), text.model(), compiled);
       Program.Companion companion =
-          new Program.Companion(other, copy, definesMain(text.model()), undefined(text.model()));
+          new Program.Companion(
+              other, copy, definesMain(text.model()), undefined(text.model()), Set.of());
       others.add(new OtherFile(companion, text, compiled));
     }
     return new Read(sources, unit, others);

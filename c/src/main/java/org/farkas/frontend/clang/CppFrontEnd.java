@@ -59,15 +59,23 @@ final class CppFrontEnd {
     this.scratch = scratch;
   }
 
-  Program load(Path file, ClangFlags given, MarkRequest marks, EntryRequest entries)
+  /** Reads the first file, and links it with the others. */
+  Program load(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)
       throws IOException {
+    Path file = files.getFirst();
     requireSupported(marks, entries);
     CppModules.refuse(file);
     CheckedSources sources = CheckedSources.of(List.of(file), driver, given, scratch);
     String stem = ClangFrontEnd.stem(file);
+    CppCompanions others =
+        new CppCompanions(
+            files.subList(1, files.size()),
+            tools.clang(),
+            sources.flags().with(LIBRARY_FLAGS),
+            scratch);
     CppSource source =
         SourceReader.ofUnit(tools, driver, sources, marks, true, entries)
-            .readCpp(file, scratch.resolve(stem + ".preprocessed.cpp"));
+            .readCpp(file, scratch.resolve(stem + ".preprocessed.cpp"), others.symbols());
     refuseOnlyLambdas(file, source);
     ClangFrontEnd.requireFunctions(file, source.model(file));
     Path instrumented = scratch.resolve(stem + ".instrumented.cpp");
@@ -84,6 +92,7 @@ final class CppFrontEnd {
     }
     BiFunction<Path, Columns, Startup> link =
         (own, places) -> {
+          others.linkInto(own);
           Module lowered =
               BitcodeReader.link(
                       List.of(own),
@@ -96,14 +105,14 @@ final class CppFrontEnd {
     Startup startup = link.apply(bitcode, source.columns());
     Module module = startup.module();
     return new Program(
-        settled(startup.described(source.model(file)), module),
+        settled(startup.described(source.model(file)), module, others.usersFiles()),
         file,
         instrumented,
-        List.of(),
+        others.all(),
         sources.flags().forSuites(),
         flags,
         preamble
-            .filter(each -> !each.hasAssembly())
+            .filter(each -> !each.hasAssembly() && files.size() == 1)
             .map(each -> new Program.NativeText(rest(), each.addedTo(flags)))
             .orElse(new Program.NativeText(instrumented, flags)),
         tools.clang(),
@@ -201,7 +210,7 @@ final class CppFrontEnd {
   }
 
   /** Mutable variables that tests cannot set are hidden, so that no proof rests on their values. */
-  private static SourceModel settled(SourceModel model, Module module) {
+  private static SourceModel settled(SourceModel model, Module module, Set<String> linkedFiles) {
     Set<String> written = WrittenVariables.visibly(module);
     // A static table that nothing writes keeps its initial value.
     List<VariableInfo> inputs =
@@ -228,7 +237,11 @@ final class CppFrontEnd {
             .collect(Collectors.toSet());
     Set<String> bodies =
         module.functions().values().stream()
-            .filter(each -> !each.declaration() && files.contains(each.where().file()))
+            .filter(each -> !each.declaration())
+            .filter(
+                each ->
+                    files.contains(each.where().file())
+                        || linkedFiles.contains(each.where().file()))
             .map(each -> each.name())
             .collect(Collectors.toSet());
     inputs.forEach(each -> hidden.remove(each.irName()));

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.ir.Module;
 import org.farkas.source.CppDoubles;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.source.SourceWords;
 import org.farkas.source.UnmarkedCode;
@@ -85,9 +87,22 @@ public record Program(
    *     are hidden from the compiler
    * @param definesMain whether a program that links it must call its {@code main} something else
    * @param undefined IR names of the functions that it declares and does not define
+   * @param functions IR names of the functions whose code comes from it; known only in a C++
+   *     program, where they include the inline functions that the tested file does not use
    */
   public record Companion(
-      Path originalFile, Path instrumentedFile, boolean definesMain, Set<String> undefined) {}
+      Path originalFile,
+      Path instrumentedFile,
+      boolean definesMain,
+      Set<String> undefined,
+      Set<String> functions) {}
+
+  /** The functions whose code comes from the program's other files. */
+  public Set<String> linkedFunctions() {
+    return source.language().has(Language.Trait.GENERATED_ENTRIES)
+        ? companions.stream().flatMap(each -> each.functions().stream()).collect(Collectors.toSet())
+        : source.otherFunctions();
+  }
 
   /** What native builds compile: the instrumented text, or its rest after a precompiled part. */
   public record NativeText(Path file, List<String> flags) {}

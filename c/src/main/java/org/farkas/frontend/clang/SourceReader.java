@@ -27,6 +27,7 @@ import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.ast.TranslationUnit.MacroUse;
 import org.farkas.frontend.clang.constants.ConstantFinder;
 import org.farkas.frontend.clang.cpp.CppSource;
+import org.farkas.frontend.clang.cpp.LinkedSymbols;
 import org.farkas.frontend.clang.cpp.RequestedInstances;
 import org.farkas.frontend.clang.declarations.ContainerUses;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
@@ -162,12 +163,13 @@ final class SourceReader {
   }
 
   /** Reads a C++ file that has been checked to compile. */
-  CppSource readCpp(Path file, Path preprocessed) throws IOException {
+  CppSource readCpp(Path file, Path preprocessed, LinkedSymbols linked) throws IOException {
     return parsed(
         file,
         preprocessed,
         (text, unit, original) ->
-            CppSource.read(unit, places(unit, original), text, macros, onRequest, flags, entries));
+            CppSource.read(
+                unit, places(unit, original), text, macros, onRequest, flags, entries, linked));
   }
 
   /** Makes something of a preprocessed text, its tree, and the way back to the original. */

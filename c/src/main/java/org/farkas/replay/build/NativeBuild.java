@@ -25,6 +25,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.ForeignAssembly;
 import org.farkas.source.ConsoleInput;
+import org.farkas.source.Language;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.StubNames;
 
@@ -213,11 +214,14 @@ public final class NativeBuild {
   }
 
   private ToolRun compile(Path file, Path object, Path folder, boolean marked) throws IOException {
+    Language language = marked ? replaySource.source().language() : Language.of(file);
     if (purpose != Purpose.SEARCHES) {
-      return compile(List.of("-x", language(), "-c"), file, object, folder);
+      return compile(language, List.of("-x", language.label(), "-c"), file, object, folder);
     }
     Path assembly = object.resolveSibling(object.getFileName() + ".ll");
-    ToolRun first = compile(List.of("-x", language(), "-S", "-emit-llvm"), file, assembly, folder);
+    ToolRun first =
+        compile(
+            language, List.of("-x", language.label(), "-S", "-emit-llvm"), file, assembly, folder);
     if (!first.succeeded()) {
       return first;
     }
@@ -225,17 +229,16 @@ public final class NativeBuild {
         assembly,
         OperandRecording.added(Files.readString(assembly, StandardCharsets.ISO_8859_1), marked),
         StandardCharsets.ISO_8859_1);
-    return compile(List.of("-x", "ir", "-c"), assembly, object, folder);
+    return compile(language, List.of("-x", "ir", "-c"), assembly, object, folder);
   }
 
-  private String language() {
-    return replaySource.source().language().label();
-  }
-
-  private ToolRun compile(List<String> mode, Path file, Path object, Path folder)
+  private ToolRun compile(Language language, List<String> mode, Path file, Path object, Path folder)
       throws IOException {
     List<String> command = new ArrayList<>(List.of(replaySource.clang().toString()));
-    replaySource.flags().stream().filter(NativeBuild::harmless).forEach(command::add);
+    replaySource.flags().stream()
+        .filter(NativeBuild::harmless)
+        .filter(language::takesFlag)
+        .forEach(command::add);
     command.addAll(Program.semanticsFlags(replaySource.source()));
     command.addAll(BUILD_FLAGS);
     if (purpose == Purpose.SANITIZERS) {
@@ -278,7 +281,7 @@ public final class NativeBuild {
       Path object = folder.resolve("other" + objects.size() + ".o");
       ToolRun compiler = compile(companion, object, folder, false);
       if (!compiler.succeeded() && ForeignAssembly.refused(compiler.output())) {
-        Path trapping = folder.resolve("other" + objects.size() + ".c");
+        Path trapping = folder.resolve(objects.size() + "-" + companion.getFileName());
         Files.write(trapping, ForeignAssembly.withTraps(Files.readAllBytes(companion)));
         compiler = compile(trapping, object, folder, false);
       }

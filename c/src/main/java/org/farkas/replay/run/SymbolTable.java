@@ -25,6 +25,9 @@ public final class SymbolTable {
   /** A function or variable; a thread-local one's address is negative, see below. */
   public record Symbol(String name, long address, long sizeBytes, boolean function) {}
 
+  /** The name under which the tested file is compiled. */
+  private static final String TESTED_FILE = "unit.c";
+
   private static final int SECTION_SYMBOLS = 2;
   private static final int SECTION_DYNAMIC_SYMBOLS = 11;
   private static final int FILE_RELOCATABLE = 3;
@@ -161,6 +164,8 @@ public final class SymbolTable {
       long threadBlock,
       List<Symbol> symbols) {
     boolean ours = false;
+    boolean tested = false;
+    int first = 0;
     for (int i = 0; i < count; i++) {
       int entry = start + i * symbolBytes(elf);
       int info = elf.get(entry + (wide(elf) ? 4 : 12)) & 0xff;
@@ -169,6 +174,7 @@ public final class SymbolTable {
       String name = text(elf, names + elf.getInt(entry));
       if (type == TYPE_FILE) {
         ours = !name.isEmpty() && name.equals(runtimeFile);
+        tested = name.equals(TESTED_FILE);
       }
       boolean function = type == TYPE_FUNCTION;
       long address = word(elf, entry, 8, 4);
@@ -181,7 +187,10 @@ public final class SymbolTable {
         // the C library's versioned names: the part before the @ is what C sees
         int version = name.indexOf('@');
         String plain = version > 0 ? name.substring(0, version) : name;
-        symbols.add(new Symbol(plain, address, word(elf, entry, 16, 8), function));
+        // A linked file may have a static of the same name, and may come first in the table.
+        symbols.add(
+            local && tested ? first++ : symbols.size(),
+            new Symbol(plain, address, word(elf, entry, 16, 8), function));
       }
     }
   }

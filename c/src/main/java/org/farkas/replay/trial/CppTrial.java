@@ -27,6 +27,7 @@ import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -35,9 +36,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param folder where the program will stand: includes are relative to it
  * @param flags as seen from that folder
+ * @param others the files that the program is linked with
  */
 @NullMarked
-public record CppTrial(Path clang, Path folder, List<String> flags, Builds builds) {
+public record CppTrial(
+    Path clang, Path folder, List<String> flags, List<Other> others, Builds builds) {
   /** Lets a program link although it names functions of other files, which no test calls. */
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
@@ -72,6 +75,19 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
   /** The last such line ends the part of a program that its tests do not change. */
   private static final Pattern INCLUSION = Pattern.compile("(?m)^#(include|pragma pop_macro).*\\n");
 
+  /** A linked C++ or C file with all its flags, as seen from the program's folder. */
+  public record Other(String source, List<String> flags) {
+    /** What a compiler for C++ needs to read it. */
+    public List<String> arguments() {
+      List<String> arguments = new ArrayList<>(flags);
+      if (Language.of(Path.of(source)) == Language.C) {
+        arguments.addAll(List.of("-x", "c"));
+      }
+      arguments.add(source);
+      return arguments;
+    }
+  }
+
   /**
    * What a trial says.
    *
@@ -97,6 +113,7 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
   public static final class Builds {
     private final Path scratch;
     private final Map<String, Built> known = new ConcurrentHashMap<>();
+    private final Map<List<String>, Compiled> objects = new ConcurrentHashMap<>();
     private final Map<String, Optional<Path>> precompiled = new ConcurrentHashMap<>();
     private final Map<String, SortedSet<String>> hidden = new ConcurrentHashMap<>();
 
@@ -117,7 +134,7 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
     return TrialSource.compiler(true);
   }
 
-  /** Why a compiler rejects the unchanged source, if it does. */
+  /** Why a compiler rejects the unchanged source or a linked file, if it does. */
   public Optional<String> refusal(String compiler, Path source) {
     List<String> command = command(compiler);
     command.addAll(List.of("-w", "-fsyntax-only", source.toString()));
@@ -125,9 +142,11 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
       Path log = Files.createTempFile(builds.scratch, "output", ".txt");
       ToolRun checked =
           ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
-      return checked.succeeded()
-          ? Optional.empty()
-          : Optional.of(TrialSource.reason(checked.output()));
+      return Stream.concat(
+              Stream.of(checked), otherObjects(compiler, List.of()).stream().map(Compiled::run))
+          .filter(each -> !each.succeeded())
+          .findFirst()
+          .map(each -> TrialSource.reason(each.output()));
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(builds.scratch, e);
     }
@@ -217,6 +236,12 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
       List<String> libraries) {
     try {
       Files.createDirectories(folder);
+      List<Compiled> linked = otherObjects(compiler, options);
+      for (Compiled each : linked) {
+        if (!each.run().succeeded()) {
+          return new Built(each.run(), false, false);
+        }
+      }
       Path work = Files.createTempDirectory(builds.scratch, "trial");
       Path log = work.resolve("output.txt");
       Path program = work.resolve("program");
@@ -239,6 +264,7 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
               List.of(
                   object,
                   ReplayRuntime.object(container, clang, width, builds.scratch).toString()));
+      objects.addAll(1, linked.stream().map(Compiled::object).toList());
       objects.addAll(libraries);
       objects.add("-lstdc++");
       LinkCommand linker = new LinkCommand(clang, width);
@@ -256,6 +282,33 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(builds.scratch, e);
     }
+  }
+
+  private record Compiled(ToolRun run, String object) {}
+
+  /** Compiles each linked file once for a compiler and its options. */
+  private List<Compiled> otherObjects(String compiler, List<String> options) throws IOException {
+    List<Compiled> all = new ArrayList<>();
+    for (Other each : others) {
+      List<String> command = new ArrayList<>(List.of(compiler, "-w", "-fno-pie", "-c"));
+      command.addAll(options);
+      command.addAll(each.arguments());
+      List<String> key = Stream.concat(Stream.of(folder.toString()), command.stream()).toList();
+      Compiled compiled = builds.objects.get(key);
+      if (compiled == null) {
+        Path work = Files.createTempDirectory(builds.scratch, "other");
+        String object = work.resolve("other.o").toString();
+        command.addAll(List.of("-o", object));
+        Path log = work.resolve("output.txt");
+        compiled =
+            new Compiled(
+                ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS),
+                object);
+        builds.objects.put(key, compiled);
+      }
+      all.add(compiled);
+    }
+    return all;
   }
 
   /**

@@ -80,7 +80,7 @@ public final class Options {
   public static final Option<Path> WITH =
       declare("with", "FILE", Values::path, CODE, PATHS, FILE, C)
           .help(
-              "Link another C file of the program, compiled with the same flags (repeatable). Its"
+              "Link another file of the program, compiled with the same flags (repeatable). Its"
                   + " functions and variables replace stubs and inputs. Its decisions are not"
                   + " targets.");
   public static final Option<String> SCOPE =

@@ -12,6 +12,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.PlainBitcode;
+import org.farkas.frontend.clang.bitcode.BitcodeReach;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -38,6 +39,10 @@ final class CalleeFile {
 
   BitcodeSymbols symbols() {
     return bitcode.symbols();
+  }
+
+  BitcodeReach reach(Set<String> roots) {
+    return BitcodeReach.of(bitcode.bitcode(), roots);
   }
 
   /** The absolute paths of the file and its headers. */

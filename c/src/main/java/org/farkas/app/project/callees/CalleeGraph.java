@@ -27,6 +27,7 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -88,10 +89,11 @@ public final class CalleeGraph {
   /** Looks for the symbols that are still missing in all files, because a macro may name them. */
   void addFromAnyFile(Collection<String> symbols) {
     List<String> missing = symbols.stream().filter(name -> !definers.containsKey(name)).toList();
-    if (!missing.isEmpty() && code.files().size() <= limits.files()) {
-      code.compile(code.files());
+    List<ModuleSource> all = ProjectCode.in(Language.C, code.files());
+    if (!missing.isEmpty() && all.size() <= limits.files()) {
+      code.compile(all);
       missing.forEach(sought::remove);
-      add(missing, name -> missing.contains(name) ? code.files() : code.candidates(name));
+      add(missing, name -> missing.contains(name) ? all : code.candidates(name));
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,7 +40,7 @@ final class DefinitionIndex {
   private final Map<String, SequencedSet<ModuleSource>> parts = new HashMap<>();
 
   DefinitionIndex(Path root, List<ModuleSource> files) {
-    for (ModuleSource file : files) {
+    for (ModuleSource file : ProjectCode.in(Language.C, files)) {
       try {
         scan(Files.readString(root.resolve(file.file()), StandardCharsets.ISO_8859_1), file);
       } catch (IOException e) {
@@ -70,7 +71,7 @@ final class DefinitionIndex {
   }
 
   /** The end of the comment, literal, directive, word or other character at an offset. */
-  private static int tokenEnd(String text, int at) {
+  static int tokenEnd(String text, int at) {
     char first = text.charAt(at);
     int end = at + 1;
     if (isInWord(first)) {
@@ -93,7 +94,7 @@ final class DefinitionIndex {
     return end;
   }
 
-  private static boolean isInWord(char c) {
+  static boolean isInWord(char c) {
     return (c >= 'a' && c <= 'z')
         || (c >= 'A' && c <= 'Z')
         || (c >= '0' && c <= '9')

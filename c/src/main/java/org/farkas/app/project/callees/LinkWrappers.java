@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,7 +40,8 @@ public record LinkWrappers(List<String> files, List<String> flags, Map<String, S
       if (lines.isEmpty()) {
         files.add(other.file().toString());
       } else {
-        files.add(root.relativize(folder.resolve(other.name() + ".c")).toString());
+        String suffix = Language.of(other.file()) == Language.CPP ? ".cpp" : ".c";
+        files.add(root.relativize(folder.resolve(other.name() + suffix)).toString());
         texts.put(
             files.getLast(),
             "/* A file of the project%s. Written by Farkas. */\n%s#include \"%s\"\n"

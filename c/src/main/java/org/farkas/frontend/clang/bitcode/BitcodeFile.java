@@ -3,7 +3,10 @@ package org.farkas.frontend.clang.bitcode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.llvm.LLVM.LLVMContextRef;
@@ -50,28 +53,14 @@ public final class BitcodeFile implements AutoCloseable {
    * @throws DiagnosticException if it can't be read or is damaged
    */
   static BitcodeFile load(Path file) {
-    byte[] content;
-    try {
-      content = Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw DiagnosticException.resources(
-          "bitcode-unreadable", "can't read the compiler's output: " + e, "run again");
-    }
-    if (!file.toString().endsWith(TEXT_SUFFIX) && !startsWithMagic(content)) {
-      throw damaged(file, "it is not a bitcode file");
-    }
     ClangTools.loadLibraries();
     LLVMContextRef context = LLVM.LLVMContextCreate();
-    LLVMModuleRef module = new LLVMModuleRef();
-    BytePointer message = new BytePointer((BytePointer) null);
-    // The parser owns the buffer from here on, whether it succeeds or not.
-    LLVMMemoryBufferRef buffer =
-        LLVM.LLVMCreateMemoryBufferWithMemoryRangeCopy(
-            new BytePointer(content), content.length, new BytePointer("bitcode"));
-    if (LLVM.LLVMParseIRInContext(context, buffer, module, message) != 0) {
-      String reason = takeMessage(message);
+    LLVMModuleRef module;
+    try {
+      module = parse(file, context);
+    } catch (DiagnosticException e) {
       LLVM.LLVMContextDispose(context);
-      throw damaged(file, reason);
+      throw e;
     }
     BitcodeFile loaded = new BitcodeFile(file, context, module);
     BytePointer verdict = new BytePointer((BytePointer) null);
@@ -83,6 +72,30 @@ public final class BitcodeFile implements AutoCloseable {
     // Variables' names as calls that can be walked; see the note on debug records in package-info.
     LLVM.LLVMSetIsNewDbgInfoFormat(module, 0);
     return loaded;
+  }
+
+  /** Reads a file into a context, which then owns the module. */
+  static LLVMModuleRef parse(Path file, LLVMContextRef context) {
+    byte[] content;
+    try {
+      content = Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw DiagnosticException.resources(
+          "bitcode-unreadable", "can't read the compiler's output: " + e, "run again");
+    }
+    if (!file.toString().endsWith(TEXT_SUFFIX) && !startsWithMagic(content)) {
+      throw damaged(file, "it is not a bitcode file");
+    }
+    LLVMModuleRef module = new LLVMModuleRef();
+    BytePointer message = new BytePointer((BytePointer) null);
+    // The parser owns the buffer from here on, whether it succeeds or not.
+    LLVMMemoryBufferRef buffer =
+        LLVM.LLVMCreateMemoryBufferWithMemoryRangeCopy(
+            new BytePointer(content), content.length, new BytePointer("bitcode"));
+    if (LLVM.LLVMParseIRInContext(context, buffer, module, message) != 0) {
+      throw damaged(file, takeMessage(message));
+    }
+    return module;
   }
 
   private static boolean startsWithMagic(byte[] content) {
@@ -115,6 +128,29 @@ public final class BitcodeFile implements AutoCloseable {
 
   Path file() {
     return file;
+  }
+
+  /** The functions, variables and aliases. */
+  List<LLVMValueRef> symbols() {
+    List<LLVMValueRef> symbols = new ArrayList<>();
+    Llvm.functions(module).forEach(symbols::add);
+    Llvm.globals(module).forEach(symbols::add);
+    Llvm.aliases(module).forEach(symbols::add);
+    return symbols;
+  }
+
+  /** Removes the definitions that neither these names nor the initialisers use. */
+  void keepOnly(Set<String> names) {
+    for (LLVMValueRef each : symbols()) {
+      // This linkage lets LLVM drop a definition that nothing uses, and keeps its name.
+      if (LLVM.LLVMIsDeclaration(each) == 0
+          && LLVM.LLVMGetLinkage(each) == LLVM.LLVMExternalLinkage
+          && !names.contains(Llvm.name(each))
+          && (!Llvm.exists(LLVM.LLVMIsAGlobalAlias(each)) || Llvm.name(each).startsWith("_Z"))) {
+        LLVM.LLVMSetLinkage(each, LLVM.LLVMLinkOnceODRLinkage);
+      }
+    }
+    run("globaldce");
   }
 
   /** Runs optimiser passes, in the syntax of LLVM's {@code opt -passes}. */

@@ -88,18 +88,8 @@ public final class BitcodeReader {
   public static Module excerpt(Path path, Set<String> names, String internalPrefix) {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
-      List<LLVMValueRef> symbols = new ArrayList<>();
-      Llvm.functions(file.module()).forEach(symbols::add);
-      Llvm.globals(file.module()).forEach(symbols::add);
-      for (LLVMValueRef each : symbols) {
-        // This linkage lets LLVM drop a definition that nothing uses, and keeps its name.
-        if (LLVM.LLVMIsDeclaration(each) == 0
-            && LLVM.LLVMGetLinkage(each) == LLVM.LLVMExternalLinkage
-            && !names.contains(Llvm.name(each))) {
-          LLVM.LLVMSetLinkage(each, LLVM.LLVMLinkOnceODRLinkage);
-        }
-      }
-      file.run("globaldce,function(mem2reg)");
+      file.keepOnly(names);
+      file.run("function(mem2reg)");
       LocalNames locals = LocalNames.of(file.module());
       ModuleContext context =
           new ModuleContext(

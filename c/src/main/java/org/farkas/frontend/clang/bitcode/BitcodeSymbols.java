@@ -26,6 +26,10 @@ public record BitcodeSymbols(
         BitcodeFile file = BitcodeFile.load(path)) {
       Set<String> needed = new TreeSet<>();
       Set<String> functions = defined(Llvm.functions(file.module()), needed);
+      // The constructors and destructors of C++ have second names.
+      defined(Llvm.aliases(file.module()), needed).stream()
+          .filter(name -> name.startsWith("_Z"))
+          .forEach(functions::add);
       Set<String> variables = defined(Llvm.globals(file.module()), needed);
       boolean indivisible =
           Llvm.aliases(file.module()).iterator().hasNext()

@@ -87,7 +87,8 @@ public final class CppSource {
       String macros,
       MarkRequest onRequest,
       ClangFlags flags,
-      EntryRequest entries) {
+      EntryRequest entries,
+      LinkedSymbols linked) {
     CppDeclarations declarations = new CppDeclarations(unit);
     dataModel =
         DataModel.of(unit.pointerBytes(), flags.original())
@@ -136,12 +137,17 @@ public final class CppSource {
     notes = flow.notes();
     Optional<AstNode> main = Optional.ofNullable(named.get("main"));
     openEnds = main.filter(OpenEnds::in).isPresent() ? Set.of("main") : Set.of();
+    Set<String> usedFields = new HashSet<>(uses.usedAnywhere());
+    if (!linked.isEmpty()) {
+      seen.addLinkedFiles();
+      usedFields.addAll(linked.words());
+    }
     CppClasses classes = new CppClasses(types, declarations.classes(), seen.seesClasses());
     StubPlan plan =
         new StubPlan(
             new StubContext(
-                types, classes, text, uses.usedAnywhere(), thrown.caught(), seen, entries.cpp()));
-    plan.declare(unit, declarations, _ -> false);
+                types, classes, text, usedFields, thrown.caught(), seen, entries.cpp(), linked));
+    plan.declare(unit, declarations);
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
     state = observers.state();
@@ -156,7 +162,7 @@ public final class CppSource {
             new IdleAssignments(declarations, text, types, classes),
             entries.cpp());
     units = new CppUnits(named, file, thrown.all(), original, entries.wanted());
-    doubles = new DoubleSet(file, original, _ -> false);
+    doubles = new DoubleSet(file, original);
     List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
     Probes.Text probed = probes.finishCpp(finder);
     instrumented = Instrumenter.instrumentCpp(text, probed.sites(), ends, probed.before());
@@ -167,7 +173,10 @@ public final class CppSource {
             macros,
             mutantFinder.changes(),
             (sites, declared) -> Instrumenter.instrumentCpp(text, sites, ends, declared));
-    effectiveTypes = flags.effectiveTypes() && !text.contains("may_alias");
+    effectiveTypes =
+        flags.effectiveTypes()
+            && !text.contains("may_alias")
+            && !linked.words().contains("may_alias");
   }
 
   /** Reads a preprocessed text; the result does not need the tree any more. */
@@ -178,8 +187,9 @@ public final class CppSource {
       String macros,
       MarkRequest onRequest,
       ClangFlags flags,
-      EntryRequest entries) {
-    return new CppSource(unit, original, text, macros, onRequest, flags, entries);
+      EntryRequest entries,
+      LinkedSymbols linked) {
+    return new CppSource(unit, original, text, macros, onRequest, flags, entries, linked);
   }
 
   public SourceModel model(Path file) {

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -41,14 +40,9 @@ final class CppVariables {
   private final Map<String, String> storage = new LinkedHashMap<>();
   private final Map<String, Set<String>> needs = new HashMap<>();
 
-  /**
-   * Reads the variables of a file.
-   *
-   * @param linked whether another file of the program defines one
-   */
-  CppVariables(CppFile file, OriginalText original, Predicate<AstNode> linked) {
+  CppVariables(CppFile file, OriginalText original) {
     file.declarations().variables().stream()
-        .filter(each -> !CppDeclarations.templated(each) && !linked.test(each))
+        .filter(each -> !CppDeclarations.templated(each))
         .filter(each -> clang_getCursorTLSKind(each.cursor()) == CXTLS_None)
         .forEach(each -> add(each, file, original));
   }
@@ -90,7 +84,10 @@ final class CppVariables {
     if (settable && (foreign || clang_isCursorDefinition(cursor) != 0)) {
       plain.ifPresent(each -> variables.put(symbol, input(name, node, each, original)));
     }
-    if (!foreign || clang_Type_getSizeOf(type) <= 0 || storage.containsKey(symbol)) {
+    if (!foreign
+        || file.stubs().context().linked().defines(node)
+        || clang_Type_getSizeOf(type) <= 0
+        || storage.containsKey(symbol)) {
       return;
     }
     if (file.options().firstEdition() || (settable && plain.isPresent())) {

@@ -6,8 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppMock;
@@ -24,13 +22,9 @@ final class DoubleSet {
   private final Map<String, String> declarations;
   private final Map<String, CppMock> mocks;
 
-  /**
-   * Completes the plan of a file, after its entries have asked for their fakes.
-   *
-   * @param linked whether another file of the program defines a variable
-   */
-  DoubleSet(CppFile file, OriginalText original, Predicate<AstNode> linked) {
-    variables = new CppVariables(file, original, linked);
+  /** Completes the plan of a file, after its entries have asked for their fakes. */
+  DoubleSet(CppFile file, OriginalText original) {
+    variables = new CppVariables(file, original);
     stubs = new LinkedHashMap<>(file.stubs().variants());
     declarations = new LinkedHashMap<>(file.stubs().declarations());
     mocks = Map.copyOf(file.stubs().mocks());

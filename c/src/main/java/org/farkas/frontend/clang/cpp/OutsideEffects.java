@@ -43,6 +43,12 @@ final class OutsideEffects {
             && !function.lastChild().children().isEmpty();
   }
 
+  /** Adds files whose code is not read, and may do anything. */
+  void addLinkedFiles() {
+    classes = true;
+    unwinding = true;
+  }
+
   /** Adds a node of its body. */
   void look(AstNode node) {
     enter(node); // a local class has its methods here

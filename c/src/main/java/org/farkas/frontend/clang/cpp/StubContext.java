@@ -23,7 +23,8 @@ record StubContext(
     Set<String> usedFields,
     Optional<List<String>> caught,
     OutsideEffects seen,
-    CppOptions options) {
+    CppOptions options,
+    LinkedSymbols linked) {
   /** Whether a member, variable or parameter is declared with a value. */
   boolean hasInitialiser(AstNode declaration) {
     if (declaration.start() >= declaration.end() || declaration.end() > text.length()) {

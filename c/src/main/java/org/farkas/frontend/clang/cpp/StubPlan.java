@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -97,15 +96,11 @@ final class StubPlan {
 
   /** Whether anything but its declaration may name it. */
   boolean isMentioned(AstNode declaration) {
-    return mentions.getOrDefault(declaration.spelling(), 2) > 1;
+    return mentions.getOrDefault(declaration.spelling(), 2) > 1 || file.linked().needs(declaration);
   }
 
-  /**
-   * Adds the functions that the file declares and does not define.
-   *
-   * @param linked whether another file of the program defines a function
-   */
-  void declare(TranslationUnit unit, CppDeclarations own, Predicate<AstNode> linked) {
+  /** Adds the functions that the file declares, and that no file of the program defines. */
+  void declare(TranslationUnit unit, CppDeclarations own) {
     for (AstNode each : own.classes()) {
       namesakes
           .computeIfAbsent(each.spelling(), _ -> new HashSet<>())
@@ -116,7 +111,7 @@ final class StubPlan {
       functions.addAll(MissingFunctions.specialisations(unit));
       functions.addAll(file.seen().missing().ofLibraries(classes));
     }
-    functions.stream().filter(linked.negate()).forEach(this::declared);
+    functions.stream().filter(each -> !file.linked().defines(each)).forEach(this::declared);
   }
 
   /** Adds one of them. The C library keeps its own. */
@@ -254,7 +249,10 @@ final class StubPlan {
               name,
               shape.declaration().map(each -> CppNames.signature(each.cursor())).orElse("callback"),
               owner,
-              shape.definition() + outcome.initialisers(),
+              shape.definition(
+                      owner.isEmpty()
+                          && shape.declaration().filter(file.linked()::needs).isPresent())
+                  + outcome.initialisers(),
               declared.size(),
               passed,
               parts,

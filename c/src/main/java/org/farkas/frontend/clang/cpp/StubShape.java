@@ -185,10 +185,10 @@ record StubShape(String name, CXType type, Optional<AstNode> declaration) {
   }
 
   /** The start of its definition at file scope. */
-  String definition() {
+  String definition(boolean forOtherFiles) {
     return friendDeclaration()
         + (templateArguments().isEmpty() ? "" : "template <> ")
-        + "inline "
+        + (forOtherFiles ? "" : "inline ")
         + head();
   }
 

@@ -98,6 +98,15 @@ public final class ClangDriver {
     run(command);
   }
 
+  /** Preprocesses to a text without includes and macros. */
+  public void expand(Path file, List<String> flags, Path output) {
+    List<String> command = new ArrayList<>(List.of(clang.toString()));
+    command.addAll(flags);
+    command.addAll(COMMON);
+    command.addAll(List.of("-E", "-o", output.toString(), "-x", language, argument(file)));
+    run(command);
+  }
+
   /**
    * Like {@link #preprocess} with system headers kept, but as far as possible. Errors are left for
    * {@link #check}.

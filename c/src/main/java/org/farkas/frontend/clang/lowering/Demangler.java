@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Makes mangled names readable with libstdc++, which clang itself needs. */
 @NullMarked
-final class Demangler {
+public final class Demangler {
   private static final Linker LINKER = Linker.nativeLinker();
   private static final MethodHandle DEMANGLE =
       LINKER.downcallHandle(
@@ -26,7 +26,7 @@ final class Demangler {
   private Demangler() {}
 
   /** The symbol itself if it is no mangled name. */
-  static String readable(String symbol) {
+  public static String readable(String symbol) {
     if (!symbol.startsWith("_Z")) {
       return symbol;
     }

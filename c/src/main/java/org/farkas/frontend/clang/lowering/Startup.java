@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.machine.StaticImage;
+import org.farkas.frontend.clang.bitcode.BitcodeLinker;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -99,6 +100,7 @@ public final class Startup {
     for (String each : numeric) {
       Global global = global(each);
       if (!global.constant()
+          && !each.contains(BitcodeLinker.OTHER_FILE)
           && global.sizeBytes() > 0
           && global.sizeBytes() <= LayoutBuilder.MAX_WATCHED_BYTES
           && isKnown(global)

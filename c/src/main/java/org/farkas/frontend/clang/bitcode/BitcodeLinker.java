@@ -1,0 +1,132 @@
+package org.farkas.frontend.clang.bitcode;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.bytedeco.javacpp.Pointer;
+import org.bytedeco.javacpp.PointerScope;
+import org.bytedeco.llvm.LLVM.LLVMDiagnosticHandler;
+import org.bytedeco.llvm.LLVM.LLVMDiagnosticInfoRef;
+import org.bytedeco.llvm.LLVM.LLVMModuleRef;
+import org.bytedeco.llvm.LLVM.LLVMValueRef;
+import org.bytedeco.llvm.global.LLVM;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.FullDisk;
+import org.farkas.frontend.clang.lowering.Demangler;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Links the bitcode of a C++ file with that of other files. This precedes the lowering, which needs
+ * all classes, exceptions and initialisers of the program in one module.
+ */
+@NullMarked
+public final class BitcodeLinker {
+  /** Ends the name of a static variable of another file, followed by that file's number. */
+  public static final String OTHER_FILE = ".file";
+
+  /** Without a handler, LLVM ends the process after an error. */
+  private static final LLVMDiagnosticHandler SILENT =
+      new LLVMDiagnosticHandler() {
+        @Override
+        public void call(LLVMDiagnosticInfoRef message, Pointer context) {}
+      }.retainReference();
+
+  private BitcodeLinker() {}
+
+  /**
+   * Replaces a file by the linked program. Of an inline function, the first file's copy is kept.
+   *
+   * @param others the bitcode of each source file
+   * @return for each source file, the functions whose code comes from it
+   * @throws DiagnosticException if a name is defined twice
+   */
+  public static Map<Path, Set<String>> link(Path own, SequencedMap<Path, Path> others) {
+    Map<Path, Set<String>> added = new HashMap<>();
+    try (PointerScope _ = new PointerScope();
+        BitcodeFile file = BitcodeFile.load(own)) {
+      LLVM.LLVMContextSetDiagnosticHandler(file.context(), SILENT, null);
+      Set<String> known = bodies(file.module());
+      for (Map.Entry<Path, Path> each : others.entrySet()) {
+        LLVMModuleRef other = BitcodeFile.parse(each.getValue(), file.context());
+        prepare(other, each.getKey(), OTHER_FILE + (added.size() + 1), file.module());
+        if (LLVM.LLVMLinkModules2(file.module(), other) != 0) {
+          throw DiagnosticException.user(
+              "defined-twice",
+              each.getKey() + " cannot be linked with the other files",
+              "do not link this file");
+        }
+        Set<String> bodies = bodies(file.module());
+        bodies.removeIf(name -> !known.add(name));
+        added.put(each.getKey(), bodies);
+      }
+      if (LLVM.LLVMWriteBitcodeToFile(file.module(), own.toString()) != 0) {
+        throw FullDisk.failure(own.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
+      }
+    }
+    return added;
+  }
+
+  private static Set<String> bodies(LLVMModuleRef module) {
+    Set<String> names = new HashSet<>();
+    for (LLVMValueRef function : Llvm.functions(module)) {
+      if (LLVM.LLVMIsDeclaration(function) == 0) {
+        names.add(Llvm.name(function));
+      }
+    }
+    return names;
+  }
+
+  private static void prepare(LLVMModuleRef other, Path source, String suffix, LLVMModuleRef own) {
+    for (LLVMValueRef variable : Llvm.globals(other)) {
+      if (isLocal(variable) && LLVM.LLVMIsGlobalConstant(variable) == 0) {
+        rename(variable, suffix);
+      }
+      requireUnique(variable, source, own);
+    }
+    for (LLVMValueRef function : Llvm.functions(other)) {
+      // The code of an extern template has no marks here, so a proof would miss its targets.
+      LLVMValueRef present = LLVM.LLVMGetNamedFunction(own, Llvm.name(function));
+      if (LLVM.LLVMGetLinkage(function) == LLVM.LLVMWeakODRLinkage
+          && Llvm.exists(present)
+          && LLVM.LLVMIsDeclaration(present) != 0) {
+        rename(function, suffix);
+      }
+      requireUnique(function, source, own);
+    }
+  }
+
+  private static void rename(LLVMValueRef symbol, String suffix) {
+    String name = Llvm.name(symbol) + suffix;
+    LLVM.LLVMSetValueName2(symbol, name, name.getBytes(StandardCharsets.UTF_8).length);
+  }
+
+  /** LLVM would rename a local symbol of the first file, such as an entry. */
+  private static void requireUnique(LLVMValueRef symbol, Path source, LLVMModuleRef own) {
+    String name = Llvm.name(symbol);
+    LLVMValueRef function = LLVM.LLVMGetNamedFunction(own, name);
+    LLVMValueRef present = Llvm.exists(function) ? function : LLVM.LLVMGetNamedGlobal(own, name);
+    if (Llvm.exists(present)
+        && !isLocal(symbol)
+        && (isLocal(present) || (isStrong(present) && isStrong(symbol)))) {
+      throw DiagnosticException.user(
+          "defined-twice",
+          "%s is defined in %s and in another file of the program"
+              .formatted(Demangler.readable(name), source),
+          "give only one of the two files");
+    }
+  }
+
+  private static boolean isLocal(LLVMValueRef symbol) {
+    int linkage = LLVM.LLVMGetLinkage(symbol);
+    return linkage == LLVM.LLVMInternalLinkage || linkage == LLVM.LLVMPrivateLinkage;
+  }
+
+  private static boolean isStrong(LLVMValueRef symbol) {
+    return LLVM.LLVMIsDeclaration(symbol) == 0
+        && LLVM.LLVMGetLinkage(symbol) == LLVM.LLVMExternalLinkage;
+  }
+}
