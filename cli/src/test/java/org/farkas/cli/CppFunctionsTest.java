@@ -70,8 +70,8 @@ class CppFunctionsTest extends CppFixture {
     assertThat(suite("geo_speed"))
         .contains(
             "TEST(geo_speed, ",
-            "EXPECT_EQ(::geo::speed(geo::Mode::Off, p, out), 0);",
-            "::geo::counter = 7;");
+            "EXPECT_EQ(geo::speed(geo::Mode::Off, p, out), 0);",
+            " geo::counter = 7;");
     assertCertified();
   }
 

@@ -90,7 +90,7 @@ class CppInputsTest extends CppFixture {
             "(FakeSensor_read_current, {41",
             "hal_read_stub.writes(0, 1, ",
             "EXPECT_ARGUMENTS(hal_read_stub, 0, 7, ",
-            "::hal_mode = 3;")
+            " hal_mode = 3;")
         .doesNotContain("gtest", "unresolved-symbols");
   }
 
@@ -133,7 +133,7 @@ class CppInputsTest extends CppFixture {
         """;
 
     assertThat(plainly("f", text)).isEmpty();
-    assertThat(suite("f")).contains("Square seen(", "owned(new Square(", "::f(nullptr, ");
+    assertThat(suite("f")).contains("Square seen(", "owned(new Square(", "EXPECT_EQ(f(nullptr, ");
   }
 
   @Test

@@ -37,7 +37,7 @@ class CppMainTest extends CppFixture {
     assertAllTestsCompare("main");
     assertThat(suite("main"))
         .contains("farkas_standard_input(\"y")
-        .containsPattern("EXPECT_EQ\\(::farkas_user_main\\(.*\\), 0\\);");
+        .containsPattern("EXPECT_EQ\\(farkas_user_main\\(.*\\), 0\\);");
   }
 
   @ParameterizedTest

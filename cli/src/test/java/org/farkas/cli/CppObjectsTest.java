@@ -91,7 +91,7 @@ class CppObjectsTest extends CppFixture {
         """;
 
     assertThat(notCoveredIn(text)).isEmpty();
-    assertThat(suite("name")).contains("EXPECT_EQ(::name(true), \"running\");");
+    assertThat(suite("name")).contains("EXPECT_EQ(name(true), \"running\");");
     assertThat(suite("find")).contains("EXPECT_FALSE(result.has_value());", ", 21);");
   }
 
@@ -137,6 +137,6 @@ class CppObjectsTest extends CppFixture {
     assertThat(notCoveredBy("greet", text, "--strategy", "explore"))
         .isNotEmpty()
         .allMatch(each -> each.endsWith(" open"));
-    assertThat(suite("greet")).contains("EXPECT_EQ(::greet(std::string(\"hi\")), 1);");
+    assertThat(suite("greet")).contains("EXPECT_EQ(greet(\"hi\"), 1);");
   }
 }

@@ -162,12 +162,12 @@ class CppRuntimeTest extends CppFixture {
           std::suspend_never initial_suspend() { return {}; } void return_void() {}
           std::suspend_never final_suspend() noexcept { return {}; } void unhandled_exception() {} }; };
         static Task step(int &v) { v++; co_return; }
-        struct Top { int v = 1; }; struct Shared : virtual Top {};
+        struct Top { virtual ~Top() {} }; struct Shared : virtual Top { int v = 1; };
         int f(int x, int y) {
           if (x == 1) { step(y); if (y == 1) return 1; }
           if (x == 2) { std::thread t([&] { y++; }); t.join(); if (y == 2) return 2; }
           if (x == 3) { if (std::isalpha('a', std::locale("C"))) return 3; }
-          if (x == 4) { Shared s; if (s.v == y) return 4; }
+          if (x == 4) { Shared s; Top *t = &s; if (dynamic_cast<Shared *>(t)->v == y) return 4; }
           return 0;
         }
         """;
@@ -176,7 +176,7 @@ class CppRuntimeTest extends CppFixture {
         .containsPattern("a coroutine \\(\\S*unit.cpp:7:")
         .containsPattern("threads \\(\\S*unit.cpp:11:")
         .containsPattern("a locale \\(\\S*unit.cpp:12:")
-        .containsPattern("virtual inheritance \\(\\S*unit.cpp:8:");
+        .containsPattern("whose bases are not known \\(\\S*unit.cpp:13:");
   }
 
   @Test

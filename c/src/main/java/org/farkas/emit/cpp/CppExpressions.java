@@ -108,6 +108,10 @@ final class CppExpressions {
     if (value.type().startsWith("std::array<")) {
       return text.replaceFirst("(?:, 0u?|, 0\\.0f?)++}}$", "}}");
     }
+    if (!exact
+        && text.matches("\\(Eigen::[^(]+\\(\\) << (0(\\.0f?)?(, )?)++\\)\\.finished\\(\\)")) {
+      return value.type() + "::Zero()";
+    }
     text = text.replaceFirst("^\\*&(\\w+)$", "$1").replaceFirst("^(\\w+) \\+ 0$", "$1");
     return exact ? text : text.replaceFirst("^static_cast<[\\w:* ]+>\\((0|nullptr)\\)$", "$1");
   }

@@ -17,13 +17,16 @@ final class PlainSpelling {
   /** Literals and comments are matched only so that they stay as they are. */
   private static final Pattern TOKEN =
       Pattern.compile(
-          "\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'|//.*"
-              + "|(?<![\\w>])::(?<global>\\w+)(?<scope>::)?"
-              + "|std::basic_(?<string>string|string_view|[io]{0,2}(?:string)?stream)<char>|std::chrono::duration<long(?:,"
-              + " std::ratio<(?<ratio>[\\d, ]+)>)?>|Eigen::Matrix<(?<scalar>double|float|int),"
-              + " (?<rows>[234]|-1),"
-              + " (?<columns>[1234]|-1)>|(?<=\\()\\(\\*std::next\\((?<range>[\\w.()]+),"
-              + " (?<steps>\\d+)\\)\\)(?=[,)])|Eigen::Quaternion<(?<quaternion>double|float)>");
+          String.join(
+              "|",
+              "\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'|//.*",
+              "(?<![\\w>])::(?<global>\\w+)(?<scope>::)?",
+              "(?<=\\()\\(\\*std::next\\((?<range>[\\w.()]+), (?<steps>\\d+)\\)\\)(?=[,)])",
+              "std::basic_(?<string>string|string_view|[io]{0,2}(?:string)?stream)<char>",
+              "std::chrono::duration<long(?:, std::ratio<(?<ratio>[\\d, ]+)>)?>",
+              "Eigen::Matrix<(?<scalar>double|float|int), (?<rows>[234]|-1), (?<columns>-?[1-4])>",
+              "Eigen::Quaternion<(?<quaternion>double|float)>",
+              "Eigen::Transform<(?<transform>double|float), (?<space>[23]), (?<mode>[12])>"));
 
   private static final Pattern TIME_POINT =
       Pattern.compile(
@@ -88,6 +91,11 @@ final class PlainSpelling {
     }
     if (token.group("quaternion") != null) {
       return "Eigen::Quaternion" + token.group("quaternion").charAt(0);
+    }
+    if (token.group("transform") != null) {
+      return (token.group("mode").equals("1") ? "Eigen::Isometry" : "Eigen::Affine")
+          + token.group("space")
+          + token.group("transform").charAt(0);
     }
     if (token.group("scalar") != null) {
       String rows = token.group("rows");

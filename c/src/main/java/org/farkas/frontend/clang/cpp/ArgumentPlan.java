@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import java.util.stream.Stream;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -64,6 +64,10 @@ final class ArgumentPlan {
 
     Place ofElement() {
       return new Place(prefix, depth + 1, Math.min(1, calls), true, uses);
+    }
+
+    Place withoutCalls() {
+      return new Place(prefix, depth, 0, kept, uses);
     }
 
     Place usedBy(MemberUses.Uses callee) {
@@ -295,7 +299,8 @@ final class ArgumentPlan {
   /** Only the first declaration of a function, or of its template, shows the defaults. */
   private boolean hasDefault(CXCursor function, int index) {
     return Stream.of(function, clang_getCanonicalCursor(function))
-        .flatMap(each -> ForeignClassPlan.parameters(node(each).written()).stream().skip(index).limit(1))
+        .flatMap(
+            each -> ForeignClassPlan.parameters(node(each).written()).stream().skip(index).limit(1))
         .anyMatch(ArgumentPlan::hasDefault);
   }
 
@@ -381,6 +386,8 @@ final class ArgumentPlan {
     return switch (CppTypes.template(type)) {
       case "std::span" -> span(type, place.prefix() + name);
       case "std::function" -> callback(type, place.prefix() + name);
+      case "boost::function" ->
+          firstEdition ? Optional.empty() : callback(type, place.prefix() + name);
       case "std::array" ->
           CppTypes.extent(type)
               .filter(length -> length <= MOST_FIXED_ELEMENTS)
@@ -443,7 +450,10 @@ final class ArgumentPlan {
     CXType function =
         type.kind() == CXType_Pointer
             ? clang_getPointeeType(type)
-            : CppTypes.template(type).equals("std::function") ? CppTypes.argument(type, 0) : type;
+            : CppTypes.template(type)
+                    .matches(firstEdition ? "std::function" : "(std|boost)::function")
+                ? CppTypes.argument(type, 0)
+                : type;
     if (function.kind() != CXType_FunctionProto) {
       return Optional.empty();
     }

@@ -167,7 +167,8 @@ final class ContainerPlan {
     String template = type.substring(0, type.indexOf('<'));
     int most = count(template, item, place);
     List<CXType> types = Collections.nCopies(most, item).stream().flatMap(List::stream).toList();
-    Optional<List<CppArgument>> elements = arguments.parts(types, name, place);
+    Optional<List<CppArgument>> elements =
+        arguments.parts(types, name, place.depth() > 0 ? place.withoutCalls() : place);
     if (elements.isEmpty()) {
       return Optional.empty();
     }
@@ -204,7 +205,11 @@ final class ContainerPlan {
       return template.matches(SEQUENCE) ? ELEMENTS : KEYS;
     }
     // Polygons need three or four points.
-    boolean objects = template.matches(SEQUENCE) && CppClasses.isUsers(item.getFirst());
+    boolean objects =
+        template.matches(SEQUENCE)
+            && CppClasses.isUsers(item.getFirst())
+            && file.classes().own(item.getFirst(), CXCursor_FieldDecl).stream()
+                .allMatch(each -> file.types().read(each.type()).isPresent());
     return objects && place.depth() <= 1 && signature.hasRoom() ? ELEMENTS : NESTED;
   }
 

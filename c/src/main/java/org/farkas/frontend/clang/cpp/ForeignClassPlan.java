@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import org.farkas.frontend.clang.ast.InstanceMembers;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
@@ -33,6 +32,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.InstanceMembers;
 import org.farkas.frontend.clang.cpp.ArgumentPlan.Place;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Recipe;
@@ -69,7 +69,7 @@ final class ForeignClassPlan {
         && clang_Type_getSizeOf(type) > 0;
   }
 
-  private static boolean isForeign(CXType type) {
+  static boolean isForeign(CXType type) {
     return type.kind() == CXType_Record
         && clang_Location_isInSystemHeader(clang_getCursorLocation(clang_getTypeDeclaration(type)))
             != 0

@@ -147,7 +147,7 @@ final class LibraryValuePlan {
       case "std::complex" -> constructed(type, List.of(first, first), name, place);
       case "std::chrono::time_point" ->
           constructed(type, List.of(CppTypes.argument(type, 1)), name, place);
-      case "std::variant" -> variant(type, name, place);
+      case "std::variant", "boost::variant" -> variant(type, name, place);
       case "std::monostate" -> Optional.of(Composed.of(own, own + "{}", List.of()));
       case "std::bitset" -> Optional.of(bitset(type, name, place));
       case "std::reference_wrapper", "Eigen::Ref" ->
@@ -156,6 +156,10 @@ final class LibraryValuePlan {
           arguments
               .held(first, "std::shared_ptr<%s>".formatted(CppNames.of(first)), name, place)
               .map(it -> wrapping(type, it, name, place));
+      case "boost::shared_ptr" ->
+          arguments
+              .held(first, own, name, place)
+              .map(it -> only(type, "$0", List.of(it), name, place));
       case "std::error_code", "std::error_condition", "boost::system::error_code" -> {
         String category = own.startsWith("std") ? "std::generic" : "boost::system::system";
         String form = "%s($0, %s_category())".formatted(own, category);
@@ -169,10 +173,16 @@ final class LibraryValuePlan {
                 .toList();
         yield Optional.of(some(type, List.of(), forms, name, place));
       }
-      default ->
-          template.startsWith("Eigen::")
-              ? new EigenPlan(arguments, type, name, place).value()
-              : Optional.empty();
+      default -> {
+        if (template.endsWith("::optional") && ForeignClassPlan.isForeign(type)) {
+          yield arguments
+              .parts(List.of(first), name, place)
+              .map(parts -> some(type, parts, List.of(own + "()", own + "($=0)"), name, place));
+        }
+        yield template.startsWith("Eigen::")
+            ? new EigenPlan(arguments, type, name, place).value()
+            : Optional.empty();
+      }
     };
   }
 
@@ -256,7 +266,12 @@ final class LibraryValuePlan {
                     .filter(it -> clang_Cursor_isBitField(it.cursor()) == 0),
                 file.classes().own(owner, CXCursor_CXXMethod).stream()
                     .filter(it -> clang_CXXMethod_isStatic(it.cursor()) == 0)
-                    .filter(it -> !file.declarations().overloaded(it.cursor())))
+                    .filter(
+                        it ->
+                            file.classes().own(owner, CXCursor_CXXMethod).stream()
+                                    .filter(other -> other.spelling().equals(it.spelling()))
+                                    .count()
+                                == 1))
             .filter(it -> CppNames.isPublic(it.cursor()) && CppClasses.isAvailable(it))
             .filter(it -> CppNames.of(it.type()).equals(wanted))
             .limit(MOST_MEMBERS)

@@ -110,9 +110,10 @@ final class ResultViews {
     } else if (CppNames.unqualified(type).matches("std::bitset<([1-5]?\\d|6[0-4])(UL?)?>")) {
       view(LibraryValuePlan.BITS, part.then(".to_ullong()"));
     } else if (EigenPlan.dimensions(type).filter(it -> it.contains(-1)).isPresent()) {
-      String size = view(SIZE, part.then(".size()"));
+      String size = view(LibraryValuePlan.INT, part.then(".size()"));
+      String array = EigenPlan.dimensions(type).orElseThrow().contains(1) ? "%s" : "%s.data()";
       for (int i = 0; i < (part.depth() == 0 ? ELEMENTS : OTHER_ELEMENTS); i++) {
-        add(first, part.inner("%s.data()[" + i + "]", size, i));
+        add(first, part.inner(array + "[" + i + "]", size, i));
       }
     } else {
       return !parts.isEmpty();
@@ -122,9 +123,12 @@ final class ResultViews {
 
   /** The subscripts of the first coefficients of a matrix with fixed dimensions. */
   private static List<String> coefficients(List<Integer> dimensions) {
-    int columns = dimensions.getLast();
+    int columns = dimensions.contains(1) ? 1 : dimensions.getLast();
     return IntStream.range(
-            0, dimensions.contains(-1) ? 0 : Math.min(ELEMENTS, dimensions.getFirst() * columns))
+            0,
+            dimensions.contains(-1)
+                ? 0
+                : Math.min(ELEMENTS, dimensions.getFirst() * dimensions.getLast()))
         .mapToObj(
             i ->
                 columns == 1 ? "[%d]".formatted(i) : "(%d, %d)".formatted(i / columns, i % columns))

@@ -26,7 +26,6 @@ import static org.farkas.frontend.clang.lowering.ModuleEditor.instructions;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.is;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.isCall;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.name;
-import static org.farkas.frontend.clang.lowering.ModuleEditor.replace;
 
 import java.util.List;
 import java.util.Map;
@@ -57,7 +56,9 @@ public final class CppLowering {
       "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|bad_cast)";
 
   private static final String OUTPUT_STREAM =
-      "_ZNSt7__cxx1119basic_ostringstreamIcSt11char_traitsIcESaIcEE";
+      "St7__cxx1119basic_ostringstreamIcSt11char_traitsIcESaIcEE";
+  private static final String STRING_STREAM =
+      "St7__cxx1118basic_stringstreamIcSt11char_traitsIcESaIcEE";
 
   /** The symbols that a model of the same name replaces. */
   private static final Pattern LIBRARY = Pattern.compile("(_Z|__cxa_|pthread_|__once_proxy).*");
@@ -66,15 +67,21 @@ public final class CppLowering {
   private static final Map<Pattern, String> SHARED =
       Stream.of(
               Map.entry(
-                  "(%s|%s|%s)D[12]Ev|_ZN(SaIcE|St8ios_base4Init|St18condition_variable)[CD][12]Ev"
-                          .formatted(WITH_MESSAGE, WITHOUT_MESSAGE, OUTPUT_STREAM)
+                  "(%s|%s)D[12]Ev|_ZN(SaIcE|St8ios_base4Init|St18condition_variable)[CD][12]Ev"
+                          .formatted(WITH_MESSAGE, WITHOUT_MESSAGE)
+                      + "|_ZN(%s|%s)D1Ev".formatted(OUTPUT_STREAM, STRING_STREAM)
+                      + "|_ZNSt(9basic_ios|15basic_streambuf)IcSt11char_traitsIcEE[CD]2Ev"
                       + "|_ZNSt18condition_variable10notify_(one|all)Ev",
                   "nothing"),
-              Map.entry(OUTPUT_STREAM + "C1Ev", "output_stream"),
+              Map.entry("_ZN" + OUTPUT_STREAM + "C1Ev", "output_stream"),
+              Map.entry("_ZN" + STRING_STREAM + "C1Ev", "string_stream"),
+              Map.entry("_ZNKR?" + OUTPUT_STREAM + "3strEv", "output_text"),
+              Map.entry("_ZNKR?" + STRING_STREAM + "3strEv", "string_text"),
+              Map.entry("_ZNSoC2EPSt15basic_streambuf.*", "output_base"),
               Map.entry(
                   "pthread_(cond_(signal|broadcast|destroy)|(mutexattr|rwlock)_destroy)",
                   "success"),
-              Map.entry("_ZNSaIcEC[12]ERKS_", "copy_nothing"),
+              Map.entry("_ZNSaIcEC[12]ERKS_|_ZNSo[CD]2Ev", "copy_nothing"),
               Map.entry(WITH_MESSAGE + "C[12]EPKc", "error_of_text"),
               Map.entry(WITH_MESSAGE + "C[12]ERKNSt7__cxx1112basic_string.*", "error_of_string"),
               Map.entry(WITH_MESSAGE + "C[12]E[RO]K?S_", "error_of_error"),
@@ -93,12 +100,6 @@ public final class CppLowering {
           "_ZNKSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEE11_M_disjunctEPKc",
               "outside_string",
           "_ZL20__gthread_mutex_lockP15pthread_mutex_t", "lock");
-
-  /** The insertion operators of {@code std::ostream}, which return their stream. */
-  private static final Pattern OUTPUT =
-      Pattern.compile(
-          "_ZNSolsE([a-z]|PKv|PFRSoS_E|PFRSt8ios_baseS0_E)|_ZStlsI.*St13basic_ostream.*"
-              + "|_ZSt16__ostream_insertIc.*|_ZNSo(3putEc|5writeEPKc[il]|5flushEv)");
 
   /** Promises that do not hold for a function that returns because of an exception. */
   private static final List<String> RESULT_PROMISES =
@@ -122,6 +123,7 @@ public final class CppLowering {
       new DynamicCasts(editor).lower();
       new StartupLists(editor).add();
       new Unwinding(editor).lower();
+      new OutputStreams(editor).lower();
       editor.functions().forEach(lowering::simplify);
       new Unknowns(editor).mark();
     }
@@ -166,9 +168,6 @@ public final class CppLowering {
 
   private void simplify(LLVMValueRef function) {
     if (LLVMIsDeclaration(function) != 0) {
-      if (OUTPUT.matcher(name(function)).matches()) {
-        callsOf(function).forEach(call -> replace(call, LLVMGetOperand(call, 0)));
-      }
       return;
     }
     LLVMRemoveEnumAttributeAtIndex(function, FUNCTION, attribute("noreturn"));

@@ -16,7 +16,7 @@ public final class CppRuntime {
 
   /** The models that follow {@code runtime.cpp}. */
   public static String libraryModels() {
-    return Stream.of("trees.cpp", "containers.cpp", "threads.cpp", "objects.cpp", "input.cpp")
+    return Stream.of("trees.cpp", "containers.cpp", "threads.cpp", "output.cpp", "input.cpp")
         .map(name -> Resources.text(CppRuntime.class, name))
         .collect(Collectors.joining());
   }

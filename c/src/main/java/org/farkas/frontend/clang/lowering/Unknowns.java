@@ -62,7 +62,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Marks as unsupported what the machine would otherwise get wrong in a C++ program: functions and
- * variables without a definition, virtual inheritance, and addresses that are numbers.
+ * variables without a definition, and addresses that are numbers.
  */
 @NullMarked
 final class Unknowns {
@@ -155,10 +155,6 @@ final class Unknowns {
   private void classify(LLVMValueRef global) {
     String name = name(global);
     if (LLVMIsDeclaration(global) == 0) {
-      if (name.matches("_ZT[VT].*")
-          && exists(LLVMGetNamedGlobal(editor.module, "_ZTT" + name.substring(4)))) {
-        reasons.put(global, "virtual inheritance");
-      }
       return;
     }
     if (StandardStreams.VARIABLES.contains(name)) {

@@ -162,8 +162,11 @@ void __farkas_cxx_nothing(void *) {}
 void __farkas_cxx_copy_nothing(void *, void *) {}
 void __farkas_cxx_delete(void *exception) { __farkas_library_method(exception); }
 
-/* Stands for the type_info of every standard exception; reading it is unsupported. */
+/* Stands for the type_info of every standard exception, and for the two categories of errors.
+   Reading it is unsupported. */
 char __farkas_cxx_library_type[32];
+const void *__farkas_cxx__ZNSt3_V216generic_categoryEv() { return __farkas_cxx_library_type + 8; }
+const void *__farkas_cxx__ZNSt3_V215system_categoryEv() { return __farkas_cxx_library_type + 16; }
 struct __farkas_virtual_table {
   void *offset;
   void *type;
