@@ -58,6 +58,13 @@ public sealed interface PathEnd {
   record Unsupported(String reason, SourceSpan where) implements PathEnd {
     static final String UNWRITTEN_OUTPUT = "a read of memory that the stub of ";
 
+    static final String MISSING_ARGUMENT = "the types of the variable arguments are unknown";
+
+    /** Whether the run reads a variable argument that the test does not pass. */
+    public boolean readsMissingArgument() {
+      return reason.startsWith(MISSING_ARGUMENT);
+    }
+
     /** Whether the run reads an output that its stub left uninitialised. */
     public boolean readsUnwrittenOutput() {
       return reason.startsWith(UNWRITTEN_OUTPUT);

@@ -205,7 +205,7 @@ final class VariableArguments {
 
   private static Interruption unsaid(Execution x) {
     return x.unsupported(
-        "the types of the variable arguments are unknown"
+        PathEnd.Unsupported.MISSING_ARGUMENT
             + (x.program.source().language().has(Trait.VARIADIC_TYPES)
                 ? "; give them with --variadic"
                 : ""));

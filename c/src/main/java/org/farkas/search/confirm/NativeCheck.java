@@ -76,7 +76,8 @@ public final class NativeCheck {
   /** Whether the machine's own limits end a run, and nothing in the run is wrong. */
   public static boolean stopsEarly(PathEnd end, InputVector inputs) {
     return switch (end) {
-      case PathEnd.Unsupported unsupported -> !unsupported.readsUnwrittenOutput();
+      case PathEnd.Unsupported unsupported ->
+          !unsupported.readsUnwrittenOutput() && !unsupported.readsMissingArgument();
       case PathEnd.Approximate _ -> !hasUnalignedBuffer(inputs);
       case PathEnd.Cut cut ->
           cut.limit() == PathEnd.Limit.INSTRUCTIONS || cut.limit() == PathEnd.Limit.CALL_DEPTH;
@@ -124,7 +125,9 @@ public final class NativeCheck {
   /** The test for inputs whose run is clean, without a run in the machine. */
   public Optional<Candidate> confirmed(InputVector inputs) {
     NativeRun run = task.runner().run(inputs, task.testTimeoutMillis());
-    if (!canCheck(inputs, run)) {
+    // No sanitizer notices the read of a variable argument that was not passed.
+    if (!canCheck(inputs, run)
+        || task.function().cpp().filter(it -> it.signature().contains("...)")).isPresent()) {
       return Optional.empty();
     }
     PathEnd start = new PathEnd.Unsupported("", SourceSpan.UNKNOWN);

@@ -209,6 +209,10 @@ template <class T> auto items(T &value, const Place &place, Rank<0>) -> void {
 template <class T, class = decltype(std::declval<T &>()[0]), class = decltype(std::declval<T &>().front())>
 void items(T &value, const Place &place, Rank<1>) { elements(value, value.size(), place); }
 
+/* A vector of Eigen has no front(). */
+template <class T, typename T::Scalar * = nullptr> void items(T &value, const Place &place, Rank<2>) {
+  elements(value, value.size(), place);
+}
 /* The order of an unordered container is an accident. */
 template <class T, class = typename T::hasher> void items(T &, const Place &, Rank<2>) {}
 template <class T, class = decltype(std::declval<T &>().at(std::declval<typename T::key_type>()))>

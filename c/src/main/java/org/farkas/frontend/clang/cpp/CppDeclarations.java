@@ -60,7 +60,7 @@ final class CppDeclarations {
   private final List<AstNode> initialised = new ArrayList<>();
   private final List<AstNode> classes = new ArrayList<>();
   private final Map<String, AstNode> undefined = new LinkedHashMap<>();
-  private final Map<String, Set<String>> overloads = new HashMap<>();
+  private final Map<String, Map<String, AstNode>> overloads = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
 
   private final TranslationUnit unit;
@@ -129,8 +129,8 @@ final class CppDeclarations {
 
   private void addFunction(AstNode node) {
     overloads
-        .computeIfAbsent(CppNames.qualified(node.cursor()), _ -> new HashSet<>())
-        .add(clang_getCursorUSR(node.cursor()).getString());
+        .computeIfAbsent(CppNames.qualified(node.cursor()), _ -> new HashMap<>())
+        .putIfAbsent(clang_getCursorUSR(node.cursor()).getString(), node);
     taken.add(symbol(node));
     node.children().stream()
         .filter(each -> each.kind() == CXCursor_ParmDecl)
@@ -183,8 +183,14 @@ final class CppDeclarations {
 
   /** Whether a call needs arguments of exactly the parameters' types. */
   boolean overloaded(CXCursor function) {
-    return (instances.isPresent() && TemplateArguments.areTakenBy(function))
-        || overloads.getOrDefault(CppNames.qualified(function), Set.of()).size() > 1;
+    Collection<AstNode> namesakes =
+        overloads.getOrDefault(CppNames.qualified(function), Map.of()).values();
+    if (instances.isEmpty()) {
+      return namesakes.size() > 1;
+    }
+    return TemplateArguments.areTakenBy(function)
+        || (namesakes.size() > 1
+            && Overloads.compete(new AstNode(unit, function, null, -1), namesakes));
   }
 
   /**
@@ -197,7 +203,7 @@ final class CppDeclarations {
     }
     String qualified = CppNames.qualified(function.cursor());
     return entryName(
-        CppNames.identifier(qualified), overloads.getOrDefault(qualified, Set.of()).size());
+        CppNames.identifier(qualified), overloads.getOrDefault(qualified, Map.of()).size());
   }
 
   /** The same for an instance of a template. It also names a folder, so its length is limited. */
