@@ -21,6 +21,7 @@ public final class SearchPasses {
   private static final int MANY_TARGETS = 400;
 
   private static final long MILLIS_PER_TARGET = 10;
+  private static final long SLOW_MILLIS_PER_TARGET = 30;
   private static final long LEAST_MILLIS = 50;
   private static final int GROWTH = 3;
 
@@ -28,6 +29,11 @@ public final class SearchPasses {
   public interface Unit {
     /** The targets that a further pass could decide; 0 if it has nothing left to try. */
     int wanted();
+
+    /** Whether it reaches so many targets that only seconds of fuzzing will cover them. */
+    default boolean isSlowToCover() {
+      return false;
+    }
 
     /** Whether some wanted target has had no pass yet. */
     boolean untried();
@@ -72,7 +78,11 @@ public final class SearchPasses {
     AtomicLong waiting = new AtomicLong(units.stream().filter(Unit::untried).count());
     for (List<? extends Unit> stage : stages) {
       time.forEach(
-          stage.stream().filter(Unit::untried).toList(),
+          // The slow ones share the time that the others leave.
+          stage.stream()
+              .filter(Unit::untried)
+              .sorted(Comparator.comparing(Unit::isSlowToCover))
+              .toList(),
           unit -> first(unit, waiting.getAndDecrement()));
     }
     AtomicBoolean searched = new AtomicBoolean(true);
@@ -100,6 +110,9 @@ public final class SearchPasses {
 
   private static long firstMillis(Unit unit) {
     int wanted = unit.wanted();
+    if (unit.isSlowToCover()) {
+      return Math.min(SLOW_MILLIS_PER_TARGET * wanted, LONGEST_FIRST_MILLIS);
+    }
     return wanted < MANY_TARGETS
         ? FIRST_MILLIS
         : Math.min(MILLIS_PER_TARGET * wanted, LONGEST_FIRST_MILLIS);

@@ -29,6 +29,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.examples.RecordedInputs;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.recorded.RecordedCall;
 import org.jspecify.annotations.NullMarked;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.NullMarked;
 final class FunctionSearch implements SearchPasses.Unit {
   /** The tests of a pass may be simplified for as long as its budget, and at most so long. */
   private static final long MAX_SIMPLIFICATION_MILLIS = 1_500;
+
+  private static final int MANY_CPP_TARGETS = 60;
 
   private final OpenModule module;
   private final String name;
@@ -137,6 +140,13 @@ final class FunctionSearch implements SearchPasses.Unit {
   @Override
   public int wanted() {
     return result.progress().finished() ? 0 : wantedTargets().size();
+  }
+
+  /** Such a function of C++ is typically a parser with private helpers, which tests cannot call. */
+  @Override
+  public boolean isSlowToCover() {
+    return module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)
+        && wanted() >= MANY_CPP_TARGETS;
   }
 
   @Override
