@@ -95,9 +95,9 @@ class CppNativeTest extends CppFixture {
       """
       #include <cassert>
       #include <cstring>
-      #include <list>
+      #include <sstream>
       int overflows(int i) {
-        std::list<int> all = {1};
+        std::ostringstream log;
         int *block = new int[4]();
         int result = 0;
         if (i == 4) result = block[i];
@@ -105,29 +105,29 @@ class CppNativeTest extends CppFixture {
         return result;
       }
       int dangles(bool early) {
-        std::list<int> all = {1};
-        int &first = all.front();
-        if (early) all.clear();
+        std::ostringstream log;
+        std::string text(40, 'a'); char &first = text[0];
+        if (early) std::string().swap(text);
         return first;
       }
       int copies(bool all) {
-        std::list<int> unused = {1};
+        std::ostringstream log;
         char name[4];
         std::strcpy(name, all ? "four" : "one");
         return name[0];
       }
       int adds(bool much) {
-        std::list<int> all = {2147483647};
-        return all.front() + (much ? 1 : 0);
+        std::ostringstream log; int most = 2147483647;
+        return most + (much ? 1 : 0);
       }
       int asserts(bool wrong) {
-        std::list<int> all = {1};
-        if (wrong) all.clear();
-        assert(!all.empty());
+        std::ostringstream log;
+        if (!wrong) log << 1;
+        assert(!log.str().empty());
         return 0;
       }
       int follows(const int *p) {
-        std::list<int> all = {1};
+        std::ostringstream log;
         return *p == 3 ? 1 : 0;
       }
       """;
@@ -137,10 +137,10 @@ class CppNativeTest extends CppFixture {
       #include <cstdlib>
       #include <ctime>
       #include <fstream>
-      #include <list>
+      #include <sstream>
       struct Cell { int n; };
       int uninitialised(bool heap) {
-        std::list<int> all = {1};
+        std::ostringstream log;
         Cell local, *block = new Cell;
         int n = heap ? block->n : local.n;
         delete block;
@@ -189,7 +189,7 @@ class CppNativeTest extends CppFixture {
         .as(said())
         .containsExactly("calls.size() > 1 true");
     String suite = Files.readString(results().resolve("tests/test_unit.cpp"));
-    assertThat(suite).contains("::diamond(3000), 1", "::remembers(77777), 7", "speed");
+    assertThat(suite).contains("diamond(3000), 1", "remembers(77777), 7", "speed");
     assertThat(suite).doesNotContainPattern("stamped\\(\\d+\\), \"");
 
     project(WITHOUT_MODELS, "700ms");
