@@ -216,6 +216,27 @@ class CppNativeTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void aFileThatCannotBeReadGetsTestsAndNoProofs() throws IOException {
+    String text =
+        """
+        int sensor();
+        int limit;
+        struct Pool { inline static char bytes[(1 << 30) + 1]; };
+        class Gate {
+          int twice(int x) { return x == 1234 ? 2 * x : Pool::bytes[5]; }
+         public:
+          int pass(int x) { return sensor() == 99 && limit > 7 ? twice(x) : x != x ? 1 : 0; }
+        };
+        """;
+    JsonNode project = project(text, "500ms");
+    assertThat(all(project, "gaps", "/text", "/outcome", "/verdict"))
+        .as(said())
+        .containsExactly("x != x true open");
+    assertThat(words()).contains("cannot be analysed");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void aRunThatASuiteCannotRepeatIsNoTest() throws IOException {
     JsonNode targets = project(UNREPEATABLE, "200ms").get("targets");
     assertThat(targets.get("notInSuite").asInt()).as(said()).isPositive();

@@ -64,6 +64,7 @@ public final class NativeCheck {
         || !stopsEarly(concrete.end(), inputs)
         || concrete.completed().isPresent()
         || concrete.trace().commonPrefix(run.trace()) < predicted
+        || crashesThere(run, concrete)
         || !canCheck(inputs, run)) {
       return concrete;
     }
@@ -71,6 +72,11 @@ public final class NativeCheck {
     return OptionalStep.get(
             "the build with sanitizers", task.progress(), () -> checked(inputs, run, concrete))
         .orElse(concrete);
+  }
+
+  /** A function or variable without a definition has the address 0, which needs no sanitizer. */
+  private static boolean crashesThere(NativeRun run, ConcreteRun concrete) {
+    return run.end().kind() == RunEnd.Kind.CRASHED && run.trace().size() == concrete.trace().size();
   }
 
   /** Whether the machine's own limits end a run, and nothing in the run is wrong. */

@@ -7,7 +7,7 @@
  */
 #include <link.h>
 
-enum { farkas_most_ranges = 16 };
+enum { farkas_most_ranges = 16, farkas_most_restored_bytes = 32 << 20 };
 
 static struct farkas_range {
   unsigned char *start, *copy;
@@ -88,7 +88,16 @@ static int farkas_save_module(struct dl_phdr_info *module, size_t size, void *un
 
 extern void *__cxa_get_globals(void) __attribute__((weak));
 
+/* A program with more variables than can be copied for each run keeps its state. */
+static int farkas_can_restore(void) {
+  extern char __data_start[], _end[];
+  return (uintptr_t)(_end - __data_start) <= farkas_most_restored_bytes;
+}
+
 static void farkas_save_objects(void) {
+  if (!farkas_can_restore()) {
+    return;
+  }
   if (__cxa_get_globals != 0) {
     __cxa_get_globals(); /* makes the thread-local variables of libstdc++ visible */
   }
@@ -102,6 +111,9 @@ static void farkas_save_objects(void) {
 static void farkas_move(void *to, const void *from, uint64_t size);
 
 static void farkas_restore_objects(void) {
+  if (!farkas_can_restore()) {
+    return;
+  }
   for (unsigned i = 0; i < farkas_range_count; i++) {
     farkas_move(farkas_ranges[i].start, farkas_ranges[i].copy, farkas_ranges[i].size);
     farkas_work += farkas_ranges[i].size / 6;

@@ -45,6 +45,11 @@ final class FunctionReader {
     return new FunctionReader(module, function).read();
   }
 
+  /** The function without its body. */
+  static Function signature(ModuleContext module, LLVMValueRef function) {
+    return new FunctionReader(module, function).with(List.of());
+  }
+
   private record Edge(int from, int to) {}
 
   /** A block being filled. */
@@ -70,7 +75,6 @@ final class FunctionReader {
   }
 
   private Function read() {
-    LLVMTypeRef type = LLVM.LLVMGlobalGetValueType(function);
     List<LLVMBasicBlockRef> sources = new ArrayList<>();
     for (LLVMBasicBlockRef source : Llvm.blocks(function)) {
       blocks.add(new BlockUnderWay(Labels.name(source, sources.size())));
@@ -82,6 +86,11 @@ final class FunctionReader {
     for (BlockUnderWay block : blocks) {
       finished.add(block.finish(finished.size()));
     }
+    return with(finished);
+  }
+
+  private Function with(List<Block> finished) {
+    LLVMTypeRef type = LLVM.LLVMGlobalGetValueType(function);
     return new Function(
         module.name(function),
         module.types().read(LLVM.LLVMGetReturnType(type)),
