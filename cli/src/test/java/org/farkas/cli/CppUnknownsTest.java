@@ -44,7 +44,7 @@ class CppUnknownsTest extends CppFixture {
             "a call of std::__throw_future_error(int)",
             "unit.cpp:8",
             "the variable started, whose initialiser depends on the environment");
-    assertThat(suite("f")).contains("EXPECT_EQ(::f(0), 0);");
+    assertThat(suite("f")).contains("EXPECT_EQ(f(1), 3);", "EXPECT_EQ(f(2), 4);");
   }
 
   @ParameterizedTest
