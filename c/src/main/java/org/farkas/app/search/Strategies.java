@@ -53,7 +53,9 @@ public final class Strategies {
               "intervals",
               List.of(IntervalSearch::new),
               DEFAULT,
-              portfolio(BoundedSearch::new, FuzzSearch::new)));
+              portfolio(
+ byLanguage(BoundedSearch::new, FuzzSearch::new),
+ byLanguage(FuzzSearch::new, BoundedSearch::new))));
 
   /** CPA-STDG, with the provers that get the targets for which it finds no solution. */
   public static final Strategy CONSTRAINTS =
@@ -78,6 +80,12 @@ public final class Strategies {
         PairSearch::new,
         NumeralSearch::new,
         EvolveSearch::assisting);
+  }
+
+  /** The formula of a C++ unit takes long to build, so there the fuzzer goes before it. */
+  private static Search.Factory byLanguage(Search.Factory forC, Search.Factory forCpp) {
+    return (task, confirmer, statistics) ->
+        (task.function().cpp().isPresent() ? forCpp : forC).open(task, confirmer, statistics);
   }
 
   /** The bound on an object's history leaves a prover nothing to prove. */

@@ -1,5 +1,6 @@
 package org.farkas.search.shrink;
 
+import org.farkas.source.CallHistory;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -264,7 +265,8 @@ public final class VectorShrinker {
     List<Place> all = new ArrayList<>();
     for (int id = 0; id < best.objectCount(); id++) {
       InputObject object = best.object(id);
-      if (!(object.origin() instanceof InputObject.InitialVariable)) {
+      boolean calls = CallHistory.firstGiven(object.elementType()).isPresent(); // HistoryShrinker
+      if (!calls && !(object.origin() instanceof InputObject.InitialVariable)) {
         int number = id;
         ScalarCell.of(object).stream()
             .filter(cell -> cell.bitWidth() <= Long.SIZE || cell.extended())

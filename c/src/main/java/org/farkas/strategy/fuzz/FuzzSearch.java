@@ -125,7 +125,8 @@ public final class FuzzSearch implements Search {
   public long joinsAfterMillis() {
     if (task.ledger().undecided().size() >= VERY_MANY_TARGETS
         || linksMuchCode
-        || confirmer.needsNativeSearch()) {
+        || confirmer.needsNativeSearch()
+        || (isLarge() && task.function().cpp().isPresent())) {
       return -LEAD_MILLIS;
     }
     if (!histories.isEmpty()) {
