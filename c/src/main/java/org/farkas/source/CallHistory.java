@@ -165,6 +165,33 @@ public record CallHistory(Step step, int length, SortedMap<Integer, CType> rows)
     return Stream.concat(Stream.of(times()), rows.keySet().stream()).toList();
   }
 
+  /** Its rows, and the parameters from which the other arguments of its calls are built. */
+  public Stream<Integer> parameters() {
+    return Stream.concat(Stream.of(times()), parameters(step)).filter(index -> index >= 0);
+  }
+
+  private static Stream<Integer> parameters(Step step) {
+    return Stream.concat(
+        Stream.of(step.selector()),
+        step.choices().stream()
+            .flatMap(call -> call.arguments().stream())
+            .flatMap(CallHistory::parameters));
+  }
+
+  private static Stream<Integer> parameters(CppArgument argument) {
+    Stream<Step> steps =
+        argument instanceof CppArgument.Instance object
+            ? object.recipes().stream()
+                .flatMap(
+                    it -> Stream.concat(Stream.of(it.construction()), it.preparation().stream()))
+            : Stream.empty();
+    return Stream.of(
+            Stream.of(argument.parameter(), argument.selector()),
+            argument.parts().stream().flatMap(CallHistory::parameters),
+            steps.flatMap(CallHistory::parameters))
+        .flatMap(each -> each);
+  }
+
   /** The rows from which a call takes arguments. */
   public List<Integer> rowsOf(CppCall call) {
     return call.arguments().stream().map(CppArgument::parameter).filter(rows::containsKey).toList();

@@ -54,8 +54,8 @@ public final class Strategies {
               List.of(IntervalSearch::new),
               DEFAULT,
               portfolio(
- byLanguage(BoundedSearch::new, FuzzSearch::new),
- byLanguage(FuzzSearch::new, BoundedSearch::new))));
+                  byLanguage(BoundedSearch::new, FuzzSearch::new),
+                  byLanguage(FuzzSearch::new, BoundedSearch::new))));
 
   /** CPA-STDG, with the provers that get the targets for which it finds no solution. */
   public static final Strategy CONSTRAINTS =

@@ -1,6 +1,5 @@
 package org.farkas.search.shrink;
 
-import org.farkas.source.CallHistory;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.MainArguments;

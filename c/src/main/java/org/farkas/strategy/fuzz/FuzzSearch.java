@@ -64,6 +64,10 @@ public final class FuzzSearch implements Search {
   private static final long BATCH_OVERHEAD_NANOS = 1_500_000;
   private static final long HANG_NANOS = 1_000_000_000;
   private static final long FLIP_AFTER_NANOS = 150_000_000;
+
+  /** Calls on objects make runs long, so a large unit gets them only after such a stall. */
+  private static final long HISTORIES_AFTER_NANOS = 100_000_000;
+
   private static final int GUESSED_SEEDS = 48;
 
   /** It keeps a unit's search going for so long after its last gain, or as long as that took. */
@@ -198,6 +202,10 @@ public final class FuzzSearch implements Search {
       } else if (!finds.isEmpty()) {
         // Later finds often cover what earlier ones do.
         confirm(tools, finds.removeLast());
+      } else if (workNanos - workAtLastGain > HISTORIES_AFTER_NANOS
+          && tools.inputs().addHistories()) {
+        sharedTests = 0; // their calls were left out
+        noteGain();
       } else if (flipper.hasTests()
           && workNanos - workAtLastGain > FLIP_AFTER_NANOS * (flips + 1)) {
         flip();
@@ -255,7 +263,7 @@ public final class FuzzSearch implements Search {
       unavailable = true;
       return;
     }
-    FuzzedInputs inputs = new FuzzedInputs(task);
+    FuzzedInputs inputs = new FuzzedInputs(task, isLarge());
     Machine machine = task.machine(Simplifications.newContext());
     Optional<Fuzzer> fuzzer = provider.fuzzer();
     unavailable = fuzzer.isEmpty();

@@ -1,5 +1,6 @@
 package org.farkas.strategy.fuzz;
 
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -57,10 +58,20 @@ final class FuzzedInputs {
   private final Set<String> numberStubs = new HashSet<>();
   private final Optional<MainArguments> arguments;
   private final Set<String> addresses;
+  private final List<CallHistory> histories;
+
+  /** The objects that only those need, and that the format still lacks. */
+  private final List<InputObject> postponed = new ArrayList<>();
+
   private InputVector base;
   private ImageFormat format;
 
-  FuzzedInputs(UnitTask task) {
+  /**
+   * Lays out the inputs.
+   *
+   * @param withoutCalls whether objects get no calls until {@link #addHistories}
+   */
+  FuzzedInputs(UnitTask task, boolean withoutCalls) {
     this.task = task;
     ShapeGuess guess = shape(task);
     InputLayout layout = task.layout(guess);
@@ -72,14 +83,43 @@ final class FuzzedInputs {
     arguments.ifPresent(each -> values.set(each.strings().id(), allArguments(each.strings())));
     this.base = new InputVector(layout, List.of(), values, List.of(), List.of());
     addNumberStubs();
-    layout.objects().forEach(object -> add(object, task.options()));
-    for (CallHistory history : CallHistory.of(task.function())) {
+    this.histories = CallHistory.of(task.function());
+    Set<Integer> ofCalls =
+        histories.stream().flatMap(CallHistory::parameters).collect(Collectors.toSet());
+    for (InputObject object : layout.objects()) {
+      if (belongsTo(ofCalls, object)) {
+        postponed.add(object);
+      } else {
+        add(object, task.options());
+      }
+    }
+    this.format = builder.format(base, SeedVectors.literals(task));
+    if (!withoutCalls) {
+      addHistories();
+    }
+  }
+
+  private boolean belongsTo(Set<Integer> parameters, InputObject object) {
+    return object.origin() instanceof InputObject.Pointee pointee
+        ? belongsTo(parameters, base.object(pointee.owner()))
+        : object.origin() instanceof InputObject.Parameter(int index) && parameters.contains(index);
+  }
+
+  /** Extends the format with the calls on objects; returns whether it lacked them. */
+  boolean addHistories() {
+    if (postponed.isEmpty()) {
+      return false;
+    }
+    postponed.forEach(object -> add(object, task.options()));
+    postponed.clear();
+    for (CallHistory history : histories) {
       int calls = HistoryInputs.parameter(base, history.calls()).id();
       for (int row : history.parallel()) {
         builder.makeParallel(HistoryInputs.parameter(base, row).id(), calls);
       }
     }
-    this.format = builder.format(base, SeedVectors.literals(task));
+    format = builder.format(base, format.words());
+    return true;
   }
 
   ImageFormat format() {
