@@ -1,6 +1,5 @@
 package org.farkas.strategy.fuzz;
 
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.cfg.CallGraph;
 import org.farkas.exec.library.AtomicLibrary;

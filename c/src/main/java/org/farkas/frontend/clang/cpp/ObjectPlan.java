@@ -187,6 +187,11 @@ final class ObjectPlan {
     if ((!owned && !pointer && type.kind() != CXType_Record) || (owned && pointer)) {
       return Optional.empty();
     }
+    if (!file.options().firstEdition()
+        && type.kind() == CXType_Record
+        && !PlainTypes.accessible(type)) {
+      return Optional.empty(); // tests cannot name even a null pointer to it
+    }
     int id = signature.id();
     List<CXType> candidates = new ArrayList<>(List.of(type));
     boolean copied = !owned && parameter.kind() == CXType_Record;
