@@ -63,7 +63,6 @@ import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.schedule.Progress;
-import org.farkas.search.Candidate;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.StrategyResult;
@@ -418,7 +417,7 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public StrategyResult strengthen(
       Task task, StrategyResult found, SuiteStrengthener.Request wanted, Supplier<Budget> budget) {
-    if (found.candidates().stream().noneMatch(Candidate::clean)
+    if (found.candidates().stream().noneMatch(each -> each.clean() && !each.nativeOnly())
         || task.budget().cancelled()
         || !UnitSearches.hasTimeToStrengthen(units, task)) {
       return found;

@@ -1,6 +1,5 @@
 package org.farkas.app.search;
 
-import org.farkas.source.Language;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -25,6 +24,7 @@ import org.farkas.search.UnitCode;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
@@ -86,7 +86,8 @@ public final class RunUnits {
   /** The part of the program that a search of this unit needs. */
   Module module(UnitCode unit) {
     return slice(
- slicer, program.module(),
+        slicer,
+        program.module(),
         Stream.concat(
                 Stream.of(unit.function().name()),
                 unit.precondition().map(Precondition::name).stream())
@@ -192,12 +193,15 @@ public final class RunUnits {
 
   /** Why the runs of a function prove nothing of its targets, if that is so. */
   public Optional<String> proofObstacle(String function) {
+    if (program.module().isOutline()) {
+      return Optional.of("Farkas cannot analyse its file");
+    }
     return Optional.of("its function stores a lambda, which other code may call later")
         .filter(_ -> withStoredLambdas.contains(function));
   }
 
   public boolean hasAnyState(String function) {
-    return AnyStateCode.exists(program, function);
+    return !program.module().isOutline() && AnyStateCode.exists(program, function);
   }
 
   /** The body of a C++ function, for any values of its objects' members. */

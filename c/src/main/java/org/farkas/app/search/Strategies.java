@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.farkas.app.GenerateOptions;
 import org.farkas.base.DiagnosticException;
+import org.farkas.ir.Module;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.NumeralSearch;
 import org.farkas.search.spi.LateSearch;
@@ -148,7 +149,10 @@ public final class Strategies {
   }
 
   /** The user's choice, unless paths are to be counted: only the exploration does that. */
-  static Strategy of(GenerateOptions options) {
+  static Strategy of(GenerateOptions options, Module module) {
+    if (module.isOutline() && !options.strategy().searches().isEmpty()) {
+      return new Strategy(DEFAULT, List.of(FuzzSearch::new), Strategy.RandomUse.FIRST);
+    }
     return options.countPaths() ? named("explore") : options.strategy();
   }
 }

@@ -182,7 +182,7 @@ public final class UnitSearches {
 
   private StrategyResult strategy(UnitTask unit) {
     StrategyResult found =
-        Strategies.of(options)
+        Strategies.of(options, unit.module())
             .run(
                 unit,
                 options.work().workers(),

@@ -4,18 +4,20 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.base.Category;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
+import org.farkas.frontend.clang.bitcode.BitcodeOutline;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.frontend.clang.cpp.CppSource;
 import org.farkas.frontend.clang.dialect.HostCopies;
@@ -102,10 +104,32 @@ final class CppFrontEnd {
                   .module();
           return new Startup(lowered, source.model(file), source.doubles().variables().keySet());
         };
-    Startup startup = link.apply(bitcode, source.columns());
-    Module module = startup.module();
+    List<String> notes = new ArrayList<>(sources.notes());
+    notes.addAll(source.notes());
+    SourceModel model = source.model(file);
+    Module module;
+    try {
+      Startup startup = link.apply(bitcode, source.columns());
+      module = startup.module();
+      model = startup.described(model);
+    } catch (RuntimeException | StackOverflowError e) {
+      if (files.size() > 1
+          || (e instanceof DiagnosticException it
+              && it.diagnostic().category() == Category.RESOURCES)) {
+        throw e;
+      }
+      DebugLog.failure("the bitcode cannot be analysed", e);
+      notes.add(
+          "%s cannot be analysed, so its tests come from native runs, and it gets no proofs: %s"
+              .formatted(
+                  file.getFileName(),
+                  e instanceof DiagnosticException it
+                      ? it.diagnostic().message()
+                      : "this is a bug in Farkas; please report it"));
+      module = BitcodeOutline.read(bitcode, source.columns());
+    }
     return new Program(
-        settled(startup.described(source.model(file)), module, others.usersFiles()),
+        settled(model, module, others.usersFiles()),
         file,
         instrumented,
         others.all(),
@@ -118,7 +142,7 @@ final class CppFrontEnd {
         tools.clang(),
         List.of(bitcode),
         module,
-        Stream.concat(sources.notes().stream(), source.notes().stream()).toList(),
+        notes,
         sources.clangRefusal(),
         HostCopies.NONE,
         source.doubles(),
