@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class CppFindingsTest extends CppFixture {
   private static final String FAULTS =
       """
-      struct Node { Node(); int weight() const { return value; } private: int value = 1; };
-      struct Registry { static Node *find(); };
+      class Scale { int step; public: Scale(); int apply() const { return 10 / step; } };
       class Motor {
        public:
         void link(int *to) { pin = to; }
@@ -22,7 +21,6 @@ class CppFindingsTest extends CppFixture {
        private:
         int *pin = nullptr;
       };
-      int of_stub() { return Registry::find()->weight(); }
       namespace detail { int hidden(bool last) { int all[2] = {}; return all[last ? 2 : 0]; } }
       int plain(bool last) { int all[2] = {}; return all[last ? 2 : 0]; }
       enum Mode { kOff, kOn };
@@ -51,10 +49,10 @@ class CppFindingsTest extends CppFixture {
         .as(project.get("findings").toPrettyString())
         .extracting(each -> each.get("line") + ": " + each.get("needs").asText())
         .containsExactlyInAnyOrder(
-            "6: calls in an order that the API may forbid",
+            "5: calls in an order that the API may forbid",
             "1: a stub that misbehaves",
-            "11: a direct call of code that is not public",
-            "12: ordinary arguments");
+            "9: a direct call of code that is not public",
+            "10: ordinary arguments");
     // No test of it needs a value that the enumeration cannot hold.
     assertThat(project.findValue("gaps").findValuesAsText("function")).doesNotContain("by_mode");
   }
