@@ -54,7 +54,7 @@ class CppDoublesTest extends CppFixture {
         #include <memory>
         struct Port {};
         class Id { public: explicit Id(unsigned raw); unsigned raw() const { return raw_; } private: unsigned raw_; };
-        class Node { protected: Node(Port &port, int depth); Port &port_; int depth_; int state_; };
+        class Node { protected: Node(Port &port); enum Phase { idle, busy }; Port &port_; Phase phase_ = idle; int state_; };
         class Frame : Node {
          public:
           Frame(Id id, int length, Port &port);
@@ -66,7 +66,7 @@ class CppDoublesTest extends CppFixture {
           const int length_;
           std::unique_ptr<Impl> impl_;
         };
-        int Frame::check() const { return length_ > 8 && id_.raw() == 7 && state_ == 3 ? 1 : 0; }
+        int Frame::check() const { return length_ > 8 && id_.raw() == 7 && state_ == 3 && phase_ == busy ? 1 : 0; }
         """;
 
     assertThat(suiteOfAllTargets("Frame::check", text))
@@ -107,6 +107,40 @@ class CppDoublesTest extends CppFixture {
             .formatted(BUS);
 
     suiteOfAllTargets("pick", text);
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void stubsReturnWrappersAndDefineTypeInformation() throws IOException {
+    String text =
+        """
+        #include <map>
+        namespace lib {
+        template <class E> struct unexpected { explicit unexpected(E) {} };
+        template <class T, class E> struct expected {
+          using unexpected_type = unexpected<E>;
+          expected(T value) : ok(true), value(value) {}
+          expected(unexpected_type) : ok(false), value() {}
+          bool ok;
+          T value;
+        };
+        }
+        struct Shape { virtual ~Shape() = default; };
+        struct Circle : Shape { ~Circle() override; virtual int radius() const; };
+        lib::expected<int, char> measure();
+        const std::map<int, int> &table();
+        int pick(int which) {
+          Shape shape;
+          Shape *volatile some = &shape;
+          switch (which) {
+            case 0: { auto got = measure(); return got.ok && got.value == 4 ? 1 : 0; }
+            case 1: return table().count(7) == 1 ? 1 : 0;
+            default: return static_cast<bool>(dynamic_cast<Circle *>(some));
+          }
+        }
+        """;
+
+    assertThat(suiteOfAllTargets("pick", text)).contains("inline Circle::~Circle()");
   }
 
   @Test
@@ -209,19 +243,24 @@ class CppDoublesTest extends CppFixture {
         class Box { public: Box(int size); int size() const { return size_; } private: int size_; };
         struct Item { virtual int kind() const { return 0; } };
         Item &item();
+        class Key { public: Key(int seed); bool operator==(const Key &) const = default; private: int hash_; };
         int traps(int which) {
           switch (which) {
             case 0: return kSeed == 5 ? 1 : 0;
             case 1: return kTwice == 10 ? 1 : 0;
             case 2: return kRed.red_ == 255 ? 1 : 0;
             case 3: return Box(1).size() == 2 ? 1 : 0;
+            case 4: return Key(1) == Key(2) ? 1 : 0;
             default: return item().kind() == 3 ? 1 : 0;
           }
         }
         """;
 
-    assertThat(notCoveredBy("traps", text, "--framework", "plain", "--strengthen", "off"))
+    assertThat(
+            notCoveredBy(
+                "traps", text, "--framework", "plain", "--strengthen", "off", "--", "-std=c++20"))
         .containsExactlyInAnyOrder(
+            "Key(1) == Key(2) false open",
             "kSeed == 5 true open",
             "kTwice == 10 true open",
             "kRed.red_ == 255 true open",
@@ -249,7 +288,7 @@ class CppDoublesTest extends CppFixture {
   @Test
   @InTier(Tier.ALL)
   void fakesStayIfMocksDoNotBuild() throws IOException {
-    String text = "struct Return {};\n" + BUS + DRIVER;
+    String text = "int Return;\n" + BUS + DRIVER;
     assertThat(notCoveredBy("poll_bus", text, "--framework", "googletest", "--strengthen", "off"))
         .isEmpty();
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
 /** What the stubs of one test do. */
 @NullMarked
 final class CppPlans {
+  private static final int SHORT_BODY = 60;
+
   private final EmissionTest test;
   private final CppObjects objects;
   private final Map<CppStub, String> names = new HashMap<>();
@@ -98,7 +100,7 @@ final class CppPlans {
         start = i + 1;
       }
     }
-    return lines.size() <= 2
+    return lines.size() <= 2 && ending.length() <= SHORT_BODY
         ? " " + String.join(" ", lines) + " "
         : "\n  " + String.join("\n  ", lines) + "\n";
   }

@@ -1,10 +1,13 @@
 package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
@@ -259,7 +262,7 @@ final class StubPlan {
               outcome.spelling(),
               outcome.ending(),
               throwsCaught ? file.caught().orElseThrow() : List.of(),
-              incomplete || !outcome.complete() || needsOtherMembers(shape));
+              incomplete || !outcome.complete() || guessesMembers(shape));
       CType.Function type =
           new CType.Function(
               outcome.type(), passed.stream().map(CppStub.Passed::type).toList(), false, true);
@@ -275,17 +278,36 @@ final class StubPlan {
     return List.copyOf(variants.values());
   }
 
-  /** Whether a real constructor could give other arguments to the constructors of its parts. */
-  private boolean needsOtherMembers(StubShape shape) {
-    return shape.is(CXCursor_Constructor)
-        && !file.options().firstEdition()
-        && classes.hierarchy(shape.owner().orElseThrow()).stream()
-            .flatMap(
-                each ->
-                    Stream.of(CXCursor_FieldDecl, CXCursor_CXXBaseSpecifier)
-                        .flatMap(kind -> classes.own(each, kind).stream()))
-            .map(each -> CppTypes.referred(CppTypes.of(each.cursor())))
-            .anyMatch(each -> !classes.constructors(each).isEmpty() && CppClasses.isUsers(each));
+  /**
+   * Whether the file could notice what a constructor gives to bases and members without naming
+   * them: through their constructors, or through a defaulted comparison.
+   */
+  private boolean guessesMembers(StubShape shape) {
+    if (!shape.is(CXCursor_Constructor) || file.options().firstEdition()) {
+      return false;
+    }
+    return classes.hierarchy(shape.owner().orElseThrow()).stream()
+        .flatMap(
+            each ->
+                Stream.of(
+                        CXCursor_FieldDecl,
+                        CXCursor_CXXBaseSpecifier,
+                        CXCursor_CXXMethod,
+                        CXCursor_FriendDecl)
+                    .flatMap(kind -> classes.own(each, kind).stream()))
+        .anyMatch(each -> hasConstructors(each) || isDefaultedComparison(each));
+  }
+
+  private boolean hasConstructors(AstNode part) {
+    CXType type = CppTypes.referred(CppTypes.of(part.cursor()));
+    return CppClasses.isUsers(type) && !classes.constructors(type).isEmpty();
+  }
+
+  private static boolean isDefaultedComparison(AstNode member) {
+    return member.kind() == CXCursor_FriendDecl
+        ? member.children().stream().anyMatch(it -> it.spelling().matches("operator(==|<=>)"))
+        : member.spelling().matches("operator(==|<=>)")
+            && clang_CXXMethod_isDefaulted(member.cursor()) != 0;
   }
 
   static boolean isResult(CType type) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
 
@@ -118,6 +119,14 @@ final class StubResults {
 
   private Optional<String> result(StubValues values) {
     CXType result = shape.result();
+    int passed =
+        shape.parameters().stream().map(CppNames::of).toList().indexOf(CppNames.of(result));
+    if (passed >= 0
+        && !returnsItsObject()
+        && result.kind() == CXType_LValueReference
+        && !CTypeReader.constant(CppTypes.referred(result))) {
+      return Optional.of("return a%d;".formatted(passed)); // as operator<< does
+    }
     if (result.kind() == CXType_Void || returnsItsObject()) {
       return Optional.of(result.kind() == CXType_Void ? "" : "return *this;");
     }
@@ -150,7 +159,7 @@ final class StubResults {
 
   private boolean isOutput(CXType type, String name) {
     return types.read(type).isEmpty()
-        && (StubValues.isLibraryValue(type)
+        && (StubLibraryValues.has(type)
             || type.kind() == CXType_Pointer
             || OUTPUT.matcher(shape.simpleName()).matches()
             || OUTPUT.matcher(name).matches());

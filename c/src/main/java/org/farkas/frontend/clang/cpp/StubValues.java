@@ -1,18 +1,18 @@
 package org.farkas.frontend.clang.cpp;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_EnumConstantDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_NullPtr;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getEnumConstantDeclValue;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -36,9 +35,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StubValues {
   private static final int MOST_DEPTH = 4;
-  private static final int VECTOR_NUMBERS = 4;
-  private static final int VECTOR_OBJECTS = 2;
-  private static final int MOST_ARRAY_ELEMENTS = 16;
+  private static final int MOST_ELEMENTS = 8;
   private static final Pattern ONLY_RETURN = Pattern.compile("return ([^;]*);");
 
   private final StubContext file;
@@ -123,12 +120,32 @@ final class StubValues {
       return pointer(type, name, false);
     }
     if (type.kind() != CXType_Record) {
-      return returning(zero(type));
+      return returning(source().flatMap(it -> enumerator(type, name, it)).orElse(zero(type)));
     }
-    if (CppClasses.isUsers(type) && plain.isEmpty()) {
-      return objects.value(type, name);
+    return source()
+        .flatMap(from -> new StubLibraryValues(this, file, from, type, name).statements())
+        .or(
+            () ->
+                CppClasses.isUsers(type) && plain.isEmpty()
+                    ? objects.value(type, name)
+                    : returning(zero(type)));
+  }
+
+  /** Tests cannot name a private enumeration, so they plan the number of an enumerator. */
+  private Optional<String> enumerator(CXType type, String name, PlannedValues from) {
+    if (type.kind() != CXType_Enum) {
+      return Optional.empty();
     }
-    return source().flatMap(from -> library(type, name, from)).or(() -> returning(zero(type)));
+    List<Long> values =
+        file.types().members(type).stream()
+            .filter(each -> each.kind() == CXCursor_EnumConstantDecl)
+            .map(each -> clang_getEnumConstantDeclValue(each.cursor()))
+            .toList();
+    long count = LongStream.range(0, values.size()).takeWhile(values::contains).count();
+    return Optional.of(type)
+        .filter(_ -> count > 1 && !CppNames.of(type).contains("("))
+        .map(_ -> from.add(name, EntrySignature.SELECTOR, "unsigned char "))
+        .map(it -> "static_cast<%s>(%s %% %d)".formatted(CppNames.unqualified(type), it, count));
   }
 
   private static String declarable(CXType type) {
@@ -138,9 +155,18 @@ final class StubValues {
   private static String zero(CXType type) {
     String name = CppNames.unqualified(type);
     return switch (type.kind()) {
-      case CXType_Record -> name + "{}";
+      case CXType_Record -> name + initialiser(type);
       case CXType_Pointer, CXType_NullPtr -> "static_cast<%s>(nullptr)".formatted(name);
       default -> name.equals("int") ? "0" : "static_cast<%s>(0)".formatted(name);
+    };
+  }
+
+  /** Some common classes of the standard library have no default constructor. */
+  private static String initialiser(CXType type) {
+    return switch (CppNames.unqualified(type)) {
+      case "std::type_index" -> "{typeid(void)}";
+      case "std::basic_ostream<char>", "std::basic_istream<char>" -> "{nullptr}";
+      default -> "{}";
     };
   }
 
@@ -158,8 +184,11 @@ final class StubValues {
     Optional<String> object;
     if (CppClasses.isUsers(target) && file.types().read(target).isEmpty()) {
       object = objects.shared(target, name, true);
-    } else if (target.kind() == CXType_ConstantArray || source().isEmpty()) {
-      object = Optional.of("static %sobject{};".formatted(declarable(target)));
+    } else if (source().isEmpty()
+        || (file.types().read(target).filter(StubPlan::isResult).isEmpty()
+            && target.kind() != CXType_Pointer
+            && !StubLibraryValues.has(target))) {
+      object = Optional.of("static %sobject%s;".formatted(declarable(target), initialiser(target)));
     } else {
       object =
           expression(target, name)
@@ -180,13 +209,17 @@ final class StubValues {
     if (from.isEmpty()) {
       return none;
     }
-    boolean nullable = alwaysNullable || file.seen().testsForNull(type);
     return pointee(type, name, owned)
-        .map(body -> nullable ? unless(from.get(), name, type) + body : body)
+        .map(body -> isNullable(type) ? unless(from.get(), name, type) + body : body)
         .or(() -> none);
   }
 
-  private static String unless(PlannedValues from, String name, CXType type) {
+  boolean isNullable(CXType type) {
+    return alwaysNullable || file.seen().testsForNull(type);
+  }
+
+  /** The statement that returns an empty value unless a test plans one. */
+  static String unless(PlannedValues from, String name, CXType type) {
     return "if (!%s) return %s; "
         .formatted(from.flag("has_" + name), type.kind() == CXType_Pointer ? "nullptr" : "{}");
   }
@@ -205,7 +238,7 @@ final class StubValues {
               .map(it -> it + " return " + result.formatted("object") + ";")
           : objects.shared(target, name, false).map(it -> it + " return &object;");
     }
-    boolean known = file.types().read(target).isPresent() || isLibraryValue(target);
+    boolean known = file.types().read(target).isPresent() || StubLibraryValues.has(target);
     if (!known || target.kind() == CXType_ConstantArray) {
       return Optional.empty();
     }
@@ -219,78 +252,11 @@ final class StubValues {
                         .formatted(declarable(target), value));
   }
 
-  private String callback(CXType function) {
+  /** The name of the stub for callbacks of a type. */
+  String callback(CXType function) {
     String name = plan.callback(function).owner();
     needs.add(name);
     return name;
-  }
-
-  /** Whether tests can plan values of this class of the standard library. */
-  static boolean isLibraryValue(CXType type) {
-    return CppTypes.text(type).isPresent()
-        || CppTypes.isOwner(type)
-        || CppTypes.template(type)
-            .matches(
-                "std::(optional|function|pair|tuple|array|vector|deque|list"
-                    + "|chrono::(duration|time_point))");
-  }
-
-  private Optional<String> library(CXType type, String name, PlannedValues from) {
-    String own = CppTypes.text(type).orElse(CppNames.unqualified(type));
-    if (CppTypes.text(type).isPresent()) {
-      String text = from.add(name, file.types().characters(), "const char *");
-      return returning("%s(%s ? %2$s : \"\")".formatted(own, text));
-    }
-    return switch (CppTypes.template(type)) {
-      case "std::optional" ->
-          nonNull(CppTypes.argument(type, 0), name)
-              .map(value -> unless(from, name, type) + "return %s(%s);".formatted(own, value));
-      case "std::function" ->
-          Optional.of(
-              (alwaysNullable || file.seen().testsForNull(type) ? unless(from, name, type) : "")
-                  + "return %s(&%s);".formatted(own, callback(CppTypes.argument(type, 0))));
-      case "std::chrono::duration" ->
-          listed(own + "(%s)", List.of(CppTypes.argument(type, 0)), name);
-      case "std::chrono::time_point" ->
-          listed(own + "(%s)", List.of(CppTypes.argument(type, 1)), name);
-      case "std::pair", "std::tuple" ->
-          listed(
-              own + "(%s)",
-              IntStream.range(0, clang_Type_getNumTemplateArguments(type))
-                  .mapToObj(i -> CppTypes.argument(type, i))
-                  .toList(),
-              name);
-      case "std::array" ->
-          CppTypes.extent(type)
-              .filter(length -> length > 0 && length <= MOST_ARRAY_ELEMENTS)
-              .map(length -> Collections.nCopies(length, CppTypes.argument(type, 0)))
-              .flatMap(elements -> listed(own + "{{%s}}", elements, name));
-      case "std::vector", "std::deque", "std::list" -> sequence(type, name, from);
-      default -> Optional.empty();
-    };
-  }
-
-  private Optional<String> listed(String format, List<CXType> elements, String name) {
-    List<String> values = new ArrayList<>();
-    for (CXType each : elements) {
-      expression(each, elements.size() == 1 ? name : name + "_" + values.size())
-          .ifPresent(values::add);
-    }
-    return returning(format.replace("%s", String.join(", ", values)))
-        .filter(_ -> values.size() == elements.size());
-  }
-
-  private Optional<String> sequence(CXType type, String name, PlannedValues from) {
-    CXType element = CppTypes.argument(type, 0);
-    int most = file.types().number(element).isPresent() ? VECTOR_NUMBERS : VECTOR_OBJECTS;
-    String size = from.add(name + "_size", EntrySignature.SELECTOR, "unsigned char ");
-    StringBuilder out = new StringBuilder(declarable(type) + "elements; ");
-    for (int i = 0; i < most; i++) {
-      String test = "if (%s > %d) ".formatted(size, i);
-      nonNull(element, name + "_" + i)
-          .ifPresent(value -> out.append(test).append("elements.push_back(%s); ".formatted(value)));
-    }
-    return Optional.of(out + "return elements;");
   }
 
   /**
@@ -311,7 +277,7 @@ final class StubValues {
     }
     if (type.kind() == CXType_ConstantArray) {
       CXType element = clang_getArrayElementType(type);
-      return LongStream.range(0, Math.min(clang_getNumElements(type), 2 * VECTOR_NUMBERS))
+      return LongStream.range(0, Math.min(clang_getNumElements(type), MOST_ELEMENTS))
           .filter(_ -> file.types().number(element).isPresent())
           .mapToObj(i -> assignment(element, "%s[%d]".formatted(place, i), name + "_" + i))
           .collect(Collectors.joining());
