@@ -67,6 +67,8 @@ class CppTemplatesTest extends ProjectFixture {
               friend bool operator<(Coin a, Coin b) { return a.cents_ < b.cents_; }
              private:
               int cents_;
+             public:
+              template <class T> T as() const { return cents_ > 9 ? 9 : T(cents_); }
             };
             """);
     file(
@@ -75,7 +77,7 @@ class CppTemplatesTest extends ProjectFixture {
         #include "lib.hpp"
         int use(Ring<short, 2>, Text<int>) {
           return speed<Mode::slow>(1) + speed<Mode::fast>(1) + sign(1u) + sign(1) + large('a')
-              + kind('a') + kind(1L) + Gate<true>().pass(1);
+              + kind('a') + kind(1L) + Coin(1).as<char>() + Gate<true>().pass(1);
         }
         """);
 
@@ -86,7 +88,7 @@ class CppTemplatesTest extends ProjectFixture {
     assertThat(project().at("/files/0/targets/open").asInt()).as(said()).isZero();
     assertThat(gaps("infeasible")).containsExactly("large", "Gate::check");
     assertThat(text("farkas-out/tests/test_use.cpp"))
-        .contains("Ring<short, 2> object", "sign<int>(-", "kind<long>(", "operator<(");
+        .contains("Ring<short, 2> object", "sign<int>(-", "kind<long>(", "as<char>()");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
     assertThat(farkas("certify", output().toString())).as(said()).isZero();
   }

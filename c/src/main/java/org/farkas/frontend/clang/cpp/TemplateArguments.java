@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXPrintingPolicy_TerseOutput;
 import static org.bytedeco.llvm.global.clang.CXTemplateArgumentKind_Integral;
@@ -48,9 +49,12 @@ final class TemplateArguments {
         || clang_getCursorSpelling(function).getString().matches("operator\\b.*")) {
       return "";
     }
+    // libclang gives the arguments of a method only if its cursor has the kind of a free function.
+    CXCursor free = new CXCursor().put(function);
+    free.kind(CXCursor_FunctionDecl);
     List<String> spelled = new ArrayList<>();
-    for (int i = 0; i < clang_Cursor_getNumTemplateArguments(function); i++) {
-      Optional<String> next = argument(function, i);
+    for (int i = 0; i < clang_Cursor_getNumTemplateArguments(free); i++) {
+      Optional<String> next = argument(free, i);
       if (next.isEmpty()) {
         break;
       }
