@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.Target;
+import org.farkas.criteria.Label;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.simplify.Simplifications;
-import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
 import org.farkas.search.OpenLabels;
 import org.farkas.search.Precondition;
@@ -25,15 +25,11 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.random.SeedVectors;
-import org.farkas.search.shrink.HistoryShrinker;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.source.CallHistory;
 import org.farkas.source.Language;
 import org.farkas.testcase.ContractWalk;
-import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.fuzz.Fuzzer;
 import org.farkas.testcase.fuzz.ImageFormat;
 import org.jspecify.annotations.NullMarked;
@@ -79,6 +75,7 @@ public final class FuzzSearch implements Search {
   /** Confirming a run that does not end takes long, so only a few may be in vain. */
   private static final int MAX_FUTILE_LONG_RUNS = 4;
 
+  private static final int MAX_STATES = 8;
   private static final int MAX_LATE_STEPS = 12;
   private static final long MAX_INSTRUCTIONS = 1_000_000;
 
@@ -87,12 +84,13 @@ public final class FuzzSearch implements Search {
   private final Deque<ImageDecoder> finds = new ArrayDeque<>();
   private final List<InputVector> seeds = new ArrayList<>();
   private final BranchFlipper flipper;
-  private final List<CallHistory> histories;
+  private final FuzzedHistories histories;
   private final boolean linksMuchCode;
   private final boolean sharesBuild;
   private @Nullable Tools tools;
   private @Nullable Boolean essential;
   private boolean unavailable;
+  private boolean needsStates;
   private int sharedTests;
   private int sharedExamples;
   private int futileLongRuns;
@@ -121,7 +119,8 @@ public final class FuzzSearch implements Search {
     this.task = task;
     this.confirmer = confirmer;
     this.flipper = new BranchFlipper(task, confirmer, statistics);
-    this.histories = CallHistory.of(task.function());
+    this.histories = new FuzzedHistories(task, confirmer);
+    this.needsStates = !histories.isEmpty();
     this.linksMuchCode = linkedBlocks(task) >= MANY_LINKED_BLOCKS;
   }
 
@@ -207,13 +206,15 @@ public final class FuzzSearch implements Search {
         sharedTests = 0; // their calls were left out
         noteGain();
       } else if (flipper.hasTests()
-          && workNanos - workAtLastGain > FLIP_AFTER_NANOS * (flips + 1)) {
+          && workNanos - workAtLastGain > flipAfterNanos() * (flips + 1)) {
         flip();
+      } else if (needsStates && workNanos - workAtLastGain > flipAfterNanos()) {
+        findStates(tools);
       } else if (isStale(ASSISTING_PATIENCE)) {
         break;
       } else {
         Tools ready = tools;
-        withFuzzer(() -> runBatch(ready));
+        withFuzzer(() -> runBatch(ready, OpenLabels.of(task.ledger())));
       }
     }
     return false;
@@ -245,6 +246,25 @@ public final class FuzzSearch implements Search {
     }
   }
 
+  private long flipAfterNanos() {
+    return histories.isEmpty() || isLarge() ? FLIP_AFTER_NANOS : FLIP_AFTER_NANOS / 4;
+  }
+
+  /**
+   * Gives the solver sequences of calls that reach the open decisions. They need not cover a
+   * target, since an earlier pass may have covered the other outcomes.
+   */
+  private void findStates(Tools ready) {
+    needsStates = false;
+    withFuzzer(() -> runBatch(ready, histories.goalsForStates()));
+    finds.stream()
+        .filter(find -> find.ending() == Fuzzer.Ending.CLEAN)
+        .map(ImageDecoder::whole)
+        .filter(histories::makesCalls)
+        .limit(MAX_STATES)
+        .forEach(flipper::add);
+  }
+
   /** The longer the fuzzer finds nothing, the more of its tests the solver gets. */
   private void flip() {
     flips++;
@@ -273,7 +293,7 @@ public final class FuzzSearch implements Search {
     }
   }
 
-  private void runBatch(Tools ready) {
+  private void runBatch(Tools ready, SequencedSet<Label> goals) {
     shareTests(ready);
     seeds.forEach(ready.inputs()::addCallsOf);
     ImageFormat format = ready.inputs().format();
@@ -285,7 +305,7 @@ public final class FuzzSearch implements Search {
                     format,
                     task.precondition().map(Precondition::name),
                     seeds.stream().map(seed -> ImageEncoder.of(format, seed)).toList(),
-                    OpenLabels.of(task.ledger()),
+                    goals,
                     new SplittableRandom(task.seed() + batches++).nextLong(),
                     BATCH_NANOS));
     seeds.clear();
@@ -324,8 +344,8 @@ public final class FuzzSearch implements Search {
       return;
     }
     int reached = confirmer.reached();
-    if (confirm(ready, withFewerCalls(find.compact()))
-        || (find.hasSpareRoom() && confirm(ready, withFewerCalls(find.whole())))
+    if (confirm(ready, histories.withFewerCalls(find.compact()))
+        || (find.hasSpareRoom() && confirm(ready, histories.withFewerCalls(find.whole())))
         || (!tooLong && confirmer.reached() > reached)) {
       noteGain();
     } else if (tooLong) {
@@ -343,27 +363,6 @@ public final class FuzzSearch implements Search {
       flipper.add(test);
     }
     return gained;
-  }
-
-  /** The machine takes long to confirm thousands of calls, and the budget may end after that. */
-  private InputVector withFewerCalls(InputVector test) {
-    if (histories.stream().allMatch(each -> new HistoryInputs(each, test).size() == 0)) {
-      return test;
-    }
-    NativeRun run = confirmer.probe(test);
-    List<Target> wanted = task.ledger().preview(run.trace()).newlyCovered();
-    if (wanted.isEmpty() || run.end().kind() == RunEnd.Kind.TIMEOUT) {
-      return test;
-    }
-    return HistoryShrinker.shortened(
-        histories,
-        test,
-        shorter -> {
-          NativeRun other = confirmer.probe(shorter);
-          return other.end().equals(run.end())
-              && other.undefinedOperations() <= run.undefinedOperations()
-              && task.ledger().preview(other.trace()).newlyCovered().containsAll(wanted);
-        });
   }
 
   /**
