@@ -1,20 +1,20 @@
 package org.farkas.cfg;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.Deque;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import org.farkas.ir.Global;
-import org.farkas.ir.Value;
-import org.jspecify.annotations.NullMarked;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.ir.Function;
+import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
+import org.farkas.ir.Value;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Narrows the call graph for one entry, as rapid type analysis does: a call through a pointer
@@ -24,7 +24,7 @@ import org.farkas.ir.Operands;
 @NullMarked
 public final class LiveCalls {
   /** The lowering of C++ adds this function, which calls all functions whose address is taken. */
-  private static final String CALLBACKS = "__farkas_cxx_callbacks";
+  public static final String CALLBACKS = "__farkas_cxx_callbacks";
 
   private final Module module;
   private final CallGraph calls;

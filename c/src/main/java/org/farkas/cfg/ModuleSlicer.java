@@ -52,6 +52,11 @@ public final class ModuleSlicer {
     this.alwaysKept = calls.reachableFrom(roots);
   }
 
+  /** Whether every slice has more than half of the module's functions. */
+  public boolean keepsMost() {
+    return 2 * alwaysKept.size() > positions.size();
+  }
+
   /** The module for runs that begin in these functions. */
   public Module slice(Collection<String> entries) {
     SequencedMap<String, Function> kept = new LinkedHashMap<>();

@@ -64,6 +64,9 @@ public record UnitCode(
 
   /** The summaries of the stubs that the unit may call, by name or through a pointer. */
   public StubSummaries stubs() {
+    if (source.stubs().byName().isEmpty()) {
+      return source.stubs();
+    }
     Set<String> called = new HashSet<>(functions);
     functions.stream()
         .map(module.functions()::get)

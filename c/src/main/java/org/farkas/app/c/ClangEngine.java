@@ -30,6 +30,7 @@ import org.farkas.app.search.RunUnits;
 import org.farkas.app.search.ScopeCallees;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.app.search.UnitSearches;
+import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.ContentHash;
@@ -62,6 +63,7 @@ import org.farkas.replay.build.ReplaySource;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.store.StoredSuite;
+import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
@@ -434,11 +436,21 @@ public final class ClangEngine implements UnitEngine {
         terms, new CadicalSolver(), new BitwuzlaSolver(), new Z3Solver(), statistics);
   }
 
-  private synchronized Optional<NativeProgram> buildForSearches() {
-    if (builtForSearches == null) {
-      builtForSearches = NativeBuild.buildForSearches(replaySource, scratch.path());
+  /** It has a lock of its own, so that other searches can go on. */
+  private Optional<NativeProgram> buildForSearches() {
+    synchronized (replaySource) {
+      if (builtForSearches == null) {
+        builtForSearches = NativeBuild.buildForSearches(replaySource, scratch.path());
+      }
+      return builtForSearches;
     }
-    return builtForSearches;
+  }
+
+  /** Makes the builds that searches would otherwise wait for within their budgets. */
+  public void prepareSearches(Progress progress) {
+    try (Background<?> _ = Background.start("build for searches", this::buildForSearches)) {
+      OptionalStep.run("the build with sanitizers", progress, built().sanitized()::get);
+    }
   }
 
   ReplaySource replaySource() {

@@ -76,11 +76,9 @@ public final class RunUnits {
 
   /** Large slices of C++ are replaced by the whole module, whose analyses are cached. */
   private Module slice(ModuleSlicer parts, Module whole, Collection<String> entries) {
-    Module slice = parts.slice(entries);
-    return source().language().has(Language.Trait.CLASS_LIBRARY)
-            && 2 * slice.functions().size() > whole.functions().size()
+    return source().language().has(Language.Trait.CLASS_LIBRARY) && parts.keepsMost()
         ? whole
-        : slice;
+        : parts.slice(entries);
   }
 
   /** The part of the program that a search of this unit needs. */

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
+import org.farkas.cfg.CallGraph;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -60,17 +61,11 @@ public final class MathRanges {
 
   /** The assumption of a unit that runs these functions, if they call any that has a range. */
   public static Optional<Assumption> assumption(Module module, Set<String> functions) {
+    CallGraph calls = CallGraph.of(module);
     String ranges =
         functions.stream()
-            .flatMap(name -> Stream.ofNullable(module.functions().get(name)))
-            .flatMap(function -> function.blocks().stream())
-            .flatMap(block -> block.instructions().stream())
-            .flatMap(
-                each ->
-                    each instanceof Instruction.Call call
-                            && call.callee() instanceof Value.FunctionAddress callee
-                        ? Stream.of(callee.name())
-                        : Stream.empty())
+            .flatMap(name -> calls.directCallees(name).stream())
+            .filter(functions()::contains)
             .distinct()
             .sorted()
             .flatMap(

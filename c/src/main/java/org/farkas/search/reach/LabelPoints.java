@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.certificate.NecessaryMarks;
 import org.farkas.cfg.SwitchBlocks;
 import org.farkas.criteria.Label;
@@ -23,22 +24,33 @@ import org.farkas.source.SourceModel;
  * can't reach any of those can't satisfy the label any more.
  */
 public final class LabelPoints {
+  private static final WeakIdentityCache<Module, Map<MarkCall, List<CodePoint>>> PLACES =
+      new WeakIdentityCache<>(LabelPoints::places);
+
   private final SourceModel source;
-  private final Map<MarkCall, List<CodePoint>> places = new HashMap<>();
+  private final Map<MarkCall, List<CodePoint>> places;
 
   public LabelPoints(Module module, SourceModel source) {
     this.source = source;
+    this.places = PLACES.get(module);
+  }
+
+  private static Map<MarkCall, List<CodePoint>> places(Module module) {
+    Map<MarkCall, List<CodePoint>> places = new HashMap<>();
     for (Function function : module.functions().values()) {
       for (Block block : function.blocks()) {
         for (int i = 0; i < block.instructions().size(); i++) {
           CodePoint here = new CodePoint(function.name(), block.index(), i);
-          MarkCall.of(block.instructions().get(i)).ifPresent(mark -> add(mark, function, here));
+          MarkCall.of(block.instructions().get(i))
+              .ifPresent(mark -> add(mark, function, here, places));
         }
       }
     }
+    return places;
   }
 
-  private void add(MarkCall mark, Function function, CodePoint here) {
+  private static void add(
+      MarkCall mark, Function function, CodePoint here, Map<MarkCall, List<CodePoint>> places) {
     List<CodePoint> points = places.computeIfAbsent(mark, _ -> new ArrayList<>());
     points.add(here);
     if (mark.kind() == MarkCall.Kind.SWITCH) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.certificate.NecessaryMarks;
 import org.farkas.cfg.ranges.FunctionRanges;
 import org.farkas.cfg.ranges.Numbers;
@@ -21,9 +22,12 @@ import org.farkas.source.SourceModel;
 
 /** Which marks a run may pass, as far as ranges say. */
 final class MarksReached {
+  private static final WeakIdentityCache<Module, Map<MarkCall, List<Place>>> PLACES =
+      new WeakIdentityCache<>(MarksReached::places);
+
   private final SourceModel source;
   private final java.util.function.Function<Function, Optional<FunctionRanges>> ranges;
-  private final Map<MarkCall, List<Place>> places = new HashMap<>();
+  private final Map<MarkCall, List<Place>> places;
 
   private record Place(Function function, int block, int instruction, Instruction.Call call) {}
 
@@ -36,6 +40,11 @@ final class MarksReached {
       java.util.function.Function<Function, Optional<FunctionRanges>> ranges) {
     this.source = source;
     this.ranges = ranges;
+    this.places = PLACES.get(module);
+  }
+
+  private static Map<MarkCall, List<Place>> places(Module module) {
+    Map<MarkCall, List<Place>> places = new HashMap<>();
     for (Function function : module.functions().values()) {
       for (Block block : function.blocks()) {
         for (int i = 0; i < block.instructions().size(); i++) {
@@ -47,6 +56,7 @@ final class MarksReached {
         }
       }
     }
+    return places;
   }
 
   /**

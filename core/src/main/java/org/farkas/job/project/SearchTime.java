@@ -34,6 +34,9 @@ public final class SearchTime {
   /** A long one keeps no more than this. */
   private static final long MAX_SUITE_MILLIS = 90_000;
 
+  /** A shorter time would go into starting the searches. */
+  private static final long LEAST_EXTENSION_MILLIS = 5_000;
+
   /** The default total budget of a smaller project is that of so many functions. */
   private static final int LEAST_FUNCTIONS = 10;
 
@@ -42,7 +45,7 @@ public final class SearchTime {
 
   private final ProjectOptions options;
   private final Budget whole;
-  private final Budget searching;
+  private volatile Budget searching;
   private final Budget patience;
   private final Semaphore cores;
   private final long totalWeight;
@@ -126,6 +129,23 @@ public final class SearchTime {
     weightLeft -= weight;
     millisLeft -= share;
     return share;
+  }
+
+  /**
+   * Extends a total budget if a module has got less than half of its share by weight.
+   *
+   * @param taken what {@link #take} has returned
+   * @return the module's time, in core milliseconds
+   */
+  public synchronized long atLeastHalfOfShare(long weight, long taken) {
+    long least = (long) (options.totalMillis().orElse(0) / 2.0 * weight / totalWeight);
+    if (options.deterministic()
+        || least < LEAST_EXTENSION_MILLIS
+        || taken >= least * options.cores()) {
+      return taken;
+    }
+    searching = whole.slice(Math.max(least, searching.remainingMillis()));
+    return least * options.cores();
   }
 
   /** Whether a total budget leaves so long for searches, and the run is not interrupted. */

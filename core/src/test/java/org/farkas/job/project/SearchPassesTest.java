@@ -65,6 +65,30 @@ class SearchPassesTest {
   }
 
   @Test
+  void aModuleGetsHalfOfItsShareAlthoughTheTotalBudgetIsUsedUp() {
+    ProjectOptions options =
+        new ProjectOptions(
+            Path.of("out"),
+            "branch",
+            OptionalLong.of(60_000),
+            2,
+            false,
+            false,
+            false,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
+    Budget whole = CountedWork.budget(1_000_000);
+    SearchTime time = new SearchTime(options, whole, 10);
+    whole.spend(70_000L * 1_000_000);
+
+    assertThat(time.atLeastHalfOfShare(1, time.take(1, 1))).isZero();
+    assertThat(time.atLeastHalfOfShare(5, time.take(5, 1))).isEqualTo(2 * 15_000);
+    assertThat(time.search(20_000).remainingMillis()).isEqualTo(15_000);
+  }
+
+  @Test
   void oneOfManyFunctionsGetsThreeSeconds() {
     assertThat(passes(5, true, 50)).containsExactly(800L, 2_200L);
   }

@@ -27,7 +27,9 @@ import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
+import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
+import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -128,7 +130,7 @@ public final class ModuleRun {
             .collect(
                 Collectors.partitioningBy(
                     each -> module.helpers.isSearchedThroughCallers(each.name())));
-    long millis = time.takeForPasses(weight, functionsToSearch(all));
+    long millis = prepareSearches(all, weight);
     boolean limited = options.totalMillis().isPresent();
     long reserved =
         limited && module.options.general().work().strengthen()
@@ -161,6 +163,25 @@ public final class ModuleRun {
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     time.forEach(all, each -> each.finish(complete));
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
+  }
+
+  /** Returns the module's time. A C++ module gets some even if compiling has used it all. */
+  private long prepareSearches(List<FunctionSearch> all, long weight) {
+    if (!module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)
+        || all.stream().noneMatch(FunctionSearch::untried)) {
+      return time.takeForPasses(weight, functionsToSearch(all));
+    }
+    String file = module.paths.file().toString();
+    if (module.hasManyConditions()) {
+      Progress progress = module.user.warningOfFailures(file, Progress.NONE);
+      time.forEach(List.of(module.engine), engine -> engine.prepareSearches(progress));
+    }
+    long taken = time.takeForPasses(weight, functionsToSearch(all));
+    long millis = time.atLeastHalfOfShare(weight, taken);
+    if (millis > taken) {
+      module.user.note(file + ": compiling took much of --total-budget, so the run takes longer");
+    }
+    return millis;
   }
 
   /** The default budget also counts the C++ functions that only their callers can search. */

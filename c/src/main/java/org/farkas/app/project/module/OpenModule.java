@@ -118,6 +118,15 @@ public final class OpenModule {
         && engine.source().conditions().size() >= MANY_CONDITIONS;
   }
 
+  /** Whether its own functions will probably need the fuzzer and the sanitizers. */
+  boolean hasManyConditions() {
+    Set<String> own = Set.copyOf(functions);
+    return engine.source().conditions().stream()
+            .filter(it -> own.contains(engine.source().decisions().get(it.decision()).function()))
+            .count()
+        >= MANY_CONDITIONS;
+  }
+
   /** The functions whose targets a function is searched for, itself included. */
   Set<String> scopeOf(String function) {
     Scope scope = options.scopeOf(function);

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.WeakIdentityCache;
+import org.farkas.cfg.CallGraph;
+import org.farkas.cfg.LiveCalls;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -23,6 +26,7 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.ir.text.IrPrinter;
 import org.farkas.search.UnitCode;
+import org.farkas.source.Language;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,6 +54,17 @@ public record Fingerprint(String code, String numbering) {
                     IrPrinter.print(function), function.blocks().stream().flatMap(Operands::of));
             return function.name().startsWith("_Z") ? part.shortened() : part;
           });
+
+  /**
+   * What C++ functions may reach through pointers. It is most of a module, so it is hashed once.
+   */
+  private static final WeakIdentityCache<Module, Fingerprint> THROUGH_POINTERS =
+      new WeakIdentityCache<>(
+          module ->
+              of(
+                  closure(
+                      module, new LinkedHashSet<>(CallGraph.of(module).addressTaken()), _ -> ""),
+                  List.of()));
 
   /** Whole lines of the hashed text, with and without the numbers of marks, and what they name. */
   private record Part(String exact, String unnumbered, List<String> symbols) {
@@ -79,14 +94,18 @@ public record Fingerprint(String code, String numbering) {
    * @param settings flags, options and whatever else it must depend on
    */
   public static Fingerprint of(Program program, List<UnitCode> units, List<String> settings) {
-    Module module = program.module();
-    List<Part> parts = new ArrayList<>();
+    boolean cpp = program.source().language().has(Language.Trait.GENERATED_ENTRIES);
     StringBuilder text = new StringBuilder();
     SequencedSet<String> symbols = new LinkedHashSet<>();
     TypeDescription types = new TypeDescription(text);
     for (UnitCode unit : units) {
-      symbols.addAll(unit.functions());
-      unit.stubs().byName().forEach((name, summary) -> text.append(name).append(summary));
+      if (cpp) {
+        symbols.add(unit.function().name());
+        text.append(program.source().effectiveTypes());
+      } else {
+        symbols.addAll(unit.functions());
+        unit.stubs().byName().forEach((name, summary) -> text.append(name).append(summary));
+      }
       unit.wholeLayout(ShapeGuess.FIRST)
           .objects()
           .forEach(
@@ -95,15 +114,47 @@ public record Fingerprint(String code, String numbering) {
                       object.name() + " " + object.origin() + " " + object.count(),
                       object.elementType()));
     }
+    List<Part> parts =
+        closure(
+            program.module(),
+            symbols,
+            name -> {
+              program.source().function(name).ifPresent(each -> types.add(name, each.type()));
+              String described = text.toString();
+              text.setLength(0);
+              return described;
+            });
+    if (cpp && !units.stream().allMatch(unit -> symbols.containsAll(unit.functions()))) {
+      Fingerprint shared = THROUGH_POINTERS.get(program.module());
+      parts.add(new Part(shared.numbering, shared.code, List.of()));
+    }
+    return of(parts, settings);
+  }
+
+  /**
+   * The parts of some symbols, and of all that they name, which are added to the set.
+   *
+   * @param before gives the text that precedes the part of a symbol
+   */
+  private static List<Part> closure(
+      Module module, SequencedSet<String> symbols, UnaryOperator<String> before) {
+    List<Part> parts = new ArrayList<>();
     Deque<String> pending = new ArrayDeque<>(symbols);
     while (!pending.isEmpty()) {
       String name = pending.remove();
-      program.source().function(name).ifPresent(function -> types.add(name, function.type()));
-      parts.add(Part.of(text.toString(), Stream.empty()));
-      text.setLength(0);
-      parts.add(part(module, name));
-      parts.getLast().symbols().stream().filter(symbols::add).forEach(pending::add);
+      String text = before.apply(name);
+      if (!text.isEmpty()) {
+        parts.add(Part.of(text, Stream.empty()));
+      }
+      if (!name.equals(LiveCalls.CALLBACKS)) {
+        parts.add(part(module, name));
+        parts.getLast().symbols().stream().filter(symbols::add).forEach(pending::add);
+      }
     }
+    return parts;
+  }
+
+  private static Fingerprint of(List<Part> parts, List<String> settings) {
     // String literals are numbered by their first use in this text, not by their place in the file.
     Map<String, Integer> literals = new HashMap<>();
     String exact = parts.stream().map(Part::exact).collect(Collectors.joining());

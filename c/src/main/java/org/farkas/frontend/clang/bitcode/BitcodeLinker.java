@@ -17,6 +17,7 @@ import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.frontend.clang.lowering.Demangler;
+import org.farkas.frontend.clang.lowering.Startup;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,9 +26,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class BitcodeLinker {
-  /** Ends the name of a static variable of another file, followed by that file's number. */
-  public static final String OTHER_FILE = ".file";
-
   /** Without a handler, LLVM ends the process after an error. */
   private static final LLVMDiagnosticHandler SILENT =
       new LLVMDiagnosticHandler() {
@@ -52,7 +50,7 @@ public final class BitcodeLinker {
       Set<String> known = bodies(file.module());
       for (Map.Entry<Path, Path> each : others.entrySet()) {
         LLVMModuleRef other = BitcodeFile.parse(each.getValue(), file.context());
-        prepare(other, each.getKey(), OTHER_FILE + (added.size() + 1), file.module());
+        prepare(other, each.getKey(), Startup.OTHER_FILE + (added.size() + 1), file.module());
         if (LLVM.LLVMLinkModules2(file.module(), other) != 0) {
           throw DiagnosticException.user(
               "defined-twice",

@@ -55,7 +55,9 @@ final class ReadsBeforeWrites {
     reading
         .entrySet()
         .removeIf(e -> writing.contains(e.getKey()) && written(e.getValue(), accesses));
-    return reachesBack(reading.keySet(), writing);
+    return writing.contains(entry)
+        ? reading.containsKey(entry)
+        : reachesBack(reading.keySet(), writing);
   }
 
   private static boolean storesTo(LLVMValueRef slot, LLVMValueRef user) {

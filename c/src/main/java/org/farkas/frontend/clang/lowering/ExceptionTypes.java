@@ -20,6 +20,8 @@ final class ExceptionTypes {
   private final Map<String, Integer> numbers = new HashMap<>();
   private final Map<Integer, Subobject> thrown = new TreeMap<>();
 
+  private final Map<String, Map<Integer, Integer>> caught = new HashMap<>();
+
   /** The number of a type, from 1. */
   int number(LLVMValueRef typeInfo) {
     return numbers.computeIfAbsent(name(typeInfo), _ -> numbers.size() + 1);
@@ -29,12 +31,16 @@ final class ExceptionTypes {
   boolean addThrown(LLVMValueRef typeInfo) {
     Subobject object = Subobject.of(typeInfo);
     thrown.put(number(typeInfo), object);
+    caught.clear();
     return object.isComplete() || object.type().equals(TEXT);
   }
 
   /** The numbers of the thrown types that a handler catches, with the offset of what it gets. */
   Map<Integer, Integer> caughtBy(LLVMValueRef typeInfo) {
-    String handler = name(typeInfo);
+    return caught.computeIfAbsent(name(typeInfo), this::caughtBy);
+  }
+
+  private Map<Integer, Integer> caughtBy(String handler) {
     Map<Integer, Integer> offsets = new TreeMap<>();
     thrown.forEach(
         (number, object) -> {

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.machine.StaticImage;
-import org.farkas.frontend.clang.bitcode.BitcodeLinker;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -39,6 +38,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Startup {
+  /** Ends the name of a static variable of a linked file, followed by that file's number. */
+  public static final String OTHER_FILE = ".file";
+
   private final SourceModel source;
   private final List<String> numeric;
   private Module module;
@@ -100,7 +102,7 @@ public final class Startup {
     for (String each : numeric) {
       Global global = global(each);
       if (!global.constant()
-          && !each.contains(BitcodeLinker.OTHER_FILE)
+          && !each.contains(OTHER_FILE)
           && global.sizeBytes() > 0
           && global.sizeBytes() <= LayoutBuilder.MAX_WATCHED_BYTES
           && isKnown(global)

@@ -1,0 +1,95 @@
+package org.farkas.app.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.Program;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.MarkRequest;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How little of a C++ file is planned, compiled and searched. */
+@NullMarked
+@InTier(Tier.ALL)
+class CppEntrySelectionTest {
+  private static final String TEXT =
+      """
+      #include <new>
+      void log_line(int level);
+      struct Job { virtual int run(int x) { return x; } };
+      class Parser : public Job {
+       public:
+        int run(int x) override { return digit(x); }
+       private:
+        int digit(int x) { return x > 9 ? 0 : 1; }
+      };
+      int first(int (*next)(char)) { return next ? next('a') : 0; }
+      int second(int (*next)(long)) { log_line(1); return next ? next(2) : 0; }
+      """;
+
+  @TempDir Path folder;
+
+  private Program load(String text, EntryRequest entries) throws IOException {
+    Path file = Files.writeString(folder.resolve("unit.cpp"), text);
+    Path scratch = Files.createTempDirectory(folder, "scratch");
+    return ClangFrontEnd.load(file, List.of(), List.of(), MarkRequest.NONE, entries, scratch);
+  }
+
+  private static Stream<String> callbacks(Program program) {
+    return program.module().functions().keySet().stream()
+        .filter(name -> name.startsWith("stub.fake_callback"));
+  }
+
+  @Test
+  void anEntryIsTheSameWithoutTheOthers() throws IOException {
+    Program all = load(TEXT, EntryRequest.DIRECT);
+    Program one = load(TEXT, EntryRequest.DIRECT.only(each -> each.name().equals("second")));
+
+    assertThat(one.source().function("first").orElseThrow().callable()).isFalse();
+    assertThat(one.source().function("second").orElseThrow().parameters())
+        .isEqualTo(all.source().function("second").orElseThrow().parameters());
+    assertThat(callbacks(one)).hasSize(1).isSubsetOf(callbacks(all).toList());
+    assertThat(one.nativeText().flags()).contains("-include-pch");
+  }
+
+  @Test
+  void aPrivateMethodIsSearchedOnlyThroughEntriesThatBuildItsClass() throws IOException {
+    StaticHelpers helpers =
+        new StaticHelpers(
+            load(
+                TEXT + "extern \"C\" int getpid();\nint third() { return getpid(); }\n",
+                EntryRequest.DIRECT));
+
+    assertThat(helpers.calledBy("Parser_run")).contains("Parser_digit");
+    assertThat(helpers.callers("Parser_digit")).contains("third");
+    assertThat(helpers.calledBy("third")).isEmpty();
+  }
+
+  @Test
+  void headersThatNeedTheRestOfTheFileAreNotPrecompiled() throws IOException {
+    Files.writeString(
+        folder.resolve("size.hpp"),
+        """
+        #include <new>
+        struct Late;
+        template <class T> int size() { return sizeof(T); }
+        inline int late() { return size<Late>(); }
+        """);
+    Program program =
+        load(
+            "#include \"size.hpp\"\nstruct Late { int x; };\nint f() { return late(); }\n",
+            EntryRequest.DIRECT);
+
+    assertThat(program.nativeText().file()).isEqualTo(program.instrumentedFile());
+    assertThat(program.source().function("f").orElseThrow().callable()).isTrue();
+  }
+}
