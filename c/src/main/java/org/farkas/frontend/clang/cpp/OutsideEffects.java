@@ -8,6 +8,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CXXTypeidExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_OverloadedDeclRef;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
@@ -30,6 +31,7 @@ final class OutsideEffects {
   private boolean classes;
   private boolean unwinding;
   private final Set<String> names = new HashSet<>();
+  private final Set<String> fields = new HashSet<>();
   private final Set<String> getters = new HashSet<>();
   private final Set<String> tested = new HashSet<>();
   private final Set<String> deleted = new HashSet<>();
@@ -71,6 +73,9 @@ final class OutsideEffects {
           getters.add(name.toLowerCase(Locale.ROOT).replaceFirst("^(get|is|has)_?", ""));
         }
         missing.look(node);
+        if (kind == CXCursor_MemberRefExpr && node.referenced().kind() == CXCursor_FieldDecl) {
+          fields.add(CppNames.qualified(node.referenced()));
+        }
         if (isTested(node)) {
           tested.add(pointee(node.type()));
         }
@@ -113,6 +118,11 @@ final class OutsideEffects {
   /** Whether its code names a function, variable or member. */
   boolean names(String name) {
     return names.contains(name);
+  }
+
+  /** Whether its code names a data member of exactly this class. */
+  boolean uses(AstNode field) {
+    return fields.contains(CppNames.qualified(field.cursor()));
   }
 
   /** Whether it calls a method like {@code size}, {@code getSize} or {@code is_size}. */

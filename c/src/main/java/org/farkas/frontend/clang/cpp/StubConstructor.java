@@ -99,7 +99,7 @@ final class StubConstructor {
       String name = field.spelling();
       CXType type = CppTypes.of(field.cursor());
       if (!CppNames.isPublic(field.cursor())
-          && file.usedFields().contains(name)
+          && file.seen().uses(field)
           && !fromArguments.contains(name)
           && !isCopy()
           && !StubInstances.pointsTo(type, owner)) {

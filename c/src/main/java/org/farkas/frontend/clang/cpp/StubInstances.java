@@ -231,7 +231,7 @@ final class StubInstances {
     StringBuilder out = new StringBuilder();
     for (AstNode field : classes.visible(type, CXCursor_FieldDecl)) {
       CXType own = CppTypes.within(type, CppTypes.of(field.cursor()));
-      if (file.usedFields().contains(field.spelling()) && !pointsTo(own, type)) {
+      if (file.seen().uses(field) && !pointsTo(own, type)) {
         out.append(
             values.assignment(own, object + field.spelling(), joined(name, field.spelling())));
       }
