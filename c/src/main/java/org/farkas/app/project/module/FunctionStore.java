@@ -183,10 +183,13 @@ final class FunctionStore {
     List<String> settings = new ArrayList<>(module.options.settingsOf(function));
     settings.addAll(module.paths.flags());
     scope.targets().forEach(target -> settings.add(module.key(target)));
-    module
-        .engine
-        .assumptions(function, options.shapes(), options.precondition())
-        .forEach(each -> settings.add(each.toString()));
+    // In C++ they follow from the code and the settings, and take long to find.
+    if (!module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
+      module
+          .engine
+          .assumptions(function, options.shapes(), options.precondition())
+          .forEach(each -> settings.add(each.toString()));
+    }
     List<UnitCode> units =
         Stream.concat(Stream.of(function), options.precondition().stream())
             .map(each -> module.engine.unit(each, options.shapes()))
