@@ -1,5 +1,7 @@
 package org.farkas.oracle;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Random;
 
@@ -63,7 +65,7 @@ final class CppStateGenerator {
         """
             .formatted(
                 namespace,
-                statement(2, true),
+                statement(2, true) + dependentStatements(),
                 type("Box", true),
                 type("Plain", false),
                 random.nextInt(9),
@@ -119,6 +121,13 @@ final class CppStateGenerator {
     return "if (%s%s%s) {\n%s}\n".formatted(OPEN, condition(template), CLOSE, body);
   }
 
+  /** Branches that only the template's arguments decide, so that each instance has proofs. */
+  private String dependentStatements() {
+    return Stream.of("N > " + (4 + random.nextInt(5)), "sizeof(T) > " + (1 << random.nextInt(3)))
+        .map(each -> "if (%s%s%s) a++;\n".formatted(OPEN, each, CLOSE))
+        .collect(Collectors.joining());
+  }
+
   private String condition(boolean template) {
     String field = random.nextBoolean() ? "a" : "b";
     return switch (random.nextInt(template ? 10 : 5)) {
@@ -146,7 +155,7 @@ final class CppStateGenerator {
   /** An explicit or implicit instantiation. */
   private String instance(String user) {
     String type = TYPES.get(random.nextInt(TYPES.size()));
-    String arguments = "<%s, %d>".formatted(type, size() + (user.equals("second") ? 8 : 0));
+    String arguments = "<%s, %d>".formatted(type, size() + (user.equals("other") ? 8 : 0));
     object("Box" + arguments, type, "");
     calls.append("%s::pick%s(static_cast<%s>(any()));\n".formatted(namespace, arguments, type));
     return """
