@@ -171,8 +171,8 @@ class UntestedCodeTest extends ProjectFixture {
         #include "size.hpp"
         #include "one.h"
         int main() {}
-        struct Row;
-        int sum(int Row::*) { return 1; }
+        struct Row { Row() = delete; virtual ~Row(); };
+        int sum(Row) { return 1; }
         """);
     file("c.c", "#include \"one.h\"\n");
     file(
