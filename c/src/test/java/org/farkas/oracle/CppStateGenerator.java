@@ -1,9 +1,9 @@
 package org.farkas.oracle;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Random classes with state and templates, without undefined behaviour. Each condition stands alone

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -166,7 +165,7 @@ public final class CProject implements Project, AutoCloseable {
     this.user = user;
     this.measurement = own.map(OwnTests::measurement);
     RecordedCalls calls = own.map(OwnTests::calls).orElseGet(RecordedCalls::new);
-    Map<Path, Set<Path>> exclusive = exclusiveFiles(found, chosen, selection);
+    Map<Path, Set<Path>> exclusive = ExclusiveHeaders.of(found, chosen, selection.isSourceFile());
     this.optionsOf =
         file -> {
           ModuleOptions all = optionsOf.apply(file).withExisting(measurement, calls);
@@ -198,21 +197,6 @@ public final class CProject implements Project, AutoCloseable {
             .collect(Collectors.toSet());
     this.tree = tree(selection.path());
     noteRenamed(chosen);
-  }
-
-  /** For each C++ module, the files that no other source of the project reads. */
-  private static Map<Path, Set<Path>> exclusiveFiles(
-      ProjectSources found, List<ModuleSource> chosen, Selection selection) {
-    Set<Path> cpp =
-        Stream.concat(found.files().stream(), chosen.stream())
-            .map(ModuleSource::file)
-            .filter(file -> Language.of(file).has(Language.Trait.GENERATED_ENTRIES))
-            .collect(Collectors.toSet());
-    // A single file says nothing about the other users of its headers.
-    return (cpp.isEmpty() || selection.isSourceFile()
-            ? new IncludeGraph(found.root(), List.of())
-            : IncludeGraph.below(found.root()))
-        .exclusive(cpp);
   }
 
   private static void requireSources(
@@ -272,28 +256,12 @@ public final class CProject implements Project, AutoCloseable {
     ProjectJob.Outcome outcome = new ProjectJob(this, options, user, whole).run();
     ExitStatus status = outcome.status().and(header);
     if (outcome.report().failures().isEmpty() && !whole.cancelled()) {
-      noteUnknownAllocators();
+      UnusedRequests.noteUnknownAllocators(this, sources);
       for (DiagnosticException each : UnusedRequests.of(modules)) {
         status = status.and(user.failed("", each));
       }
     }
     return new ProjectJob.Outcome(outcome.report(), status);
-  }
-
-  /** One list serves all files, so a name is wrong only if none of them has it. */
-  private void noteUnknownAllocators() {
-    Set<String> unknown = new TreeSet<>();
-    modules.forEach(
-        each ->
-            unknown.addAll(each.options().general().source().entries().stubs().byName().keySet()));
-    Set<Path> texts = new HashSet<>(sources);
-    modules.forEach(each -> each.scope().read().forEach(file -> texts.add(Path.of(file))));
-    for (String name : unknown) {
-      Pattern word = Pattern.compile("\\b" + Pattern.quote(name) + "\\b");
-      if (texts.stream().noneMatch(file -> mentions(file, word))) {
-        user.note("--allocators: no file of the project has the name '%s'".formatted(name));
-      }
-    }
   }
 
   /** Whether a file, named from the root, has a match; false if it cannot be read. */

@@ -5,6 +5,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.project.scope.IncludeGraph;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,6 +27,21 @@ public final class ExclusiveHeaders {
   private static final String KEY = "#exclusive-headers";
 
   private ExclusiveHeaders() {}
+
+  /** For each C++ module, the files that no other source of the project reads. */
+  public static Map<Path, Set<Path>> of(
+      ProjectSources found, List<ModuleSource> chosen, boolean oneFile) {
+    Set<Path> cpp =
+        Stream.concat(found.files().stream(), chosen.stream())
+            .map(ModuleSource::file)
+            .filter(file -> Language.of(file).has(Language.Trait.GENERATED_ENTRIES))
+            .collect(Collectors.toSet());
+    // A single file says nothing about the other users of its headers.
+    return (cpp.isEmpty() || oneFile
+            ? new IncludeGraph(found.root(), List.of())
+            : IncludeGraph.below(found.root()))
+        .exclusive(cpp);
+  }
 
   /** The options with these files, which are named from the root. */
   public static ModuleOptions add(ModuleOptions options, Collection<Path> headers) {
