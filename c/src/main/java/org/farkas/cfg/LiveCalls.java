@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.ir.Function;
@@ -59,7 +60,7 @@ public final class LiveCalls {
     Stream<Value> values =
         function != null
             ? function.blocks().stream().flatMap(Operands::of)
-            : Stream.ofNullable(module.globals().get(symbol))
+            : Optional.ofNullable(module.globals().get(symbol)).stream()
                 .flatMap(each -> each.initialiser().stream())
                 .flatMap(each -> each.relocations().stream())
                 .map(Global.Relocation::target);

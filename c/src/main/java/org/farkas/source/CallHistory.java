@@ -2,9 +2,9 @@ package org.farkas.source;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
  * @param rows the types of the elements of its numbers, by the index of their parameter
  */
 @NullMarked
-public record CallHistory(Step step, int length, SortedMap<Integer, CType> rows) {
+public record CallHistory(Step step, int length, NavigableMap<Integer, CType> rows) {
   /** The only member of a row. */
   public static final String ELEMENTS = "at";
 
@@ -128,7 +128,7 @@ public record CallHistory(Step step, int length, SortedMap<Integer, CType> rows)
     if (calls.isEmpty()) {
       return Optional.empty();
     }
-    SortedMap<Integer, CType> rows = new TreeMap<>();
+    NavigableMap<Integer, CType> rows = new TreeMap<>();
     for (CppCall call : step.choices()) {
       for (CppArgument argument : call.arguments()) {
         if (argument instanceof CppArgument.Value value) {

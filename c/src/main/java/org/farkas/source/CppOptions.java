@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.farkas.base.DiagnosticException;
-import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,7 +38,8 @@ public record CppOptions(boolean firstEdition, boolean privateAccess, List<Strin
       if (!INSTANCE.matcher(each).matches()) {
         throw DiagnosticException.user(
             "bad-option",
-            "--instantiate '%s' is not a template with arguments".formatted(Printable.line(each)),
+            "--instantiate '%s' is not a template with arguments"
+                .formatted(each.replaceAll("\\p{Cntrl}", " ")),
             "write it like 'Ring<int, 4>' or 'geo::clamp<float>'");
       }
     }

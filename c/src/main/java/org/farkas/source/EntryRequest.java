@@ -27,6 +27,7 @@ public record EntryRequest(
     StubSummaries stubs,
     CppOptions cpp,
     Predicate<FunctionInfo> filter) {
+  @SuppressWarnings("UnnecessaryLambda") // requests are compared, so it must be one object
   private static final Predicate<FunctionInfo> ALL = _ -> true;
 
   /** One direct call of any function. */

@@ -137,7 +137,7 @@ final class CppStateGenerator {
       case 3 -> "%s < %d".formatted(field, random.nextInt(4));
       case 4 -> "static_cast<unsigned>(x) %% 8 > %d".formatted(5 + random.nextInt(4));
       case 5 -> "static_cast<long long>(x) < 0";
-      case 6 -> "static_cast<long long>(x) > %d".formatted(100L << random.nextInt(3) * 5);
+      case 6 -> "static_cast<long long>(x) > %d".formatted(100L << (random.nextInt(3) * 5));
       case 7 -> "N > " + size();
       case 8 -> "sizeof(T) > " + (1 << random.nextInt(3));
       default -> "(%s & 7) > N".formatted(field);

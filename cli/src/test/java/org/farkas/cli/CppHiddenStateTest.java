@@ -21,6 +21,8 @@ class CppHiddenStateTest extends CppFixture {
         int level = 0;
        protected:
         virtual int onValue(int value) = 0;
+        int scaled() const { return level; }
+        int scaled(int by) const { return by > 3 ? level : 0; }
       };
       class Heater : public Base {
        public:
@@ -50,7 +52,7 @@ class CppHiddenStateTest extends CppFixture {
     assertThat(left)
         .filteredOn(each -> each.endsWith(" infeasible"))
         .containsExactlyInAnyOrder("count_ < 5 true infeasible", "x <= count_ true infeasible");
-    assertThat(left).noneMatch(each -> each.startsWith("value < 18"));
+    assertThat(left).noneMatch(each -> each.matches("(value < 18|by > 3|scaled).*"));
     assertThat(tests())
         .contains("call_protected_Base_onValue(object, ")
         .doesNotContain("_private_");

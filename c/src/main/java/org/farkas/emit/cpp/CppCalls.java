@@ -157,7 +157,7 @@ final class CppCalls {
     Optional<HistoryInputs> history = history(recipe);
     for (CppCall call :
         recipe.preparation().stream()
-            .filter(step -> history.filter(it -> it.history().step() == step).isEmpty())
+            .filter(step -> history.filter(it -> it.history().step().equals(step)).isEmpty())
             .flatMap(step -> chosen(step).stream())
             .toList()) {
       // The plan of a stub that throws counts the calls of constructors, too.

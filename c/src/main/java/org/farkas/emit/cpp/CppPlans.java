@@ -95,7 +95,7 @@ final class CppPlans {
     for (int i = 0; i < ending.length(); i++) {
       char next = ending.charAt(i);
       depth += next == '{' || next == '(' ? 1 : next == '}' || next == ')' ? -1 : 0;
-      if (depth == 0 && (next == ';' || ending.startsWith("} ", i)) || i + 1 == ending.length()) {
+      if ((depth == 0 && (next == ';' || ending.startsWith("} ", i))) || i + 1 == ending.length()) {
         lines.add(ending.substring(start, i + 1).strip().replace("@", call));
         start = i + 1;
       }

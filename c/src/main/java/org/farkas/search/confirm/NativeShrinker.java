@@ -1,11 +1,9 @@
 package org.farkas.search.confirm;
 
-import org.farkas.source.CallHistory;
-import org.farkas.search.shrink.HistoryShrinker;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.model.RunEnd;
@@ -13,8 +11,10 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.UnitTask;
+import org.farkas.search.shrink.HistoryShrinker;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.VectorShrinker;
+import org.farkas.source.CallHistory;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -89,7 +89,8 @@ public final class NativeShrinker {
             !task.budget().exhausted()
                 && ContractWalk.keeps(each, task.options())
                 && holds.test(each);
-    InputVector shorter = HistoryShrinker.shortened(CallHistory.of(task.function()), inputs, allowed);
+    InputVector shorter =
+        HistoryShrinker.shortened(CallHistory.of(task.function()), inputs, allowed);
     return new VectorShrinker(shorter, new PlainValues(task.options()), allowed, trials).shrink();
   }
 

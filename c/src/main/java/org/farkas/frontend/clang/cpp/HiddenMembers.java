@@ -140,7 +140,7 @@ final class HiddenMembers {
     String function =
         (isForSubclasses(method) ? HiddenAccess.CALL : HiddenAccess.CALL_PRIVATE)
             + identifier(method)
-            + (overloaded ? "_" + overload(method) : "");
+            + suffix(method);
     String body =
         "return %s(%s);"
             .formatted(isStatic(method) ? "member" : "(object.*member)", String.join(", ", passed));
@@ -161,15 +161,15 @@ final class HiddenMembers {
     return clang_CXXMethod_isStatic(method) != 0;
   }
 
-  /** Its number among the methods of its name. */
-  private int overload(CXCursor method) {
+  /** Tells it from the other methods of its name. */
+  private String suffix(CXCursor method) {
     String name = clang_getCursorSpelling(method).getString();
-    return 1
-        + file.classes().own(owner(method), CXCursor_CXXMethod).stream()
+    List<String> types =
+        file.classes().own(owner(method), CXCursor_CXXMethod).stream()
             .filter(each -> each.spelling().equals(name))
             .map(each -> CppNames.of(CppTypes.of(each.cursor())))
-            .toList()
-            .indexOf(CppNames.of(CppTypes.of(method)));
+            .toList();
+    return types.size() > 1 ? "_" + (types.indexOf(CppNames.of(CppTypes.of(method))) + 1) : "";
   }
 
   private static String identifier(CXCursor member) {
