@@ -252,7 +252,11 @@ final class CppObjects {
 
   /** The last part of a long name, such as that of a constructor's argument, is enough. */
   private static String nameOf(InputObject object) {
-    return object.name().replaceFirst("\\w*_(new|call)\\d_", "").replace("()", "_result");
+    return object
+        .name()
+        .replaceFirst(".*::", "")
+        .replaceFirst("\\w*_(new|call)\\d_", "")
+        .replace("()", "_result");
   }
 
   private String global(InputObject.Global global) {

@@ -175,7 +175,7 @@ final class ForeignClassPlan {
         && (constructors.isEmpty()
             || constructors.stream()
                 .filter(ForeignClassPlan::isUsable)
-                .anyMatch(it -> parameters(it).stream().allMatch(ArgumentPlan::hasDefault)));
+                .anyMatch(it -> parameters(it).stream().allMatch(ArgumentListPlan::hasDefault)));
   }
 
   /** The calls and assignments that give a new object its contents. */

@@ -49,7 +49,7 @@ final class Overloads {
   private static int required(AstNode function) {
     return (int)
         ForeignClassPlan.parameters(function).stream()
-            .takeWhile(each -> !ArgumentPlan.hasDefault(each))
+            .takeWhile(each -> !ArgumentListPlan.hasDefault(each))
             .count();
   }
 
