@@ -38,7 +38,7 @@ class CppFunctionsTest extends CppFixture {
       }
       int same(int &a, int &b) { a = 1; b = 2; if (a == 2) return 1; return 0; }
       int letter(const char &c) { if (c == 'x') return 1; return 0; }
-      int apply(int Point::*m) { return Point{}.*m; }
+      int apply(__float128 x) { return x > 1; }
       }
       """;
 
@@ -97,7 +97,7 @@ class CppFunctionsTest extends CppFixture {
   void whatIsNotBuiltIsRefused() throws IOException {
     assertThat(generate(GEO, "--function", "geo::apply")).isGreaterThan(1);
     assertThat(words())
-        .contains("unit.cpp:26", "parameters of type 'int geo::Point::*' are not supported");
+        .contains("unit.cpp:26", "parameters of type '__float128' are not supported");
 
     assertThat(generate(GEO, "--function", "geo::same", "--calls", "2")).isGreaterThan(1);
     assertThat(words()).contains("not supported for C++ [cplusplus]");

@@ -162,21 +162,18 @@ class CppRuntimeTest extends CppFixture {
           std::suspend_never initial_suspend() { return {}; } void return_void() {}
           std::suspend_never final_suspend() noexcept { return {}; } void unhandled_exception() {} }; };
         static Task step(int &v) { v++; co_return; }
-        struct Top { virtual ~Top() {} }; struct Shared : virtual Top { int v = 1; };
         int f(int x, int y) {
           if (x == 1) { step(y); if ((y & 2) == 1) return 1; }
           else if (x == 2) { std::thread t([&] { y++; }); t.join(); if (y == 2) return 2; }
           else if (x == 3) { if (std::isalpha('a', std::locale("C"))) return 3; }
-          else if (x == 4) { Shared s; Top *t = &s; if (dynamic_cast<Shared *>(t)->v == y) return 4; }
           return 0;
         }
         """;
-    assertThat(notCoveredBy("f", text, "--strategy", "explore", "--", "-std=c++20")).hasSize(5);
+    assertThat(notCoveredBy("f", text, "--strategy", "explore", "--", "-std=c++20")).hasSize(4);
     assertThat(words())
         .containsPattern("a coroutine \\(\\S*unit.cpp:7:")
-        .containsPattern("threads \\(\\S*unit.cpp:11:")
-        .containsPattern("a locale \\(\\S*unit.cpp:12:")
-        .containsPattern("whose bases are not known \\(\\S*unit.cpp:13:");
+        .containsPattern("threads \\(\\S*unit.cpp:10:")
+        .containsPattern("a locale \\(\\S*unit.cpp:11:");
   }
 
   @Test

@@ -76,7 +76,8 @@ class CppTypesTest extends ProjectFixture {
         .isEmpty();
     assertThat(suite())
         .contains(
-            "Range object(begin, begin + 3);",
+            "begin + 3)",
+            "object.load(nullptr, nullptr)",
             "View<unsigned char> v(v_data, std::size_t{",
             "lookup(std::map<std::string, int>{{",
             "EXPECT_EQ(out.str(), ",

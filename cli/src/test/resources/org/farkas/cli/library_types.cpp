@@ -41,6 +41,7 @@ class Range {
   const int *b_, *e_;
  public:
   Range(const int *begin, const int *end) : b_(begin), e_(end) {}
+  bool load(const int *begin, const int *end) { b_ = begin; e_ = end; if (!b_) return false; return e_ - b_ == 11; }
   int third() const { if (e_ - b_ == 3 && b_[2] == 9) return 1; return 0; }
 };
 int view(View<std::uint8_t> v) { if (v.size() > 2 && v.data()[2] == 5) return 1; return 0; }

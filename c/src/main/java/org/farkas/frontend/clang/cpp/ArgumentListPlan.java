@@ -1,8 +1,10 @@
 package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isVariadic;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalCursor;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
 import static org.farkas.frontend.clang.cpp.ArgumentPlan.parameterName;
@@ -48,13 +50,21 @@ record ArgumentListPlan(
 
   /**
    * The arguments of the unit, up to the first that is not supported. Its pointers and lengths are
-   * inputs as in C.
+   * inputs as in C. A method may store a start and an end, which hides that they belong together.
    */
   List<CppArgument> ofUnit(CXCursor function, Place place) {
     List<CXType> types = CppTypes.parameters(CppTypes.of(function));
+    CXCursor scope = clang_getCursorSemanticParent(function);
+    boolean method = CppNames.isClass(scope.kind()) && clang_CXXMethod_isStatic(function) == 0;
     return supported(
         types.size(),
-        i -> range(function, i, place),
+        i ->
+            range(function, i, place)
+                .or(
+                    () ->
+                        method
+                            ? buffers.range(CppTypes.of(scope), function, i, place)
+                            : Optional.empty()),
         i -> arguments.of(types.get(i), parameterName(function, i), place));
   }
 

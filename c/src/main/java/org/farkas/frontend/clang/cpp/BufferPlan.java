@@ -35,7 +35,8 @@ final class BufferPlan {
   private static final int STRUCTURES = 4;
   private static final int CHARACTERS = 16;
   private static final String BEGIN = "(?i).*(begin|beg|first|start|from|cur|pos|ptr|data|buf).*";
-  private static final String END = "(?i).*(end|last|stop|limit).*";
+  private static final String END =
+      "_*(last|stop|limit)_?|(.*_|p)?end(_?(?i:doc|ptr|pos|buf|data|text|input|str|p)\\w*|_)?|.*End_?";
 
   /** The words of a length's name that do not say what it is the length of. */
   private static final Pattern LENGTH_WORDS =
@@ -93,11 +94,8 @@ final class BufferPlan {
     CXType other = types.get(index + 1);
     String first = ArgumentPlan.parameterName(function, index);
     String second = ArgumentPlan.parameterName(function, index + 1);
-    if (one.kind() == CXType_Pointer && CppNames.of(one).equals(CppNames.of(other))) {
-      return pointee(owner, one)
-          .filter(_ -> first.matches(BEGIN) && second.matches(END))
-          .filter(element -> element.kind() != CXType_Void)
-          .map(element -> withEnd(element, first, place));
+    if (one.kind() == CXType_Pointer && other.kind() == CXType_Pointer) {
+      return range(owner, function, index, place);
     }
     if (other.kind() == CXType_Pointer) {
       // The length belongs to this pointer only if none follows it.
@@ -111,6 +109,18 @@ final class BufferPlan {
     return pointee(owner, one)
         .filter(element -> isLength(owner, other, second, element, first))
         .map(element -> withLength(element, spelled(owner, other), first, place));
+  }
+
+  /** The same for a start and an end. */
+  Optional<List<CppArgument>> range(CXType owner, CXCursor function, int index, Place place) {
+    List<CXType> types = CppTypes.parameters(CppTypes.of(function));
+    String first = ArgumentPlan.parameterName(function, index);
+    String second = ArgumentPlan.parameterName(function, index + 1);
+    return pointee(owner, types.get(index))
+        .filter(_ -> CppNames.of(types.get(index)).equals(CppNames.of(types.get(index + 1))))
+        .filter(_ -> first.matches(BEGIN) && second.matches(END))
+        .filter(element -> element.kind() != CXType_Void)
+        .map(element -> withEnd(element, first, place));
   }
 
   private static String spelled(CXType owner, CXType type) {
@@ -152,20 +162,25 @@ final class BufferPlan {
     String own = place.prefix() + name;
     Value array = new Value(signature.array(own, pointer, capacity), CppNames.of(element) + " *");
     Length length = new Length(signature.selector(own + "_size"), capacity, type);
+    return orNull(element, own, place, array, length, "static_cast<%s>(0)".formatted(type));
+  }
+
+  /**
+   * An array and its extent. Code that tests such pointers may also get null.
+   *
+   * @param none the extent that goes with null; empty if that is null too
+   */
+  private List<CppArgument> orNull(
+      CXType element, String name, Place place, Value array, CppArgument extent, String none) {
     if (!place.uses().tested().contains(CppNames.unqualified(element))) {
-      return List.of(array, length);
+      return List.of(array, extent);
     }
-    int isNull = signature.selector(own + "_null");
-    String none = "static_cast<%s>(%s)";
+    int selector = signature.selector(name + "_null");
+    String pointer = "static_cast<%s>(nullptr)".formatted(array.type());
+    List<String> extents = List.of("$0", none.isEmpty() ? pointer : none);
     return List.of(
-        new Composed(
-            isNull,
-            array.type(),
-            List.of(array),
-            List.of("$0", none.formatted(array.type(), "nullptr")),
-            0,
-            ""),
-        new Composed(isNull, type, List.of(length), List.of("$0", none.formatted(type, 0)), 0, ""));
+        new Composed(selector, array.type(), List.of(array), List.of("$0", pointer), 0, ""),
+        new Composed(selector, "", List.of(extent), extents, 0, ""));
   }
 
   private List<CppArgument> withEnd(CXType element, String name, Place place) {
@@ -174,7 +189,8 @@ final class BufferPlan {
     String own = place.prefix() + name;
     Value array = new Value(signature.array(own, pointer, capacity), CppNames.of(element) + " *");
     Length length = new Length(signature.selector(own + "_size"), capacity, "int");
-    return List.of(array, Composed.of(array.type(), "$0 + $1", List.of(array, length)));
+    CppArgument end = Composed.of(array.type(), "$0 + $1", List.of(array, length));
+    return orNull(element, own, place, array, end, "");
   }
 
   /**
