@@ -35,6 +35,7 @@ import org.farkas.proof.query.Outcome;
 import org.farkas.report.json.ResultJson;
 import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
+import org.farkas.source.AnyState;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.EntryRequest;
@@ -310,11 +311,16 @@ public final class CertifyJob {
     }
   }
 
-  /** Of a C++ file, only the functions with certificates need entries. */
+  /**
+   * Of a C++ file, only the functions with certificates need entries. But a private inline method
+   * has a body only if its callers have entries.
+   */
   private static SourceRequest withOwnEntries(SourceRequest request, List<Stored> certificates) {
     Set<String> functions = new HashSet<>();
     certificates.forEach(each -> functions.add(CallSequence.unitOf(each.certificate().function())));
     return Language.of(request.file()).has(Language.Trait.GENERATED_ENTRIES)
+            && certificates.stream()
+                .noneMatch(each -> AnyState.isEntry(each.certificate().function()))
         ? request.withEntries(request.entries().only(each -> functions.contains(each.name())))
         : request;
   }
