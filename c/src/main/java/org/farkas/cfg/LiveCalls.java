@@ -19,8 +19,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Narrows the call graph for one entry, as rapid type analysis does: a call through a pointer
- * reaches only functions whose address the entry's own code can take. This guides searches; no
- * proof depends on it.
+ * reaches only functions whose address the entry's own code can take. It guides searches, and
+ * limits the assumptions that C++ proofs name.
  */
 @NullMarked
 public final class LiveCalls {

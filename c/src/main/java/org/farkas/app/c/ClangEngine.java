@@ -352,7 +352,10 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public List<Assumption> assumptions(
       String function, ShapeOptions shapes, Optional<String> precondition) {
-    return VerdictAssumptions.of(run(function, shapes, precondition));
+    UnitCode unit = run(function, shapes, precondition);
+    return request.entries().cpp().firstEdition()
+        ? VerdictAssumptions.ofAllFunctions(unit)
+        : VerdictAssumptions.of(unit);
   }
 
   @Override

@@ -4,8 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.cfg.LiveCalls;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
+import org.farkas.search.UnitCode;
 import org.farkas.source.AnyState;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
@@ -13,12 +15,34 @@ import org.farkas.source.CppCall;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Which objects the proofs of a C++ unit are about. */
 @NullMarked
 final class CppAssumptions {
   private CppAssumptions() {}
+
+  /**
+   * A C++ unit without the functions whose address only other entries take. No path of a proof runs
+   * them, and they vary with the entries that a command plans.
+   */
+  static UnitCode withLiveFunctions(UnitCode unit) {
+    if (!unit.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
+      return unit;
+    }
+    String entry = unit.function().name();
+    Set<String> live = new LinkedHashSet<>(unit.functions());
+    live.retainAll(new LiveCalls(unit.module()).reachableFrom(List.of(entry), entry));
+    return new UnitCode(
+        unit.module(),
+        unit.source(),
+        unit.function(),
+        live,
+        unit.variables(),
+        unit.options(),
+        unit.precondition());
+  }
 
   /**
    * What a unit's proofs assume.

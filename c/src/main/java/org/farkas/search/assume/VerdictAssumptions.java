@@ -48,6 +48,11 @@ public final class VerdictAssumptions {
 
   /** The same of a unit that nothing is searched for in. */
   public static List<Assumption> of(UnitCode unit) {
+    return ofAllFunctions(CppAssumptions.withLiveFunctions(unit));
+  }
+
+  /** The same with every function that a call through a pointer might reach. */
+  public static List<Assumption> ofAllFunctions(UnitCode unit) {
     List<Assumption> result = new ArrayList<>();
     result.add(AssumptionTemplate.NO_UNDEFINED_BEHAVIOUR.of());
     result.add(unit.source().dataModel().assumption());
