@@ -3,6 +3,8 @@ package org.farkas.emit.cpp;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.farkas.emit.cpp.values.CppObjects;
+import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;

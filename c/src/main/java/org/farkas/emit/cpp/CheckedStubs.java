@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
 

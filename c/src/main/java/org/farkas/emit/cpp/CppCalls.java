@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.values.CppObjects;
+import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.values.CppObjects;
+import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CppStub;
 import org.farkas.source.constants.ValueSlot;

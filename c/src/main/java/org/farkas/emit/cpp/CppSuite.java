@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
+import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
@@ -163,7 +164,7 @@ public record CppSuite(
   }
 
   /**
-   * The program that makes the {@link CppRecording recordings} of the tests.
+   * The program that makes the {@code CppRecording recordings} of the tests.
    *
    * @param refused its parts that have not compiled
    * @param withClasses whether it looks into the classes of the source

@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.values.CppObjects;
+import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CType;
 import org.farkas.source.CppStub;
 import org.farkas.testcase.StubCall;

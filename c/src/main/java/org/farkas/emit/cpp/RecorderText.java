@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.source.CppEntry;
 import org.jspecify.annotations.NullMarked;
 

@@ -3,6 +3,8 @@ package org.farkas.emit.cpp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.farkas.emit.cpp.values.CppCheck;
+import org.farkas.emit.cpp.values.CppObjects;
 import org.jspecify.annotations.NullMarked;
 
 /** A test as recorder.cpp runs it: with the same calls, and observations in place of checks. */

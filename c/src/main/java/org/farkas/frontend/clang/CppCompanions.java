@@ -17,7 +17,7 @@ import org.farkas.base.ContentHash;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeLinker;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
-import org.farkas.frontend.clang.cpp.LinkedSymbols;
+import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.source.Language;

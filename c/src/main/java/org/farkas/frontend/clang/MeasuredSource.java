@@ -14,7 +14,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
-import org.farkas.frontend.clang.cpp.CppDefinitions;
+import org.farkas.frontend.clang.cpp.declared.CppDefinitions;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;

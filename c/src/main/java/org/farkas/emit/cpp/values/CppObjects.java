@@ -1,0 +1,339 @@
+package org.farkas.emit.cpp.values;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.farkas.emit.request.SkippedBytes;
+import org.farkas.emit.values.InputSpellings;
+import org.farkas.source.CType;
+import org.farkas.source.ConsoleInput;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppStub;
+import org.farkas.source.SourceModel;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerTarget;
+import org.jspecify.annotations.NullMarked;
+
+/** The input objects that one test uses, as variables. An object is declared on its first use. */
+@NullMarked
+public final class CppObjects {
+  /** The variable with the result of the unit. */
+  public static final String RESULT = "result";
+
+  private final InputVector inputs;
+  private final SourceModel source;
+  private final CppValues values;
+  private final Set<String> withInitialisers;
+  private final Map<Integer, ValueSlot> slots = new HashMap<>();
+  private final Map<Integer, String> names = new LinkedHashMap<>();
+  private final Map<Integer, String> handles = new HashMap<>();
+  private final Set<String> taken = new HashSet<>(Set.of(RESULT));
+  private final List<String> declarations = new ArrayList<>();
+  private final List<String> assignments = new ArrayList<>();
+  private boolean complete = true;
+
+  public CppObjects(
+      InputVector inputs, SourceModel source, CppValues values, Set<String> withInitialisers) {
+    this.values = values;
+    this.withInitialisers = withInitialisers;
+    this.inputs = inputs;
+    this.source = source;
+    for (InputObject each : inputs.layout().objects()) {
+      if (each.origin() instanceof InputObject.Global global
+          && !ConsoleInput.owns(global.irName())) {
+        variable(each);
+      }
+    }
+  }
+
+  /** The statements that build the objects that have been used. */
+  public List<String> setUp() {
+    return Stream.concat(declarations.stream(), assignments.stream()).toList();
+  }
+
+  /** Whether C++ can say what every pointer of these objects points to. */
+  public boolean complete() {
+    return complete;
+  }
+
+  private InputObject parameter(int index) {
+    return inputs.layout().objects().stream()
+        .filter(each -> each.origin().equals(new InputObject.Parameter(index)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public InputVector inputs() {
+    return inputs;
+  }
+
+  /** The literal for a number in a parameter that is a structure. */
+  public String literal(int parameter, CppValues.Leaf leaf) {
+    return values.literal(leaf, value(parameter(parameter)));
+  }
+
+  /** The value of a selector. */
+  public long selector(int index) {
+    return index < 0 ? 0 : value(parameter(index)).bits(0, Byte.SIZE);
+  }
+
+  /**
+   * The expression for a plain argument.
+   *
+   * @param exact whether it must have exactly the parameter's type
+   */
+  public String value(CppArgument.Value argument, boolean exact, ValueSlot slot) {
+    InputObject object = parameter(argument.parameter());
+    passedAs(object.id(), slot);
+    String text = expression(object.id());
+    boolean typed =
+        object.elementType() instanceof CType.Enumeration
+            || object.elementType() instanceof CType.Record
+            || (object.elementType() instanceof CType.Pointer pointer
+                && !text.equals("nullptr")
+                && !pointer.pointeeConst()
+                && !argument.type().matches("(const|volatile|void) .*"));
+    return CppValues.exactly(argument.type(), text, exact && !typed);
+  }
+
+  public String reference(CppArgument.Reference argument, boolean exact) {
+    String address = pointer(argument.parameter());
+    if (argument.type().endsWith("]")) {
+      complete &= address.matches("[\\w:]+"); // it does not overlap another array
+      return address;
+    }
+    String text = address.startsWith("&") ? address.substring(1) : "(*" + address + ")";
+    return exact && argument.type().matches(".*\\b(const|volatile)\\b.*")
+        ? "static_cast<%s &>(%s)".formatted(argument.type(), text)
+        : text;
+  }
+
+  /** The value of a parameter that is a pointer. */
+  String pointer(int parameter) {
+    return expression(parameter(parameter).id());
+  }
+
+  /** The first bytes of the array that a parameter points to. */
+  public byte[] bytes(int parameter, int count) {
+    PointerTarget.Into array = array(parameter);
+    int start = (int) array.offsetBytes();
+    return Arrays.copyOfRange(inputs.values().get(array.object()).bytes(), start, start + count);
+  }
+
+  /** The literals for its first elements, which are numbers. */
+  public List<String> elements(int parameter, int count, ValueSlot slot) {
+    PointerTarget.Into array = array(parameter);
+    CType element = ((CType.Pointer) parameter(parameter).elementType()).pointee();
+    return CppValues.leaves(
+            "", new CType.Array(element, count), array.offsetBytes() * Byte.SIZE, slot)
+        .stream()
+        .map(leaf -> values.literal(leaf, inputs.values().get(array.object())))
+        .toList();
+  }
+
+  /** A parameter that is declared as an array is never null. */
+  private PointerTarget.Into array(int parameter) {
+    return (PointerTarget.Into)
+        Objects.requireNonNull(value(parameter(parameter)).pointers().get(0L));
+  }
+
+  /** The literal with the string that a parameter points to. */
+  public String text(int parameter) {
+    PointerTarget target = value(parameter(parameter)).pointers().get(0L);
+    complete &= target instanceof PointerTarget.Into;
+    return target instanceof PointerTarget.Into into
+        ? CppValues.text(inputs.values().get(into.object()), (int) into.offsetBytes())
+        : "\"\"";
+  }
+
+  /** The value of an object that holds a number, a pointer or a structure. */
+  public String expression(int id) {
+    InputObject object = inputs.object(id);
+    return object.elementType() instanceof CType.Record
+        ? variable(object)
+        : initialiser(
+            CppValues.leaves("", object.elementType(), 0, slot(object)).getFirst(), value(object));
+  }
+
+  public String variable(int id) {
+    return variable(inputs.object(id));
+  }
+
+  private ObjectValue value(InputObject object) {
+    return inputs.values().get(object.id());
+  }
+
+  private static CType type(InputObject object) {
+    return object.count() == 1
+        ? object.elementType()
+        : new CType.Array(object.elementType(), object.count());
+  }
+
+  private String variable(InputObject object) {
+    String known = names.get(object.id());
+    if (known != null) {
+      return known;
+    }
+    boolean global = object.origin() instanceof InputObject.Global;
+    String name =
+        object.origin() instanceof InputObject.Global it
+            ? "::" + global(it)
+            : fresh(nameOf(object));
+    names.put(object.id(), name);
+    ObjectValue value = value(object);
+    CppInitialisers initialisers =
+        new CppInitialisers(leaf -> initialiser(leaf, value), value, withInitialisers);
+    List<CppValues.Leaf> leaves = leaves(object);
+    Optional<String> whole =
+        global || !object.slots().isEmpty()
+            ? Optional.empty()
+            : initialisers.whole(type(object), leaves);
+    if (!global) {
+      declarations.add(
+          "%s = %s;".formatted(CppValues.declaration(type(object), name), whole.orElse("{}")));
+    }
+    if (whole.isEmpty()) {
+      assignments.addAll(initialisers.assignments(type(object), leaves, !global));
+    }
+    return name;
+  }
+
+  /** The scalars and pointers of an object that has a variable. */
+  public List<CppValues.Leaf> leaves(InputObject object) {
+    return CppValues.leaves(variable(object), type(object), 0, slot(object));
+  }
+
+  private ValueSlot slot(InputObject object) {
+    return slots.getOrDefault(
+        object.id(), new InputSpellings(source, values.constants(), inputs).of(object.id()).slot());
+  }
+
+  /** Says where the source gets an input, so that its value has the source's name. */
+  public void passedAs(int id, ValueSlot slot) {
+    slots.put(id, slot);
+  }
+
+  /** The objects that have variables. */
+  public List<InputObject> declared() {
+    return names.keySet().stream().map(inputs::object).toList();
+  }
+
+  public boolean isDeclared(int id) {
+    return names.containsKey(id);
+  }
+
+  /** The names of all local variables. */
+  public Set<String> locals() {
+    return taken;
+  }
+
+  /** Stands for an object of an incomplete type, of which only the address matters. */
+  private String handle(InputObject object) {
+    return handles.computeIfAbsent(
+        object.id(),
+        _ -> {
+          String name = fresh(nameOf(object));
+          declarations.add("long double %s = 0;".formatted(name));
+          return name;
+        });
+  }
+
+  /** The last part of a long name, such as that of a constructor's argument, is enough. */
+  private static String nameOf(InputObject object) {
+    return object
+        .name()
+        .replaceFirst(".*::", "")
+        .replaceFirst("\\w*_(new|call)\\d_", "")
+        .replace("()", "_result");
+  }
+
+  private String global(InputObject.Global global) {
+    return source.variables().stream()
+        .filter(each -> each.irName().equals(global.irName()))
+        .findFirst()
+        .orElseThrow()
+        .name();
+  }
+
+  /** A name for a variable that no other one of the test has. */
+  public String fresh(String wanted) {
+    String plain =
+        wanted.replace(CppStub.PREFIX, "").replaceAll("\\W+", "_").replaceAll("^_+|_+$", "");
+    String stem = plain.matches("[A-Za-z].*") ? plain : "input" + plain;
+    String name = stem;
+    for (int number = 2; !taken.add(name); number++) {
+      name = stem + "_" + number;
+    }
+    return name;
+  }
+
+  private String initialiser(CppValues.Leaf leaf, ObjectValue value) {
+    if (!(leaf.type() instanceof CType.Pointer)) {
+      return values.literal(leaf, value);
+    }
+    Optional<String> address = address(leaf, value);
+    complete &= address.isPresent();
+    return address.orElse("nullptr");
+  }
+
+  public static PointerTarget target(CppValues.Leaf leaf, ObjectValue value) {
+    return value.pointers().getOrDefault(leaf.offsetBytes(), new PointerTarget.Null());
+  }
+
+  public Optional<String> address(CppValues.Leaf leaf, ObjectValue value) {
+    PointerTarget target = target(leaf, value);
+    if (!(target instanceof PointerTarget.Into into)) {
+      return target instanceof PointerTarget.Null ? Optional.of("nullptr") : Optional.empty();
+    }
+    InputObject object = inputs.object(into.object());
+    if (object.elementType() instanceof CType.Record record && !record.complete()) {
+      return Optional.of(
+          "reinterpret_cast<%s *>(&%s)".formatted(record.spelling(), handle(object)));
+    }
+    if (object.count() == 0 || object.origin() instanceof InputObject.InitialVariable) {
+      return Optional.empty();
+    }
+    String name = variable(object);
+    String pointee = CppValues.declaration(((CType.Pointer) leaf.type()).pointee(), "");
+    long size = object.elementType().sizeBytes();
+    if ((pointee.equals("void") || pointee.equals(CppValues.declaration(object.elementType(), "")))
+        && into.offsetBytes() % size == 0) {
+      long index = into.offsetBytes() / size;
+      if (object.count() > 1) {
+        return Optional.of(index == 0 ? name : "(%s + %d)".formatted(name, index));
+      }
+      return Optional.of(index == 0 ? "&" + name : "(&%s + %d)".formatted(name, index));
+    }
+    return Optional.of(
+        "reinterpret_cast<%s *>(reinterpret_cast<char *>(&%s) + %d)"
+            .formatted(pointee, name, into.offsetBytes()));
+  }
+
+  /** The check of a scalar or pointer against what it was in the run. */
+  CppCheck expectation(CppValues.Leaf leaf, ObjectValue value, SkippedBytes.Mask skipped) {
+    if (leaf.skipped(skipped)) {
+      OptionalDouble tolerance = skipped.tolerance(leaf.offsetBytes(), leaf.type().sizeBytes());
+      return leaf.type() instanceof CType.Floating && tolerance.isPresent()
+          ? values.approximately(leaf, value, tolerance.getAsDouble())
+          : new CppCheck(leaf.path(), CppCheck.Kind.UNKNOWN, "");
+    }
+    if (!(leaf.type() instanceof CType.Pointer)) {
+      return values.expectation(leaf, value);
+    }
+    return address(leaf, value)
+        .map(address -> new CppCheck(leaf.path(), CppCheck.Kind.ADDRESS, address))
+        .orElse(CppCheck.notNull(leaf.path()));
+  }
+}

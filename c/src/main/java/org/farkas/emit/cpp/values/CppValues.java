@@ -1,0 +1,270 @@
+package org.farkas.emit.cpp.values;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.farkas.emit.cpp.values.CppCheck.Kind;
+import org.farkas.emit.request.SkippedBytes;
+import org.farkas.emit.syntax.Literals;
+import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.source.CType;
+import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.testcase.ObjectValue;
+import org.jspecify.annotations.NullMarked;
+
+/** The scalars and pointers within a value, and their spelling in C++. */
+@NullMarked
+public record CppValues(NamedConstants constants) {
+  /** The literals for zero. */
+  public static final String ZERO = "0u?|0\\.0f?|false|nullptr|'\\\\0'";
+
+  private static final int LINE_WIDTH = 92;
+  private static final Pattern INTEGER = Pattern.compile("(-?\\d+|0x\\p{XDigit}+)[ulL]*");
+  private static final Map<String, String> SUFFIXES =
+      Map.of(
+          "unsigned int",
+          "u",
+          "long",
+          "L",
+          "unsigned long",
+          "ul",
+          "long long",
+          "LL",
+          "unsigned long long",
+          "ull");
+
+  /** A scalar or pointer, with the expression that names it. */
+  public record Leaf(String path, CType type, long offsetBits, int widthBits, ValueSlot slot) {
+    long offsetBytes() {
+      return offsetBits / Byte.SIZE;
+    }
+
+    long bits(ObjectValue value) {
+      return value.bits(offsetBits, widthBits);
+    }
+
+    boolean skipped(SkippedBytes.Mask mask) {
+      return mask.touches(
+          offsetBytes(), Math.ceilDiv(offsetBits % Byte.SIZE + widthBits, Byte.SIZE));
+    }
+  }
+
+  public static List<Leaf> leaves(String path, CType type, long offsetBits, ValueSlot slot) {
+    List<Leaf> leaves = new ArrayList<>();
+    switch (type) {
+      case CType.Array(CType element, long count) -> {
+        for (long i = 0; i < count; i++) {
+          leaves.addAll(
+              leaves(
+                  path + "[" + i + "]",
+                  element,
+                  offsetBits + i * element.sizeBytes() * Byte.SIZE,
+                  slot));
+        }
+      }
+      case CType.Record record -> {
+        for (CType.Field field : record.fields()) {
+          String member = path + "." + field.name();
+          long offset = offsetBits + field.offsetBits();
+          ValueSlot own = ValueSpelling.slotOf(record, field);
+          leaves.addAll(
+              field.bitField()
+                  ? List.of(new Leaf(member, field.type(), offset, field.bitWidth(), own))
+                  : leaves(member, field.type(), offset, own));
+        }
+      }
+      default ->
+          leaves.add(new Leaf(path, type, offsetBits, (int) type.sizeBytes() * Byte.SIZE, slot));
+    }
+    return leaves;
+  }
+
+  /** Declares a name; the type alone if the name is empty. */
+  public static String declaration(CType type, String name) {
+    return switch (type) {
+      case CType.Array(CType element, long count) -> declaration(element, name + "[" + count + "]");
+      case CType.Pointer pointer ->
+          declaration(pointer.pointee(), (pointer.pointeeConst() ? "const *" : "*") + name);
+      case CType.Void _ -> ("void " + name).strip();
+      case CType.Int it -> (it.spelling() + " " + name).strip();
+      case CType.Enumeration it -> (it.spelling() + " " + name).strip();
+      case CType.Floating it -> (it.spelling() + " " + name).strip();
+      default -> (type + " " + name).strip();
+    };
+  }
+
+  /** A scalar by the source's name for it, if there is one. */
+  public String literal(Leaf leaf, ObjectValue value) {
+    return named(leaf, value)
+        .map(name -> leaf.type() instanceof CType.Enumeration ? cast(leaf.type(), name) : name)
+        .orElseGet(() -> numeral(leaf, value));
+  }
+
+  /** The name has the type of its constant, not that of the leaf. */
+  Optional<String> named(Leaf leaf, ObjectValue value) {
+    return new ValueSpelling(constants, leaf.slot(), leaf.type())
+        .named(leaf.type(), value, leaf.offsetBits(), leaf.widthBits());
+  }
+
+  private static String cast(CType type, String value) {
+    return "static_cast<%s>(%s)".formatted(declaration(type, ""), value);
+  }
+
+  /** A scalar as a constant that compares with its type without a warning. */
+  private static String numeral(Leaf leaf, ObjectValue value) {
+    long bits = leaf.bits(value);
+    return switch (leaf.type()) {
+      case CType.Floating it -> floating(it, number(leaf, value));
+      case CType.Enumeration it -> {
+        long number = it.underlying().signed() ? Literals.extended(bits, leaf.widthBits()) : bits;
+        yield it.constants().stream()
+            .filter(each -> each.value() == number)
+            .map(each -> scopeOf(it) + each.name())
+            .findFirst()
+            .orElse("static_cast<%s>(%d)".formatted(it.spelling(), number));
+      }
+      default -> {
+        String text = Literals.scalar(leaf.type(), value, leaf.offsetBits(), leaf.widthBits());
+        boolean unsigned =
+            leaf.type() instanceof CType.Int it && !it.signed() && it.widthBits() >= Integer.SIZE;
+        yield unsigned && !text.contains("u") ? text + "u" : text;
+      }
+    };
+  }
+
+  /** An unnamed enumeration is spelled by its first enumerator, which is in the same scope. */
+  private static String scopeOf(CType.Enumeration type) {
+    return (type.spelling() + "::").replaceFirst("^decltype\\((.*::)?\\w+\\)::$", "$1");
+  }
+
+  /** The characters up to a NUL as a string literal. */
+  public static String text(ObjectValue characters, int start) {
+    int end = start;
+    while (end < characters.sizeBytes() && characters.byteAt(end) != 0) {
+      end++;
+    }
+    return text(Arrays.copyOfRange(characters.bytes(), start, end));
+  }
+
+  public static String text(byte[] characters) {
+    StringBuilder literal = new StringBuilder("\"");
+    for (byte each : characters) {
+      int code = Byte.toUnsignedInt(each);
+      boolean plain = code >= ' ' && code <= '~' && "\"\\?".indexOf(code) < 0;
+      int escape = "\"\\\n\r\t".indexOf(code);
+      literal.append(
+          plain
+              ? Character.toString(code)
+              : escape < 0 ? "\\%03o".formatted(code) : "\\" + "\"\\nrt".charAt(escape));
+    }
+    return literal.append('"').toString();
+  }
+
+  /** An expression that compares with a string class. */
+  public static String string(byte[] characters) {
+    String literal = text(characters);
+    return hasNul(characters)
+        ? "std::string(%s, %d)".formatted(literal, characters.length)
+        : literal;
+  }
+
+  public static boolean hasNul(byte[] characters) {
+    return IntStream.range(0, characters.length).anyMatch(i -> characters[i] == 0);
+  }
+
+  /**
+   * A value of a plain type. A literal gets the suffix of that type, if there is one.
+   *
+   * @param exact whether it must have exactly that type
+   */
+  public static String exactly(String type, String value, boolean exact) {
+    String own = type.replaceFirst("^const (?=[\\w: ]+$)", "");
+    boolean typed =
+        switch (own) {
+          case "int" -> value.matches("-?\\d+|INT_M..");
+          case "double", "float" -> value.matches("-?(\\d[\\w.-]*|std::numeric_limits.*)");
+          case "bool" -> value.matches("true|false");
+          case "char" -> value.startsWith("'");
+          default -> false;
+        };
+    if (!exact || typed) {
+      return value;
+    }
+    Matcher number = INTEGER.matcher(value);
+    if (SUFFIXES.containsKey(own) && number.matches()) {
+      return number.group(1) + SUFFIXES.get(own);
+    }
+    return own.equals("std::size_t") && number.matches()
+        ? "std::size_t{%s}".formatted(value)
+        : "static_cast<%s>(%s)".formatted(own, value);
+  }
+
+  /** A statement with a list of values, on several lines if it is long. */
+  public static String wrapped(String start, List<String> values, String end) {
+    StringBuilder out = new StringBuilder(start);
+    for (int i = 0; i < values.size(); i++) {
+      boolean full = out.length() - out.lastIndexOf("\n") + values.get(i).length() > LINE_WIDTH;
+      out.append(i == 0 ? "" : full ? ",\n      " : ", ").append(values.get(i));
+    }
+    return out.append(end).toString();
+  }
+
+  /** The check of a scalar against the value that it had in the run. */
+  CppCheck expectation(Leaf leaf, ObjectValue value) {
+    if (leaf.type() instanceof CType.Floating && Double.isNaN(number(leaf, value))) {
+      return new CppCheck(leaf.path(), Kind.NAN, "");
+    }
+    if (leaf.type() instanceof CType.Int it && it.kind() == CType.IntKind.BOOL) {
+      return new CppCheck(leaf.path(), leaf.bits(value) == 0 ? Kind.FALSE : Kind.TRUE, "");
+    }
+    // Without the cast, signs may differ, and a static member may need a definition.
+    boolean promoted =
+        leaf.type() instanceof CType.Int it && (it.signed() || it.widthBits() < Integer.SIZE);
+    String expected =
+        named(leaf, value)
+            .map(
+                name -> promoted && !name.matches("[\\w:]+::\\w+") ? name : cast(leaf.type(), name))
+            .orElseGet(() -> numeral(leaf, value));
+    return new CppCheck(leaf.path(), Kind.EQ, expected);
+  }
+
+  /** The same with a relative tolerance, for a floating-point number. */
+  CppCheck approximately(Leaf leaf, ObjectValue value, double relative) {
+    double number = number(leaf, value);
+    if (!Double.isFinite(number)) {
+      return expectation(leaf, value);
+    }
+    BigDecimal tolerance =
+        BigDecimal.valueOf(relative * (Math.abs(number) + 0.001)).round(new MathContext(1));
+    String expected =
+        "%s, %se%d".formatted(numeral(leaf, value), tolerance.unscaledValue(), -tolerance.scale());
+    return new CppCheck(leaf.path(), Kind.NEAR, expected);
+  }
+
+  public static double number(Leaf leaf, ObjectValue value) {
+    long bits = leaf.bits(value);
+    return leaf.widthBits() == Float.SIZE
+        ? Float.intBitsToFloat((int) bits)
+        : Double.longBitsToDouble(bits);
+  }
+
+  private static String floating(CType.Floating type, double number) {
+    boolean single = type.valueBits() == Float.SIZE;
+    if (Double.isFinite(number)) {
+      return single ? (float) number + "f" : Double.toString(number);
+    }
+    return "%sstd::numeric_limits<%s>::%s()"
+        .formatted(
+            number < 0 ? "-" : "",
+            single ? "float" : "double",
+            Double.isNaN(number) ? "quiet_NaN" : "infinity");
+  }
+}

@@ -1,0 +1,130 @@
+package org.farkas.emit.cpp.values;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.SkippedBytes;
+import org.farkas.source.CType;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.ObjectValue;
+import org.jspecify.annotations.NullMarked;
+
+/** The checks of a test's plain objects and variables after the run. */
+@NullMarked
+public final class InputChanges {
+  /** So many elements of an array are compared even if they are unchanged. */
+  private static final int SHORT_ARRAY = 16;
+
+  private static final int MOST_UNCHANGED = 8;
+
+  /** A scalar, a pointer or an array of numbers, with its checks. */
+  private record Part(String topic, boolean changed, List<CppCheck> checks) {}
+
+  private final CppObjects objects;
+  private final List<Part> parts = new ArrayList<>();
+  private final List<String> pointers = new ArrayList<>();
+
+  public InputChanges(EmissionTest test, CppObjects objects) {
+    this.objects = objects;
+    for (InputObject object : objects.declared()) {
+      if (object.id() < test.run().after().size()) {
+        for (List<CppValues.Leaf> leaves : CppInitialisers.arrays(objects.leaves(object))) {
+          add(
+              leaves,
+              test.inputs().values().get(object.id()),
+              test.run().after().get(object.id()),
+              test.skipped().ofObject(object.id()));
+        }
+      }
+    }
+  }
+
+  private void add(
+      List<CppValues.Leaf> leaves,
+      ObjectValue before,
+      ObjectValue after,
+      SkippedBytes.Mask unknown) {
+    List<CppValues.Leaf> changed =
+        leaves.stream().filter(it -> differs(it, before, after) || it.skipped(unknown)).toList();
+    // Short or mostly changed arrays are compared from their start, to one beyond the last change.
+    int end = changed.isEmpty() ? 0 : leaves.indexOf(changed.getLast()) + 2;
+    int prefix = end <= Math.max(SHORT_ARRAY, 4 * changed.size()) ? Math.max(SHORT_ARRAY, end) : 0;
+    Set<CppValues.Leaf> compared = new HashSet<>(changed);
+    leaves.stream().limit(prefix).takeWhile(it -> !it.skipped(unknown)).forEach(compared::add);
+    List<CppCheck> checks = new ArrayList<>();
+    for (CppValues.Leaf leaf : leaves) {
+      if (leaf.type() instanceof CType.Pointer
+          && !leaf.skipped(unknown)
+          && objects.address(leaf, after).isEmpty()) {
+        pointers.add(leaf.path());
+      } else if (compared.contains(leaf)) {
+        Optional.of(objects.expectation(leaf, after, unknown))
+            .filter(CppCheck::isKnown)
+            .ifPresent(checks::add);
+      }
+    }
+    String topic = CppCheck.topicOf(leaves.getFirst().path());
+    parts.add(
+        new Part(
+            topic,
+            !changed.isEmpty() && !checks.isEmpty(),
+            text(leaves, checks, after).map(List::of).orElse(checks)));
+  }
+
+  /** One check for an array of characters that holds a readable string and then only zeros. */
+  private static Optional<CppCheck> text(
+      List<CppValues.Leaf> leaves, List<CppCheck> checks, ObjectValue after) {
+    CppValues.Leaf first = leaves.getFirst();
+    List<CppCheck> letters =
+        checks.stream()
+            .takeWhile(it -> it.expected().startsWith("'") && !it.expected().equals("'\\0'"))
+            .toList();
+    int length = letters.size();
+    boolean text =
+        first.type() instanceof CType.Int it
+            && it.spelling().equals("char")
+            && length > 0
+            && length < checks.size()
+            && checks.getLast().path().equals(leaves.get(checks.size() - 1).path())
+            && leaves.subList(length, checks.size()).stream()
+                .allMatch(each -> each.bits(after) == 0);
+    return Optional.of(first.path().replaceFirst("\\[0]$", ""))
+        .filter(_ -> text)
+        .map(
+            array ->
+                new CppCheck(
+                    array, CppCheck.Kind.STREQ, CppValues.text(after, (int) first.offsetBytes())));
+  }
+
+  private static boolean differs(CppValues.Leaf leaf, ObjectValue before, ObjectValue after) {
+    return leaf.type() instanceof CType.Pointer
+        ? !CppObjects.target(leaf, after).equals(CppObjects.target(leaf, before))
+        : leaf.bits(after) != leaf.bits(before);
+  }
+
+  /** The paths of the pointers to memory that the test has not declared. */
+  public List<String> pointers() {
+    return pointers;
+  }
+
+  /** The {@link CppCheck#topic topics} of the parts that the run has changed. */
+  public List<String> changed() {
+    return parts.stream().filter(Part::changed).map(Part::topic).toList();
+  }
+
+  /** The checks of the changed parts, and of some that only other tests change. */
+  public List<CppCheck> checks(Set<String> watched, RecordedChecks recording) {
+    List<CppCheck> checks = new ArrayList<>();
+    int unchanged = 0;
+    for (Part part : parts) {
+      if (part.changed() || (watched.contains(part.topic()) && unchanged++ < MOST_UNCHANGED)) {
+        checks.addAll(part.checks());
+      }
+    }
+    pointers.forEach(path -> checks.addAll(recording.of(path, List.of(CppCheck.notNull(path)))));
+    return checks;
+  }
+}

@@ -1,0 +1,50 @@
+package org.farkas.emit.cpp.values;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppEntry.DataMember;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How tests read private members, with the macro of private.cpp. A recording has the path {@code
+ * object.?count} for what a test writes as {@code private_count(object)}.
+ */
+@NullMarked
+public final class PrivateAccess {
+  private static final Pattern PATH = Pattern.compile("([\\w:]+)\\.\\?(\\w+)");
+
+  private PrivateAccess() {}
+
+  public static List<DataMember> all(CppEntry.Observers observers) {
+    return observers.state().keySet().stream()
+        .flatMap(name -> of(observers, name).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** The members of one class that need an accessor. */
+  public static List<DataMember> of(CppEntry.Observers observers, String name) {
+    return observers.state().getOrDefault(name, List.of()).stream()
+        .filter(DataMember::hidden)
+        .toList();
+  }
+
+  /** What follows the dot in a path. */
+  public static String step(DataMember member) {
+    return "?" + member.name();
+  }
+
+  public static String accessor(DataMember member) {
+    return "private_" + member.name();
+  }
+
+  public static String definition(DataMember member) {
+    return "FARKAS_PRIVATE(%s, %s, %s);\n".formatted(member.owner(), member.name(), member.type());
+  }
+
+  /** The expression for a path. */
+  static String spelled(String path) {
+    return PATH.matcher(path).replaceFirst("private_$2($1)");
+  }
+}

@@ -1,0 +1,126 @@
+package org.farkas.emit.cpp.values;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.emit.cpp.values.CppCheck.Kind;
+import org.farkas.source.CType;
+import org.farkas.source.CppEntry;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.testcase.ObjectValue;
+import org.jspecify.annotations.NullMarked;
+
+/** Turns the values of a recording into checks. */
+@NullMarked
+public record RecordedChecks(
+    CppRecording recording, CppEntry.Observers observers, CppValues values, ValueSlot ofResult) {
+  /** What clang puts into the local variables that a recording leaves uninitialised. */
+  private static final Pattern UNINITIALISED = Pattern.compile("(aa)+");
+
+  private static final Pattern ENUMERATION = Pattern.compile(".*\\[T = (?:const |volatile )*(.*)]");
+  private static final Pattern GETTER = Pattern.compile(".*[.]((\\w+)\\([\\w:]*\\))");
+
+  /** The checks of the machine for a value, completed by those of the recording. */
+  public List<CppCheck> of(String root, List<CppCheck> known) {
+    Map<String, CppCheck> all = new LinkedHashMap<>();
+    known.forEach(each -> all.put(each.subject(), each));
+    List<CppCheck> unreliable = new ArrayList<>();
+    for (CppRecording.Value value : recording.values(root)) {
+      Optional<CppCheck> check =
+          check(value)
+              .filter(_ -> recording.isStable(root, value))
+              .filter(it -> unreliable.stream().noneMatch(guard -> guard.guards(it)));
+      if (check.isEmpty()) {
+        unreliable.add(new CppCheck(value.path(), Kind.EQ, ""));
+      } else {
+        all.merge(check.get().subject(), check.get(), RecordedChecks::stronger);
+      }
+    }
+    // A whole string or array says all about its size and its parts.
+    for (CppCheck each : List.copyOf(all.values())) {
+      if (each.expected().contains("\"")) {
+        String whole = Pattern.quote(each.path());
+        all.keySet().removeIf(it -> it.matches(whole + "(\\.size\\(\\)|\\.substr\\(.*)"));
+      }
+    }
+    return all.values().stream().filter(CppCheck::isKnown).toList();
+  }
+
+  private static CppCheck stronger(CppCheck known, CppCheck recorded) {
+    boolean exact = recorded.kind() == Kind.STREQ || recorded.kind() == Kind.ADDRESS;
+    return exact && known.kind() == Kind.TRUE ? recorded : known;
+  }
+
+  /** The slot of a value that a path names. */
+  public ValueSlot slot(String path) {
+    Matcher getter = GETTER.matcher(path);
+    if (!getter.matches()) {
+      return path.matches("\\(?\\*?result\\)?(\\[\\d+])?") ? ofResult : ValueSlot.NONE;
+    }
+    String call = getter.group(1);
+    return observers.members().entrySet().stream()
+        .filter(each -> each.getValue().stream().anyMatch(it -> it.text().equals(call)))
+        .map(each -> ValueSlot.result(each.getKey() + "::" + getter.group(2)))
+        .findFirst()
+        .orElse(ValueSlot.NONE);
+  }
+
+  private Optional<CppCheck> check(CppRecording.Value value) {
+    String path = value.path();
+    byte[] bytes = value.bytes();
+    if (value.kind().equals("string") || value.kind().equals("text")) {
+      Kind kind = value.kind().equals("text") ? Kind.STREQ : Kind.EQ;
+      return Optional.of(new CppCheck(path, kind, CppValues.string(bytes)))
+          .filter(it -> !it.expected().contains("\\252"));
+    }
+    if (value.kind().equals("address")) {
+      String variable = new String(bytes, StandardCharsets.UTF_8);
+      return Optional.of(new CppCheck(path, Kind.ADDRESS, "&" + variable));
+    }
+    if (bytes.length > Long.BYTES || UNINITIALISED.matcher(value.hex()).matches()) {
+      return Optional.empty();
+    }
+    ObjectValue object = new ObjectValue(bytes, new TreeMap<>());
+    Optional<CppValues.Leaf> leaf =
+        type(value.kind(), bytes.length)
+            .map(type -> new CppValues.Leaf(path, type, 0, bytes.length * Byte.SIZE, slot(path)));
+    return leaf.flatMap(
+        it ->
+            it.type() instanceof CType.Floating
+                ? approximate(it, object)
+                : Optional.of(values.expectation(it, object)));
+  }
+
+  /** Nothing tells whether the value comes from {@code sinf} or the like, which are inexact. */
+  private Optional<CppCheck> approximate(CppValues.Leaf leaf, ObjectValue value) {
+    double number = CppValues.number(leaf, value);
+    // NaN is also the pattern of uninitialised variables.
+    return Double.isNaN(number)
+        ? Optional.empty()
+        : Optional.of(
+            values.approximately(leaf, value, leaf.widthBits() == Float.SIZE ? 1e-4 : 1e-6));
+  }
+
+  private Optional<CType> type(String kind, int size) {
+    int width = size * Byte.SIZE;
+    String name = size == Long.BYTES ? "long long" : "int";
+    return switch (kind) {
+      case "bool" -> Optional.of(new CType.Int("bool", width, false, CType.IntKind.BOOL, size));
+      case "char" -> Optional.of(new CType.Int("char", width, true, CType.IntKind.CHAR, size));
+      case "signed" -> Optional.of(new CType.Int(name, width, true, CType.IntKind.OTHER, size));
+      case "unsigned" ->
+          Optional.of(new CType.Int("unsigned " + name, width, false, CType.IntKind.OTHER, size));
+      case "real" -> Optional.of(new CType.Floating("double", width, size, size));
+      default ->
+          Optional.of(ENUMERATION.matcher(kind.replace("(anonymous namespace)::", "")))
+              .filter(Matcher::matches)
+              .map(it -> observers.enumerations().get(it.group(1)));
+    };
+  }
+}

@@ -1,0 +1,2 @@
+/** The values of a C++ test: its variables, literals and checks. */
+package org.farkas.emit.cpp.values;

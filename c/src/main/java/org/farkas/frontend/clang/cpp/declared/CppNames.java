@@ -1,0 +1,126 @@
+package org.farkas.frontend.clang.cpp.declared;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplatePartialSpecialization;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
+import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CX_CXXPrivate;
+import static org.bytedeco.llvm.global.clang.CX_CXXProtected;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
+import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDisplayName;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLexicalParent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.jspecify.annotations.NullMarked;
+
+/** Names of declarations and types, as code at file scope can spell them. */
+@NullMarked
+public final class CppNames {
+  private CppNames() {}
+
+  /** The name with its namespaces and classes. */
+  public static String qualified(CXCursor declaration) {
+    // In a partial specialisation, a constructor's name has placeholders that only clang knows.
+    String name =
+        clang_getCursorSpelling(declaration)
+            .getString()
+            .replaceFirst("^(~?\\w+)<.*-parameter-\\d.*", "$1");
+    CXCursor scope = clang_getCursorSemanticParent(declaration);
+    while (clang_isDeclaration(scope.kind()) != 0) {
+      String outer = clang_getCursorSpelling(scope).getString();
+      if (scope.kind() != CXCursor_LinkageSpec && !outer.isEmpty() && !outer.startsWith("(")) {
+        name = outer + "::" + name;
+      }
+      scope = clang_getCursorSemanticParent(scope);
+    }
+    return name;
+  }
+
+  /** The name of a function with the template arguments of its class and its own. */
+  public static String instance(CXCursor function) {
+    CXCursor scope = clang_getCursorSemanticParent(function);
+    String owner = isClass(scope.kind()) ? of(CppTypes.of(scope)) : "";
+    return owner.contains("<")
+        ? owner + "::" + member(function)
+        : qualified(function) + TemplateArguments.of(function);
+  }
+
+  /** How a call names a free or static function. Only its arguments lead to a friend in a class. */
+  public static String callee(CXCursor function) {
+    boolean hidden =
+        isClass(clang_getCursorLexicalParent(function).kind())
+            && !isClass(clang_getCursorSemanticParent(function).kind());
+    return hidden ? member(function) : "::" + instance(function);
+  }
+
+  /** How a call names a method after the dot. */
+  public static String member(CXCursor function) {
+    return clang_getCursorSpelling(function).getString() + TemplateArguments.of(function);
+  }
+
+  /** The qualified name with the parameters' types as they are written. */
+  public static String signature(CXCursor function) {
+    return signature(qualified(function), function);
+  }
+
+  public static String signature(String name, CXCursor function) {
+    String shown = clang_getCursorDisplayName(function).getString();
+    String parameters =
+        shown.substring(
+            Math.min(shown.length(), clang_getCursorSpelling(function).getString().length()));
+    return name
+        + parameters.replaceFirst("^<>", "")
+        + (clang_CXXMethod_isConst(function) != 0 ? " const" : "");
+  }
+
+  public static String of(CXType type) {
+    CXType canonical = clang_getCanonicalType(type);
+    String name =
+        clang_getTypeSpelling(canonical).getString().replace("(anonymous namespace)::", "");
+    return name.contains("(unnamed") ? UnnamedEnums.spelled(canonical, name) : name;
+  }
+
+  public static String unqualified(CXType type) {
+    return of(clang_getUnqualifiedType(clang_getCanonicalType(type)));
+  }
+
+  /** A C identifier that resembles a qualified name. */
+  public static String identifier(String qualified) {
+    return qualified
+        .replace("~", "destroy_")
+        .replaceAll("[^A-Za-z0-9_]+", "_")
+        .replaceAll("_$", "");
+  }
+
+  public static boolean isPublic(CXCursor declaration) {
+    int access = clang_getCXXAccessSpecifier(declaration);
+    return access != CX_CXXPrivate && access != CX_CXXProtected;
+  }
+
+  public static boolean isClass(int kind) {
+    return kind == CXCursor_ClassDecl || kind == CXCursor_StructDecl || kind == CXCursor_UnionDecl;
+  }
+
+  static boolean isTemplate(int kind) {
+    return kind == CXCursor_FunctionTemplate
+        || kind == CXCursor_ClassTemplate
+        || kind == CXCursor_ClassTemplatePartialSpecialization;
+  }
+
+  public static String parameterName(CXCursor function, int index) {
+    String name = clang_getCursorSpelling(clang_Cursor_getArgument(function, index)).getString();
+    return name.matches("\\w+") ? name : "argument" + (index + 1);
+  }
+}

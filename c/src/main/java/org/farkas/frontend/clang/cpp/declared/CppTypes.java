@@ -1,0 +1,137 @@
+package org.farkas.frontend.clang.cpp.declared;
+
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
+import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
+import static org.bytedeco.llvm.global.clang.clang_Type_getTemplateArgumentAsType;
+import static org.bytedeco.llvm.global.clang.clang_getArgType;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorResultType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorType;
+import static org.bytedeco.llvm.global.clang.clang_getNumArgTypes;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.jspecify.annotations.NullMarked;
+
+/** Questions about canonical types. */
+@NullMarked
+public final class CppTypes {
+  private static final Pattern LAST_NUMBER = Pattern.compile(".*, (\\d{1,9})(?:UL?)?>");
+  private static final Pattern TYPE_PARAMETER = Pattern.compile("type-parameter-0-(\\d+)");
+
+  private static final Pattern UNNAMED = Pattern.compile("\\((lambda|unnamed|anonymous) ");
+
+  private CppTypes() {}
+
+  public static CXType of(CXCursor declaration) {
+    return clang_getCanonicalType(clang_getCursorType(declaration));
+  }
+
+  public static CXType result(CXCursor function) {
+    return clang_getCanonicalType(clang_getCursorResultType(function));
+  }
+
+  public static List<CXType> parameters(CXType function) {
+    return IntStream.range(0, clang_getNumArgTypes(function))
+        .mapToObj(i -> clang_getArgType(function, i))
+        .toList();
+  }
+
+  public static boolean isReference(CXType type) {
+    return type.kind() == CXType_LValueReference || type.kind() == CXType_RValueReference;
+  }
+
+  /** What a reference refers to; any other type itself. */
+  public static CXType referred(CXType type) {
+    return isReference(type) ? clang_getPointeeType(type) : type;
+  }
+
+  /** What a reference or pointer stands for; any other type itself. */
+  public static CXType target(CXType type) {
+    return type.kind() == CXType_Pointer ? clang_getPointeeType(type) : referred(type);
+  }
+
+  /** The template that a class is an instance of, such as {@code std::vector}; or empty. */
+  public static String template(CXType type) {
+    String name = type.kind() == CXType_Record ? CppNames.unqualified(type) : "";
+    return name.endsWith(">") ? name.substring(0, name.indexOf('<')) : "";
+  }
+
+  public static CXType argument(CXType template, int index) {
+    return clang_getCanonicalType(clang_Type_getTemplateArgumentAsType(template, index));
+  }
+
+  /** Whether code at file scope can name a type, with all its template arguments. */
+  static boolean isSpellable(CXType type) {
+    return switch (type.kind()) {
+      case CXType_Pointer, CXType_LValueReference, CXType_RValueReference ->
+          isSpellable(clang_getPointeeType(type));
+      case CXType_ConstantArray -> isSpellable(clang_getArrayElementType(type));
+      case CXType_Record, CXType_Enum ->
+          PlainTypes.accessible(type) && !UNNAMED.matcher(CppNames.of(type)).find();
+      default -> true;
+    };
+  }
+
+  /**
+   * A type in a member of a class. Only the first edition has dependent ones: a parameter of the
+   * class's template, or a reference to one, becomes its argument, and others are not supported.
+   */
+  public static CXType within(CXType owner, CXType member) {
+    Matcher parameter = TYPE_PARAMETER.matcher(CppNames.unqualified(referred(member)));
+    return parameter.matches() && clang_Type_getNumTemplateArguments(owner) > 0
+        ? argument(owner, Integer.parseInt(parameter.group(1)))
+        : member;
+  }
+
+  public static boolean isDependent(CXType type) {
+    return CppNames.of(type).contains("-parameter-");
+  }
+
+  /** The length of a {@code std::array}, or of a {@code std::span} that has a fixed one. */
+  public static Optional<Integer> extent(CXType type) {
+    Matcher number = LAST_NUMBER.matcher(CppNames.unqualified(type));
+    return number.matches() ? Optional.of(Integer.valueOf(number.group(1))) : Optional.empty();
+  }
+
+  /** The usual name of a string class. */
+  public static Optional<String> text(CXType type) {
+    return switch (CppNames.unqualified(type)) {
+      case "std::basic_string<char>" -> Optional.of("std::string");
+      case "std::basic_string_view<char>" -> Optional.of("std::string_view");
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether it is a smart pointer to one object, with the default deleter. */
+  public static boolean isOwner(CXType type) {
+    boolean unique =
+        template(type).equals("std::unique_ptr")
+            && template(argument(type, 1)).equals("std::default_delete");
+    return (unique || template(type).equals("std::shared_ptr"))
+        && argument(type, 0).kind() != CXType_IncompleteArray;
+  }
+
+  /** The type as it can stand before a name. */
+  public static String declarable(CXType type) {
+    String name = CppNames.of(type);
+    return name.matches(".*[(\\[].*") ? "__typeof__(%s) ".formatted(name) : spaced(name);
+  }
+
+  private static String spaced(String name) {
+    return name.endsWith("*") || name.endsWith("&") ? name : name + " ";
+  }
+}

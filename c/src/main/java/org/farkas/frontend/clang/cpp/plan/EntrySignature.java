@@ -1,0 +1,156 @@
+package org.farkas.frontend.clang.cpp.plan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.source.CType;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects the parameters and the result members of one entry. */
+@NullMarked
+public final class EntrySignature {
+
+  private static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+
+  /** Beyond this many parameters or compared parts, an entry gets only what the unit needs. */
+  private static final int ROOM = 200;
+
+  /** The same for calls and objects. A file's entries share a total, since all are compiled. */
+  private static final int LEAST_IDS = 40;
+
+  private static final int IDS_OF_FILE = 10_000;
+
+  private final int mostIds;
+  private final List<FunctionInfo.Parameter> parameters = new ArrayList<>();
+  private final List<CType> passed = new ArrayList<>();
+  private final Map<String, CType> results = new LinkedHashMap<>();
+  private final Map<Integer, CppEntry.View> earlier = new HashMap<>();
+  private final Set<Integer> idle = new HashSet<>();
+  private final Set<Integer> procedures = new HashSet<>();
+  private int ids;
+
+  /**
+   * Starts without parameters.
+   *
+   * @param functions how many the file defines
+   */
+  EntrySignature(int functions) {
+    mostIds = Math.clamp(IDS_OF_FILE / functions, LEAST_IDS, ROOM);
+    results.put(CppEntry.STEP, INT);
+    results.put(CppEntry.THROWN, INT);
+  }
+
+  /** A new id for a call or an instance. */
+  public int id() {
+    return ++ids;
+  }
+
+  public int selector(String name) {
+    return value(name, PlainTypes.SELECTOR);
+  }
+
+  public int value(String name, CType type) {
+    return add(name, type, type);
+  }
+
+  /** A pointer to so many elements that is never NULL, like {@code T name[count]} in C. */
+  public int array(String name, CType.Pointer pointer, int count) {
+    return add(
+        name, new CType.Array(pointer.pointee(), count), pointer.to(pointer.pointee(), count));
+  }
+
+  private int add(String name, CType declared, CType adjusted) {
+    boolean taken = parameters.stream().anyMatch(each -> each.name().equals(name));
+    parameters.add(
+        new FunctionInfo.Parameter(taken ? name + "_" + parameters.size() : name, declared));
+    passed.add(adjusted);
+    return parameters.size() - 1;
+  }
+
+  /** Adds a member for an expression to the result. Reports of changed behaviour show its name. */
+  public String member(String expression, CType type) {
+    String stem = CppNames.identifier(expression).replaceFirst("^_", "");
+    String name = stem;
+    for (int number = 2; results.containsKey(name); number++) {
+      name = stem + "_" + number;
+    }
+    results.put(name, type);
+    return name;
+  }
+
+  /** Lets tests compare the result of a call that prepares an object. */
+  void compare(CppCall call, CType result) {
+    earlier.put(
+        call.id(),
+        new CppEntry.View(member("earlier_" + call.callee(), result), CppEntry.View.WHOLE, "", 0));
+  }
+
+  public Map<Integer, CppEntry.View> earlier() {
+    return Map.copyOf(earlier);
+  }
+
+  /** Collects the ids of {@link IdleAssignments}. */
+  Set<Integer> idle() {
+    return idle;
+  }
+
+  /** Collects the ids of the preparing calls that return nothing. */
+  Set<Integer> procedures() {
+    return procedures;
+  }
+
+  public boolean hasRoom() {
+    return parameters.size() < ROOM && ids < mostIds;
+  }
+
+  boolean hasRoomForParts() {
+    return results.size() < mostIds;
+  }
+
+  /** Plans something, and takes its parameters back if that fails. */
+  <T> Optional<T> attempt(Supplier<Optional<T>> plan) {
+    int before = parameters.size();
+    Optional<T> planned = plan.get();
+    if (planned.isEmpty()) {
+      parameters.subList(before, parameters.size()).clear();
+      passed.subList(before, passed.size()).clear();
+    }
+    return planned;
+  }
+
+  CType typeOf(int parameter) {
+    return passed.get(parameter);
+  }
+
+  public List<FunctionInfo.Parameter> parameters() {
+    return List.copyOf(parameters);
+  }
+
+  /** The type of the entry of this name. */
+  public CType.Function type(String name) {
+    List<CType.Field> fields = new ArrayList<>();
+    long size = 0;
+    int alignment = 1;
+    for (Map.Entry<String, CType> each : results.entrySet()) {
+      CType type = each.getValue();
+      long offset = Math.ceilDiv(size, type.alignBytes()) * type.alignBytes();
+      fields.add(new CType.Field(each.getKey(), type, offset * Byte.SIZE, -1));
+      size = offset + type.sizeBytes();
+      alignment = Math.max(alignment, type.alignBytes());
+    }
+    CType.Record outcome = new CType.Record("__farkas_outcome_" + name, false);
+    outcome.complete(Math.ceilDiv(size, alignment) * alignment, alignment, fields);
+    return new CType.Function(outcome, List.copyOf(passed), false, true);
+  }
+}

@@ -1,0 +1,321 @@
+package org.farkas.frontend.clang.cpp.plan;
+
+import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.declared.CppClasses;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppArgument.Passing;
+import org.farkas.source.CppArgument.Recipe;
+import org.farkas.source.CppArgument.Use;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses the classes that an object of one entry may have, and how the object is passed. */
+@NullMarked
+public final class ObjectPlan {
+  private static final int MOST_DEPTH = 3;
+  private static final int MOST_CLASSES = 6;
+  private static final String RECEIVER = "object";
+  private static final String OVERLAPPING =
+      "an object of type %s that is null, or overlaps another input";
+
+  private static final String DERIVED = "an object of another class that is derived from %s";
+
+  private final CppFile file;
+  private final CppClasses classes;
+  private final EntrySignature signature;
+  private final ArgumentPlan arguments;
+  private final RecipePlan recipes;
+
+  /** The reason of the bound on an object's state. */
+  private final String longerHistory;
+
+  /** The classes of the objects so far; two of one class could be the same object. */
+  private final Set<String> planned = new HashSet<>();
+
+  private Optional<Instance> receiver = Optional.empty();
+
+  ObjectPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
+    this.file = file;
+    this.classes = file.classes();
+    this.signature = signature;
+    this.arguments = arguments;
+    this.longerHistory =
+        file.options().firstEdition()
+            ? "an object that a constructor and at most two public calls do not build"
+            : "an object state that none of the tried call sequences builds";
+    this.recipes = new RecipePlan(file, signature, arguments);
+  }
+
+  /** The object of a method. An abstract class gets its fake, which keeps the class's methods. */
+  public Optional<CppArgument> receiver(CXType type, Place place) {
+    int id = signature.id();
+    receiver =
+        recipes
+            .of(type, id, RECEIVER, "", place)
+            .or(() -> ofDerivedClass(type, id, place))
+            .map(
+                recipe ->
+                    own(
+                        id,
+                        type,
+                        recipe,
+                        !classes.isStateless(type) || !isDirect(recipe) || isDerived(recipe, type)
+                            ? longerHistory
+                            : classes.isClosed(type)
+                                ? ""
+                                : DERIVED.formatted(CppNames.unqualified(type))));
+    planned.add(CppNames.unqualified(type));
+    return receiver.map(CppArgument.class::cast);
+  }
+
+  private Optional<Recipe> ofDerivedClass(CXType type, int id, Place place) {
+    return classes.derived(type).stream()
+        .filter(each -> !file.options().firstEdition() && CppClasses.isUsers(each))
+        .limit(MOST_CLASSES)
+        .flatMap(
+            each -> signature.attempt(() -> recipes.of(each, id, RECEIVER, "", place)).stream())
+        .filter(recipe -> !recipe.fake())
+        .findFirst();
+  }
+
+  private static boolean isDerived(Recipe recipe, CXType type) {
+    return !recipe.fake() && !recipe.type().equals(CppNames.unqualified(type));
+  }
+
+  /** An object whose method returns another object that a test needs. */
+  public Optional<CppArgument> helper(CXType type, Place place) {
+    if (place.depth() > MOST_DEPTH) {
+      return Optional.empty();
+    }
+    int id = signature.id();
+    String own = CppNames.unqualified(type);
+    String name =
+        "the_"
+            + clang_getCursorSpelling(clang_getTypeDeclaration(type))
+                .getString()
+                .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
+                .toLowerCase(Locale.ROOT);
+    return recipes
+        .of(type, id, name, "", place)
+        .map(
+            recipe ->
+                new Instance(
+                    id,
+                    name,
+                    own,
+                    new Passing(own + " &", Use.OBJECT, "", false),
+                    signature.selector(place.prefix() + name),
+                    List.of(recipe),
+                    -1,
+                    longerHistory,
+                    List.of()));
+  }
+
+  /** The object that a constructor under test builds. */
+  Optional<CppArgument> constructed(CXType type, CXCursor constructor, List<CppArgument> values) {
+    return recipes
+        .only(type, constructor, values)
+        .map(recipe -> own(signature.id(), type, recipe, ""));
+  }
+
+  private Instance own(int id, CXType type, Recipe recipe, String beyond) {
+    String name = CppNames.unqualified(type);
+    return new Instance(
+        id,
+        RECEIVER,
+        name,
+        new Passing(name + " &", Use.OBJECT, "", false),
+        beyond.isEmpty() ? -1 : signature.selector(RECEIVER),
+        List.of(recipe),
+        -1,
+        beyond,
+        new ResultViews(file, signature, RECEIVER).of(type));
+  }
+
+  CppCall method(CXType type, CXCursor method, CppArgument object, List<CppArgument> values) {
+    return recipes.method(type, method, object, values);
+  }
+
+  /** A variable with a value of a library type, which the call may change or keep. */
+  CppArgument variable(CXType parameter, String name, CppArgument value, Place place) {
+    CXType target = CppTypes.target(parameter);
+    file.observers().add(target);
+    String type = CppTypes.text(target).orElse(CppNames.unqualified(target));
+    Passing passing = passing(parameter, "", isTested(parameter, place));
+    boolean alike = passing.use() == Use.OBJECT && CTypeReader.constant(target);
+    return new Instance(
+        signature.id(),
+        name,
+        type,
+        passing,
+        alike ? -1 : signature.selector(place.prefix() + name + "_object"),
+        List.of(holding(type, value)),
+        -1,
+        alike ? "" : OVERLAPPING.formatted(type),
+        views(parameter, name, place));
+  }
+
+  private Recipe holding(String type, CppArgument value) {
+    return new Recipe(
+        type, false, new CppArgument.Step(-1, List.of(arguments.value(value))), List.of());
+  }
+
+  /** An object of a class, or in a smart pointer; empty if none can be built. */
+  public Optional<CppArgument> argument(CXType parameter, String name, Place place) {
+    CXType target = CppTypes.target(parameter);
+    boolean owned = CppTypes.isOwner(target);
+    boolean pointer = parameter.kind() == CXType_Pointer;
+    CXType type = owned ? CppTypes.argument(target, 0) : target;
+    if ((!owned && !pointer && type.kind() != CXType_Record) || (owned && pointer)) {
+      return Optional.empty();
+    }
+    if (!file.options().firstEdition()
+        && type.kind() == CXType_Record
+        && !PlainTypes.accessible(type)) {
+      return Optional.empty(); // tests cannot name even a null pointer to it
+    }
+    int id = signature.id();
+    List<CXType> candidates = new ArrayList<>(List.of(type));
+    boolean copied = !owned && parameter.kind() == CXType_Record;
+    if (!copied && (classes.isPolymorphic(type) || classes.mayBeCastDown(type))) {
+      candidates.addAll(classes.derived(type));
+    }
+    List<Recipe> found = new ArrayList<>();
+    for (CXType each : candidates) {
+      // Only the unit and its object's constructor get a choice of classes.
+      int most = place.calls() > 0 ? MOST_CLASSES : 1;
+      if (place.depth() <= MOST_DEPTH
+          && (found.isEmpty() || (found.size() < most && signature.hasRoom()))) {
+        recipe(each, id, name, owned ? CppTypes.template(target) : "", place).ifPresent(found::add);
+      }
+    }
+    if (found.isEmpty() && (!(pointer || owned) || type.kind() == CXType_FunctionProto)) {
+      return Optional.empty();
+    }
+    String typeName = CppNames.unqualified(type);
+    Passing passing =
+        passing(
+            parameter,
+            owned ? CppNames.unqualified(target) : "",
+            owned || found.isEmpty() || isTested(parameter, place));
+    boolean complete =
+        planned.add(typeName)
+            && (copied || classes.isClosed(type))
+            && found.size() == candidates.size()
+            && found.stream().allMatch(this::isDirect)
+            && candidates.stream()
+                .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
+            && !CppTypes.template(target).equals("std::shared_ptr") // it may have other owners
+            && (!pointer || passing.nullable());
+    return Optional.of(
+        new Instance(
+            id,
+            name,
+            typeName,
+            passing,
+            signature.selector(place.prefix() + name),
+            found,
+            receiver
+                .filter(it -> it.type().equals(typeName) && place.depth() == 0)
+                .filter(_ -> !owned && passing.use() != Use.MOVED)
+                .map(Instance::id)
+                .orElse(-1),
+            complete ? "" : beyond(found, type),
+            owned || found.isEmpty() ? List.of() : views(parameter, name, place)));
+  }
+
+  /**
+   * Whether it only calls a constructor. Any other call may change variables, which a user could
+   * change again before the unit's call.
+   */
+  private boolean isDirect(Recipe recipe) {
+    return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR
+        && (file.options().firstEdition() || !hasHistory(recipe));
+  }
+
+  private boolean hasHistory(Recipe recipe) {
+    return recipe.preparation().stream()
+        .anyMatch(step -> CallHistory.of(step, signature::typeOf).isPresent());
+  }
+
+  private String beyond(List<Recipe> found, CXType type) {
+    String name = CppNames.unqualified(type);
+    if (found.isEmpty()) {
+      return "an object of type %s, which tests cannot build".formatted(name);
+    }
+    if (!CppClasses.isUsers(type) && isDirect(found.getFirst())) {
+      return "another value of type " + name;
+    }
+    boolean histories =
+        CppClasses.isUsers(type)
+            && file.types().read(type).isEmpty()
+            && !(classes.isStateless(type) && found.size() == 1);
+    if (classes.isClosed(type)) {
+      return histories ? longerHistory : OVERLAPPING.formatted(name);
+    }
+    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + longerHistory);
+  }
+
+  private Optional<Recipe> recipe(CXType type, int id, String name, String owner, Place place) {
+    if ((CppClasses.isUsers(type) || arguments.isReadable(type))
+        && file.types().read(type).isEmpty()) {
+      return recipes.of(type, id, name, owner, place);
+    }
+    Optional<CppArgument> value =
+        file.types().read(type).isPresent()
+            ? arguments.of(type, name + "_value", place)
+            : signature.attempt(() -> arguments.temporary(type, name + "_value", place));
+    return value
+        .map(each -> holding(CppNames.unqualified(type), each))
+        .or(() -> arguments.foreign(type, id, name, place));
+  }
+
+  /** Null is offered only to code that tests for it; elsewhere it would only yield false alarms. */
+  private static boolean isTested(CXType parameter, Place place) {
+    return parameter.kind() == CXType_Pointer
+        && place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
+  }
+
+  private static Passing passing(CXType parameter, String owner, boolean nullable) {
+    Use use =
+        switch (parameter.kind()) {
+          case CXType_Pointer -> Use.ADDRESS;
+          case CXType_LValueReference -> Use.OBJECT;
+          default -> Use.MOVED;
+        };
+    String type = CppNames.of(parameter) + (parameter.kind() == CXType_Record ? " &&" : "");
+    return new Passing(type, use, owner, nullable);
+  }
+
+  /** Tests compare the unit's own arguments, if it may change them. */
+  private List<CppEntry.View> views(CXType parameter, String name, Place place) {
+    CXType target = CppTypes.target(parameter);
+    boolean shared =
+        parameter.kind() == CXType_Pointer || parameter.kind() == CXType_LValueReference;
+    return place.depth() == 0 && shared && !CTypeReader.constant(target)
+        ? new ResultViews(file, signature, "final_" + name).of(target)
+        : List.of();
+  }
+}

@@ -1,0 +1,193 @@
+package org.farkas.frontend.clang.cpp.plan;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.declared.CppClasses;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.source.CType;
+import org.farkas.source.CppEntry.View;
+import org.jspecify.annotations.NullMarked;
+
+/** The parts of one value that tests compare. */
+@NullMarked
+final class ResultViews {
+  private static final int CHARACTERS = 64;
+  private static final int ELEMENTS = 16;
+  private static final int OTHER_ELEMENTS = 4;
+  private static final int MOST_DEPTH = 3;
+  private static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
+  private static final CType SIZE =
+      new CType.Int("unsigned int", 32, false, CType.IntKind.OTHER, 4);
+
+  /** A part, which exists if the member {@code guard} is empty or greater than {@code index}. */
+  private record Part(String pattern, String guard, int index, int depth) {
+    Part then(String suffix) {
+      return new Part(pattern + suffix, guard, index, depth + 1);
+    }
+
+    Part inner(String inner, String size, int position) {
+      return new Part(inner.formatted(pattern), size, position, depth + 1);
+    }
+  }
+
+  private final CppFile file;
+  private final EntrySignature signature;
+  private final String name;
+  private final List<View> views = new ArrayList<>();
+
+  ResultViews(CppFile file, EntrySignature signature, String name) {
+    this.name = name;
+    this.file = file;
+    this.signature = signature;
+  }
+
+  /** A view comes after the one that guards it. */
+  List<View> of(CXType type) {
+    add(CppTypes.referred(type), new Part(View.WHOLE, "", 0, 0));
+    return List.copyOf(views);
+  }
+
+  private String view(CType type, Part part) {
+    views.add(
+        new View(
+            signature.member(part.pattern().replace(View.WHOLE, name), type),
+            part.pattern(),
+            part.guard(),
+            part.index()));
+    return views.getLast().member();
+  }
+
+  private void add(CXType type, Part part) {
+    Optional<CType> plain = file.types().read(type);
+    if (plain.isPresent()) {
+      plain
+          .filter(each -> !(each instanceof CType.Array))
+          .filter(each -> part.depth() == 0 || !each.containsPointer())
+          .ifPresent(each -> view(each, part));
+    } else if (type.kind() == CXType_Pointer && part.depth() == 0) {
+      view(PlainTypes.BOOL, part.inner("(%s != nullptr)", "", 0));
+    } else if (part.depth() > MOST_DEPTH || (part.depth() > 0 && !signature.hasRoomForParts())) {
+      return;
+    } else if (CppTypes.text(type).isPresent()) {
+      view(
+          new CType.Array(CHAR, CHARACTERS), part.inner("%s", view(SIZE, part.then(".size()")), 0));
+    } else if (!file.options().firstEdition() && numbers(type, part)) {
+      return;
+    } else if (CppClasses.isUsers(type)) {
+      members(type, part);
+    } else {
+      library(type, part);
+    }
+  }
+
+  /** Adds the parts of a library type that consists of numbers. Returns whether it is one. */
+  private boolean numbers(CXType type, Part part) {
+    CXType first = CppTypes.argument(type, 0);
+    List<String> parts =
+        switch (CppTypes.template(type)) {
+          case "std::complex" -> List.of(".real()", ".imag()");
+          case "Eigen::Quaternion" -> List.of(".w()", ".x()", ".y()", ".z()");
+          default -> EigenPlan.dimensions(type).map(ResultViews::coefficients).orElse(List.of());
+        };
+    parts.forEach(each -> add(first, part.then(each)));
+    if (CppTypes.template(type).equals("std::chrono::time_point")) {
+      add(CppTypes.argument(type, 1), part.then(".time_since_epoch()"));
+    } else if (CppNames.unqualified(type).matches("(std|boost::system)::error_code")) {
+      view(LibraryValuePlan.INT, part.then(".value()"));
+    } else if (CppNames.unqualified(type).matches("std::bitset<([1-5]?\\d|6[0-4])(UL?)?>")) {
+      view(LibraryValuePlan.BITS, part.then(".to_ullong()"));
+    } else if (EigenPlan.dimensions(type).filter(it -> it.contains(-1)).isPresent()) {
+      String size = view(LibraryValuePlan.INT, part.then(".size()"));
+      String array = EigenPlan.dimensions(type).orElseThrow().contains(1) ? "%s" : "%s.data()";
+      for (int i = 0; i < (part.depth() == 0 ? ELEMENTS : OTHER_ELEMENTS); i++) {
+        add(first, part.inner(array + "[" + i + "]", size, i));
+      }
+    } else {
+      return !parts.isEmpty();
+    }
+    return true;
+  }
+
+  /** The subscripts of the first coefficients of a matrix with fixed dimensions. */
+  private static List<String> coefficients(List<Integer> dimensions) {
+    int columns = dimensions.contains(1) ? 1 : dimensions.getLast();
+    return IntStream.range(
+            0,
+            dimensions.contains(-1)
+                ? 0
+                : Math.min(ELEMENTS, dimensions.getFirst() * dimensions.getLast()))
+        .mapToObj(
+            i ->
+                columns == 1 ? "[%d]".formatted(i) : "(%d, %d)".formatted(i / columns, i % columns))
+        .toList();
+  }
+
+  private void library(CXType type, Part part) {
+    switch (CppTypes.template(type)) {
+      case "std::optional" ->
+          add(
+              CppTypes.argument(type, 0),
+              part.inner("(*%s)", view(PlainTypes.BOOL, part.then(".has_value()")), 0));
+      case "std::unique_ptr" ->
+          add(
+              CppTypes.argument(type, 0),
+              part.inner(
+                  "(*%s)",
+                  view(PlainTypes.BOOL, part.inner("(%s != nullptr)", part.guard(), part.index())),
+                  0));
+      case "std::pair" -> {
+        add(CppTypes.argument(type, 0), part.then(".first"));
+        add(CppTypes.argument(type, 1), part.then(".second"));
+      }
+      case "std::chrono::duration" -> add(CppTypes.argument(type, 0), part.then(".count()"));
+      case "std::vector", "std::array", "std::span" -> {
+        CXType element = CppTypes.argument(type, 0);
+        String size = view(SIZE, part.then(".size()"));
+        boolean many = part.depth() == 0 && file.types().number(element).isPresent();
+        int count =
+            Math.min(many ? ELEMENTS : OTHER_ELEMENTS, CppTypes.extent(type).orElse(ELEMENTS));
+        for (int i = 0; i < count; i++) {
+          add(element, part.inner("%s[" + i + "]", size, i));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** The public members, and the methods that only return a member. */
+  private void members(CXType type, Part part) {
+    for (AstNode field : file.classes().visible(type, CXCursor_FieldDecl)) {
+      if (!field.spelling().isEmpty()
+          && clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
+        add(CppTypes.within(type, CppTypes.of(field.cursor())), part.then("." + field.spelling()));
+      }
+    }
+    Set<String> names = new HashSet<>();
+    for (AstNode method : file.classes().methods(type)) {
+      CXType result = CppTypes.within(type, CppTypes.result(method.cursor()));
+      if (CppClasses.isGetter(method)
+          && (clang_CXXMethod_isConst(method.cursor()) != 0
+              || (part.depth() == 0 && !CTypeReader.constant(type)))
+          && clang_CXXMethod_isVirtual(method.cursor()) == 0
+          && names.add(method.spelling())) {
+        add(CppTypes.referred(result), part.then(".%s()".formatted(method.spelling())));
+      }
+    }
+  }
+}

@@ -1,0 +1,269 @@
+package org.farkas.frontend.clang.cpp.stubs;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXFinalAttr;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
+import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
+import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.declared.CppClasses;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the C++ that builds an object of one of the user's classes for {@link StubValues}. */
+@NullMarked
+public final class StubInstances {
+  private static final Pattern SETTER = Pattern.compile("(?i)set_?(\\w+)");
+
+  private final StubPlan plan;
+  private final StubContext file;
+  private final CppClasses classes;
+  private final StubValues values;
+  private final String scope;
+
+  /** The classes whose constructor arguments are being made; they are no arguments of these. */
+  private final Set<String> building = new HashSet<>();
+
+  /**
+   * How an object is built.
+   *
+   * @param type its class, or the fake of that
+   */
+  public record Construction(String type, List<String> arguments) {
+    String initialiser() {
+      return arguments.isEmpty() ? "{}" : "(%s)".formatted(String.join(", ", arguments));
+    }
+  }
+
+  StubInstances(StubPlan plan, StubValues values, String scope) {
+    this.plan = plan;
+    this.file = plan.context();
+    this.classes = file.classes();
+    this.values = values;
+    this.scope = scope;
+  }
+
+  /** Statements that return an object. */
+  public Optional<String> value(CXType type, String name) {
+    return direct(type, name)
+        .map(
+            made -> {
+              String members = assignments(type, "object.", name);
+              return members.isEmpty()
+                  ? "return %s%s;".formatted(made.type(), made.initialiser())
+                  : "%s object%s; %sreturn object;"
+                      .formatted(made.type(), made.initialiser(), members);
+            });
+  }
+
+  /**
+   * Statements that declare a static {@code object}.
+   *
+   * @param once whether only the first call sets its members
+   */
+  public Optional<String> shared(CXType type, String name, boolean once) {
+    return construction(type, name)
+        .map(
+            made -> {
+              boolean fake = !made.type().equals(CppNames.unqualified(type));
+              String members = assignments(type, "object.", name);
+              return (isScope(type) || classes.isDestructible(type, fake)
+                      ? "static %s object%s; "
+                      : "static %1$s &object = *new %1$s%2$s; ")
+                  .formatted(made.type(), made.initialiser())
+                  .concat(
+                      once && !members.isEmpty()
+                          ? "static bool set; if (!set) { set = true; %s}".formatted(members)
+                          : members)
+                  .strip();
+            });
+  }
+
+  /** Statements that declare {@code object} as a pointer to a new object. */
+  Optional<String> allocated(CXType type, String name) {
+    return construction(type, name)
+        .map(
+            made ->
+                "%1$s *object = new %1$s%2$s; %3$s"
+                    .formatted(made.type(), made.initialiser(), assignments(type, "object->", name))
+                    .strip());
+  }
+
+  /** An object of the class, or of its fake if only a derived class can build one. */
+  private Optional<Construction> construction(CXType type, String name) {
+    return direct(type, name)
+        .or(
+            () ->
+                arguments(type, name, true)
+                    .filter(_ -> classes.own(type, CXCursor_CXXFinalAttr).isEmpty())
+                    .filter(_ -> classes.isDestructible(type, true) && plan.canFake(type))
+                    .map(
+                        arguments -> {
+                          String fake = plan.fake(type);
+                          values.needs().add(fake);
+                          return new Construction(fake, arguments);
+                        }));
+  }
+
+  /** An object of exactly this class. */
+  public Optional<Construction> direct(CXType type, String name) {
+    return CppClasses.isAbstract(type)
+        ? Optional.empty()
+        : arguments(type, name, false).map(it -> new Construction(CppNames.unqualified(type), it));
+  }
+
+  private boolean isScope(CXType type) {
+    return CppNames.unqualified(type).equals(scope);
+  }
+
+  /** The constructors that a stub may call, except those that need an object of the class. */
+  public List<AstNode> constructors(CXType type, boolean derived) {
+    String own = CppNames.unqualified(type);
+    return classes.constructors(type).stream()
+        .filter(CppClasses::isAvailable)
+        .filter(each -> isScope(type) || CppClasses.isCallable(each, derived))
+        .filter(each -> clang_CXXConstructor_isCopyConstructor(each.cursor()) == 0)
+        .filter(each -> clang_CXXConstructor_isMoveConstructor(each.cursor()) == 0)
+        .filter(
+            each ->
+                parameters(type, each).stream()
+                    .noneMatch(it -> CppNames.unqualified(CppTypes.referred(it)).equals(own)))
+        .sorted(Comparator.comparingInt(this::required))
+        .toList();
+  }
+
+  public static List<CXType> parameters(CXType type, AstNode constructor) {
+    return CppTypes.parameters(CppTypes.of(constructor.cursor())).stream()
+        .map(each -> CppTypes.within(type, each))
+        .toList();
+  }
+
+  /** The number of parameters without a default value. */
+  int required(AstNode function) {
+    return (int)
+        function.written().children().stream()
+            .filter(each -> each.kind() == CXCursor_ParmDecl)
+            .takeWhile(each -> !file.hasInitialiser(each))
+            .count();
+  }
+
+  /** The arguments of a constructor: the one that takes most planned values, or the shortest. */
+  public Optional<List<String>> arguments(CXType type, String name, boolean derived) {
+    if (classes.constructors(type).isEmpty()) {
+      return Optional.of(List.of());
+    }
+    String own = CppNames.unqualified(type);
+    if (!building.add(own)) {
+      return Optional.empty();
+    }
+    List<AstNode> candidates = constructors(type, derived);
+    Optional<List<String>> found =
+        candidates.stream()
+            .filter(each -> values.source().isPresent() && takesValues(type, each))
+            .max(Comparator.comparingInt(each -> parameters(type, each).size()))
+            .flatMap(each -> arguments(type, each, parameters(type, each).size(), name));
+    for (AstNode each : candidates) {
+      found = found.or(() -> arguments(type, each, required(each), name));
+    }
+    building.remove(own);
+    return found;
+  }
+
+  private boolean takesValues(CXType type, AstNode constructor) {
+    return classes.showsState(type, file.usedFields())
+        && parameters(type, constructor).stream()
+            .map(CppTypes::referred)
+            .allMatch(it -> file.types().number(it).isPresent() || CppTypes.text(it).isPresent());
+  }
+
+  private Optional<List<String>> arguments(
+      CXType type, AstNode constructor, int count, String name) {
+    List<String> all = new ArrayList<>();
+    for (CXType each : parameters(type, constructor).subList(0, count)) {
+      String parameter = CppNames.parameterName(constructor.cursor(), all.size());
+      Optional<String> value = argument(type, each, joined(name, parameter));
+      if (value.isEmpty()) {
+        return Optional.empty();
+      }
+      all.add(value.get());
+    }
+    return Optional.of(all);
+  }
+
+  /** A temporary will do for a constant reference unless the class can keep it. */
+  public Optional<String> argument(CXType owner, CXType type, String name) {
+    CXType target = CppTypes.referred(type);
+    boolean kept =
+        classes.hierarchy(owner).stream()
+            .flatMap(each -> classes.own(each, CXCursor_FieldDecl).stream())
+            .map(each -> CppTypes.of(each.cursor()))
+            .anyMatch(
+                it ->
+                    (CppTypes.isReference(it) || it.kind() == CXType_Pointer)
+                        && CppNames.unqualified(CppTypes.target(it))
+                            .equals(CppNames.unqualified(target)));
+    boolean temporary =
+        type.kind() == CXType_RValueReference || (CTypeReader.constant(target) && !kept);
+    if (CppNames.unqualified(type).equals("const char *")) {
+      return Optional.of("static_cast<const char *>(\"\")");
+    }
+    return (temporary ? values.expression(target, name) : Optional.<String>empty())
+        .or(() -> values.expression(type, name));
+  }
+
+  /**
+   * The statements that set what the file reads of an object, through public members and setters.
+   *
+   * @param object its expression with a dot or an arrow
+   */
+  public String assignments(CXType type, String object, String name) {
+    StringBuilder out = new StringBuilder();
+    for (AstNode field : classes.visible(type, CXCursor_FieldDecl)) {
+      CXType own = CppTypes.within(type, CppTypes.of(field.cursor()));
+      if (file.seen().uses(field) && !pointsTo(own, type)) {
+        out.append(
+            values.assignment(own, object + field.spelling(), joined(name, field.spelling())));
+      }
+    }
+    for (AstNode method : classes.methods(type)) {
+      Matcher setter = SETTER.matcher(method.spelling());
+      List<CXType> parameters = parameters(type, method);
+      if (setter.matches()
+          && values.source().isPresent()
+          && file.seen().callsGetter(setter.group(1))
+          && method.definition().isPresent()
+          && parameters.size() == 1
+          && file.types().number(parameters.getFirst()).isPresent()) {
+        values
+            .expression(parameters.getFirst(), joined(name, setter.group(1)))
+            .ifPresent(it -> out.append("%s%s(%s); ".formatted(object, method.spelling(), it)));
+      }
+    }
+    return out.toString();
+  }
+
+  /** Whether a member links an object to others of its class. */
+  static boolean pointsTo(CXType member, CXType owner) {
+    CXType target =
+        CppTypes.isOwner(member) ? CppTypes.argument(member, 0) : CppTypes.target(member);
+    return CppNames.unqualified(target).equals(CppNames.unqualified(owner));
+  }
+
+  private static String joined(String outer, String inner) {
+    return outer.equals(StubResults.RESULT) ? inner : outer + "_" + inner;
+  }
+}

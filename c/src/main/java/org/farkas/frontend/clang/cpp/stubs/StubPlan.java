@@ -1,0 +1,373 @@
+package org.farkas.frontend.clang.cpp.stubs;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getCursorType;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+
+import java.lang.foreign.Linker;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.base.ContentHash;
+import org.farkas.exec.library.LibraryModels;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.cpp.declared.CppClasses;
+import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.source.CType;
+import org.farkas.source.CppDoubles;
+import org.farkas.source.CppMock;
+import org.farkas.source.CppStub;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Makes the {@link CppStub stubs} of a file: for functions without a body, for the pure virtual
+ * methods of fakes, and for callbacks. All are inline, so the program gets only those that it uses.
+ */
+@NullMarked
+public final class StubPlan {
+  private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
+  private static final int HASH_DIGITS = 6;
+
+  private final StubContext file;
+  private final PlainTypes types;
+  private final CppClasses classes;
+  private final Map<String, Integer> mentions = new HashMap<>();
+  private final Map<String, Set<String>> namesakes = new HashMap<>();
+  private final Set<String> names = new HashSet<>();
+  private final Map<String, String> fakes = new HashMap<>();
+  private final Map<String, CppStub> callbacks = new HashMap<>();
+  private final Map<String, String> declarations = new LinkedHashMap<>();
+  private final Map<String, CppMock> mocks = new HashMap<>();
+  private final Map<String, List<Variant>> stubs = new LinkedHashMap<>();
+
+  /**
+   * One definition of a stub.
+   *
+   * @param ofC the stub of C that it calls
+   * @param needs the declarations that it names
+   */
+  public record Variant(CppStub stub, FunctionInfo ofC, Set<String> needs) {}
+
+  public StubPlan(StubContext file) {
+    this.file = file;
+    this.types = file.types();
+    this.classes = file.classes();
+    IDENTIFIER
+        .matcher(file.text())
+        .results()
+        .forEach(each -> mentions.merge(each.group(), 1, Integer::sum));
+  }
+
+  public StubContext context() {
+    return file;
+  }
+
+  /** By symbol, the variants of each stub. The first one that compiles is used. */
+  public Map<String, List<Variant>> variants() {
+    return stubs;
+  }
+
+  /** Of fakes, callbacks and other types that stubs need, by name. */
+  public Map<String, String> declarations() {
+    return declarations;
+  }
+
+  /** By the names of the fakes that they can replace. */
+  public Map<String, CppMock> mocks() {
+    return mocks;
+  }
+
+  /** Whether anything but its declaration may name it. */
+  public boolean isMentioned(AstNode declaration) {
+    return mentions.getOrDefault(declaration.spelling(), 2) > 1 || file.linked().needs(declaration);
+  }
+
+  /** Adds the functions that the file declares, and that no file of the program defines. */
+  public void declare(TranslationUnit unit, CppDeclarations own) {
+    for (AstNode each : own.classes()) {
+      namesakes
+          .computeIfAbsent(each.spelling(), _ -> new HashSet<>())
+          .add(CppNames.qualified(each.cursor()));
+    }
+    List<AstNode> functions = new ArrayList<>(own.undefined());
+    if (!file.options().firstEdition()) {
+      functions.addAll(MissingFunctions.specialisations(unit));
+      functions.addAll(file.seen().missing().ofLibraries(classes));
+    }
+    functions.stream().filter(each -> !file.linked().defines(each)).forEach(this::declared);
+  }
+
+  /** Adds one of them. The C library keeps its own. */
+  void declared(AstNode function) {
+    CXCursor cursor = function.cursor();
+    String symbol = CppDeclarations.symbol(function);
+    boolean library =
+        !symbol.isEmpty()
+            && (LibraryModels.treatment(symbol) != LibraryModels.Treatment.STUB
+                || Linker.nativeLinker().defaultLookup().find(symbol).isPresent());
+    StubShape shape = StubShape.of(CppNames.qualified(cursor), function);
+    boolean implicit =
+        clang_CXXMethod_isVirtual(cursor) != 0
+            || (shape.isFactory() && !file.options().firstEdition());
+    if (!library
+        && !function.spelling().matches("main|operator (new|delete).*")
+        && (isMentioned(function) || implicit)) {
+      add(shape, "");
+    }
+  }
+
+  /** Whether the types of its pure virtual methods are known. */
+  boolean canFake(CXType type) {
+    return classes.pureMethods(type).stream()
+        .noneMatch(each -> CppTypes.isDependent(CppTypes.of(each.cursor())));
+  }
+
+  /**
+   * The name of a derived class with public constructors, which implements the pure virtual methods
+   * with stubs. It does not depend on which other fakes there are.
+   */
+  public String fake(CXType type) {
+    String base = CppNames.unqualified(type);
+    String known = fakes.get(base);
+    if (known != null) {
+      return known;
+    }
+    String simple = clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString();
+    boolean unique = namesakes.getOrDefault(simple, Set.of()).equals(Set.of(base));
+    String stem = unique || file.options().firstEdition() ? simple : simple + "_" + hash(base);
+    String name = fresh((CppClasses.isAbstract(type) ? "Fake" : "Testable") + stem);
+    fakes.put(base, name);
+    FakeText text = new FakeText(base, !classes.constructors(type).isEmpty());
+    for (AstNode method : classes.pureMethods(type)) {
+      CppStub stub = add(StubShape.of(name + "::" + method.spelling(), method), name);
+      text.add(stub, StubShape.of(method.spelling(), method));
+    }
+    declarations.put(name, text.fake(name));
+    text.mock(fresh("Mock" + stem)).ifPresent(mock -> mocks.put(name, mock));
+    return name;
+  }
+
+  /** The function that stands for all callbacks of a type. */
+  public CppStub callback(CXType type) {
+    String key = CppNames.of(type);
+    CppStub stub = callbacks.get(key);
+    if (stub == null) {
+      String name = fresh("fake_callback" + (file.options().firstEdition() ? "" : "_" + hash(key)));
+      declarations.put(name, "");
+      stub = add(new StubShape(name, type, Optional.empty()), name);
+      callbacks.put(key, stub);
+    }
+    return stub;
+  }
+
+  private static String hash(String type) {
+    return new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
+  }
+
+  /** An identifier that the file does not use. */
+  public String fresh(String stem) {
+    String name = stem;
+    for (int number = 2; mentions.containsKey(name); number++) {
+      name = stem + number;
+    }
+    mentions.put(name, 1);
+    return name;
+  }
+
+  private CppStub add(StubShape shape, String owner) {
+    String stem = CppNames.identifier(shape.name());
+    String name = stem;
+    for (int number = 2; !names.add(name); number++) {
+      name = stem + "_" + number;
+    }
+    StubResults results = new StubResults(this, shape);
+    List<StubResults.Outcome> outcomes = new ArrayList<>(List.of(results.simple()));
+    Set<String> completed = Set.of();
+    if (shape.neverReturns(file.text())) {
+      StubResults.Outcome simple = outcomes.removeFirst();
+      String ending = StubResults.SKIPPED + "farkas_exit(0);";
+      outcomes.add(
+          new StubResults.Outcome(simple.type(), simple.spelling(), ending, simple.complete()));
+    } else if (!file.options().firstEdition()) {
+      outcomes.addFirst(results.withObjects(name));
+      completed = IncompleteClasses.define(shape, classes, declarations);
+    }
+    List<Variant> variants = variants(name, shape, owner, outcomes, completed);
+    stubs.put(variants.getFirst().stub().symbol(), variants);
+    return variants.getFirst().stub();
+  }
+
+  private List<Variant> variants(
+      String name,
+      StubShape shape,
+      String owner,
+      List<StubResults.Outcome> outcomes,
+      Set<String> completed) {
+    List<CXType> declared = shape.parameters();
+    List<CppStub.Passed> passed = new ArrayList<>();
+    List<CppStub.Part> parts = new ArrayList<>();
+    List<FunctionInfo.Parameter> parameters = new ArrayList<>();
+    boolean throwing = file.caught().isPresent() && !shape.isNoexcept();
+    boolean incomplete =
+        shape.isVariadic()
+            || throwing
+            || (file.seen().seesUnwinding() && !shape.isNoexcept() && !shape.isOfC())
+            || (owner.isEmpty() && changesObject(shape))
+            || shape.declaration().filter(MissingFunctions::isOfLibrary).isPresent();
+    for (int i = 0; i < declared.size(); i++) {
+      if (pass(shape, i, passed, parameters)) {
+        parts.addAll(StubArguments.pointedTo(passed.getLast()));
+      } else {
+        incomplete |= !isInert(declared.get(i));
+        parts.addAll(new StubArguments(types, classes).parts(declared.get(i), i));
+      }
+    }
+    // What noexcept(…) evaluates to is unknown, so the stub must not throw.
+    boolean throwsCaught =
+        throwing && shape.conditionalExceptions().filter(it -> !it.contains("(false)")).isEmpty();
+    Map<CppStub, Variant> variants = new LinkedHashMap<>();
+    for (StubResults.Outcome outcome : outcomes) {
+      CppStub stub =
+          new CppStub(
+              name,
+              shape.declaration().map(each -> CppNames.signature(each.cursor())).orElse("callback"),
+              owner,
+              shape.definition(
+                      owner.isEmpty()
+                          && shape.declaration().filter(file.linked()::needs).isPresent())
+                  + outcome.initialisers(),
+              declared.size(),
+              passed,
+              parts,
+              outcome.spelling(),
+              outcome.ending(),
+              throwsCaught ? file.caught().orElseThrow() : List.of(),
+              incomplete || !outcome.complete() || guessesMembers(shape));
+      CType.Function type =
+          new CType.Function(
+              outcome.type(), passed.stream().map(CppStub.Passed::type).toList(), false, true);
+      Set<String> needs = new HashSet<>(completed);
+      needs.addAll(outcome.needs());
+      shape
+          .declaration()
+          .filter(each -> owner.isEmpty() && clang_CXXMethod_isVirtual(each.cursor()) != 0)
+          .ifPresent(_ -> needs.add(CppDoubles.VIRTUAL));
+      variants.putIfAbsent(
+          stub, new Variant(stub, StubText.ofC(stub.symbol(), type, parameters), needs));
+    }
+    return List.copyOf(variants.values());
+  }
+
+  /**
+   * Whether the file could notice what a constructor gives to bases and members without naming
+   * them: through their constructors, or through a defaulted comparison.
+   */
+  private boolean guessesMembers(StubShape shape) {
+    if (!shape.is(CXCursor_Constructor) || file.options().firstEdition()) {
+      return false;
+    }
+    return classes.hierarchy(shape.owner().orElseThrow()).stream()
+        .flatMap(
+            each ->
+                Stream.of(
+                        CXCursor_FieldDecl,
+                        CXCursor_CXXBaseSpecifier,
+                        CXCursor_CXXMethod,
+                        CXCursor_FriendDecl)
+                    .flatMap(kind -> classes.own(each, kind).stream()))
+        .anyMatch(each -> hasConstructors(each) || isDefaultedComparison(each));
+  }
+
+  private boolean hasConstructors(AstNode part) {
+    CXType type = CppTypes.referred(CppTypes.of(part.cursor()));
+    return CppClasses.isUsers(type) && !classes.constructors(type).isEmpty();
+  }
+
+  private static boolean isDefaultedComparison(AstNode member) {
+    return member.kind() == CXCursor_FriendDecl
+        ? member.children().stream().anyMatch(it -> it.spelling().matches("operator(==|<=>)"))
+        : member.spelling().matches("operator(==|<=>)")
+            && clang_CXXMethod_isDefaulted(member.cursor()) != 0;
+  }
+
+  static boolean isResult(CType type) {
+    return !(type instanceof CType.Array);
+  }
+
+  /** Hands a parameter on to the stub of C, if it is a number, or points to something plain. */
+  private boolean pass(
+      StubShape shape, int index, List<CppStub.Passed> passed, List<FunctionInfo.Parameter> named) {
+    CXType type = shape.parameters().get(index);
+    CXType referred = CppTypes.referred(type);
+    boolean written = CppTypes.isReference(type) && !CTypeReader.constant(referred);
+    Optional<CType> plain =
+        types
+            .read(referred)
+            .filter(each -> isResult(each) && (written || !(each instanceof CType.Record)));
+    if (plain.isEmpty() || (StubShape.isArgumentList(type) && !file.options().firstEdition())) {
+      return false;
+    }
+    CType own = written ? types.pointerTo(referred) : plain.get();
+    CType declared =
+        written
+            ? new CType.Array(plain.get(), 1)
+            : shape
+                .declaration()
+                .map(each -> clang_getCursorType(clang_Cursor_getArgument(each.cursor(), index)))
+                .flatMap(types::read)
+                .filter(CType.Array.class::isInstance)
+                .orElse(own);
+    if (declared instanceof CType.Array array && own instanceof CType.Pointer pointer) {
+      own = pointer.to(pointer.pointee(), array.count());
+    }
+    passed.add(new CppStub.Passed(index, written, own));
+    named.add(new FunctionInfo.Parameter(shape.parameterName(index), declared));
+    return true;
+  }
+
+  /** Whether a real function could neither change the program nor call it through an argument. */
+  private boolean isInert(CXType type) {
+    CXType target = CppTypes.target(type);
+    boolean readOnly = type.kind() == CXType_Record || CTypeReader.constant(target);
+    return PlainTypes.isHandle(target)
+        || (readOnly
+            && (CppTypes.text(target).isPresent()
+                || types.read(target).filter(each -> !each.containsPointer()).isPresent()));
+  }
+
+  /** Whether the real method could change its object visibly, or call its virtual methods. */
+  private boolean changesObject(StubShape shape) {
+    return shape
+        .receiver()
+        .filter(
+            owner ->
+                classes.showsState(owner, file.usedFields())
+                    || (classes.isPolymorphic(owner) && !shape.is(CXCursor_Destructor)))
+        .isPresent();
+  }
+}

@@ -1,0 +1,87 @@
+package org.farkas.frontend.clang.cpp.stubs;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
+import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.frontend.clang.cpp.text.EntryText;
+import org.farkas.source.CType;
+import org.farkas.source.CppDoubles;
+import org.farkas.source.CppStub;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the {@link CppDoubles} for the instrumented text. */
+@NullMarked
+public final class StubText {
+  /** Line markers give each definition a file of its own, so that an error names it. */
+  public static final String MARKER = "farkas-double/";
+
+  private StubText() {}
+
+  public static String of(CppDoubles doubles, List<StubPlan.Variant> stubs) {
+    StringBuilder out = new StringBuilder(choice("__farkas_beyond", CppStub.BEYOND));
+    Stream.of(doubles.declarations(), doubles.variables())
+        .forEach(all -> all.forEach((name, text) -> out.append(marker(name)).append(text)));
+    for (StubPlan.Variant each : stubs) {
+      out.append(marker(each.stub().symbol())).append(definition(each.stub(), each.ofC().type()));
+    }
+    return out.toString();
+  }
+
+  /** The description of a stub of C that only makes a choice. */
+  public static FunctionInfo choice(String symbol) {
+    return ofC(symbol, new CType.Function(PlainTypes.SELECTOR, List.of(), false, true), List.of());
+  }
+
+  /** The description of a stub of C. */
+  public static FunctionInfo ofC(
+      String symbol, CType.Function type, List<FunctionInfo.Parameter> parameters) {
+    return new FunctionInfo(
+        symbol, type, parameters, false, false, false, false, SourceSpan.UNKNOWN);
+  }
+
+  private static String choice(String identifier, String symbol) {
+    return "unsigned char %s() noexcept __asm__(\"%s\");\n".formatted(identifier, symbol);
+  }
+
+  private static String marker(String name) {
+    return "# 1 \"%s%s\"\n".formatted(MARKER, name);
+  }
+
+  private static String definition(CppStub stub, CType.Function type) {
+    String name = "__farkas_stub_of_" + stub.name();
+    StringBuilder out = new StringBuilder();
+    out.append(
+        "%s %s(%s) noexcept __asm__(\"%s\");\n"
+            .formatted(
+                EntryText.abi(type.result()),
+                name,
+                type.parameters().stream().map(EntryText::abi).collect(Collectors.joining(", ")),
+                stub.symbol()));
+    StringBuilder body = new StringBuilder();
+    if (stub.incomplete()) {
+      // A function without source or model ends the path, and may call back and throw.
+      out.append(
+          "void %s_real() __asm__(%s);\n"
+              .formatted(name, EntryText.quoted("the real " + stub.signature())));
+      body.append(
+          "if (__farkas_beyond() == %d) FARKAS_REAL(%s_real)\n".formatted(EntryText.BEYOND, name));
+    }
+    String arguments =
+        stub.passed().stream()
+            .map(each -> "(%s)%s".formatted(EntryText.abi(each.type()), each.expression()))
+            .collect(Collectors.joining(", "));
+    String call = "((%s)%s(%s))".formatted(stub.resultType(), name, arguments);
+    if (!stub.exceptions().isEmpty()) {
+      out.append(choice(name + "_throws", stub.throwing()));
+      body.append("switch (%s_throws()) {".formatted(name));
+      for (int i = 0; i < stub.exceptions().size(); i++) {
+        body.append(" case %d: %s; throw %s;".formatted(i + 1, call, stub.exceptions().get(i)));
+      }
+      body.append(" }\n");
+    }
+    return out.append("%s {\n%s%s }\n".formatted(stub.head(), body, stub.ending(call))).toString();
+  }
+}

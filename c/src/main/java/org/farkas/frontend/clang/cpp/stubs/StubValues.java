@@ -1,0 +1,295 @@
+package org.farkas.frontend.clang.cpp.stubs;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_EnumConstantDecl;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
+import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
+import static org.bytedeco.llvm.global.clang.CXType_NullPtr;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getEnumConstantDeclValue;
+import static org.bytedeco.llvm.global.clang.clang_getNumElements;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.declared.CppClasses;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Writes the C++ that makes a value of any type inside one stub, or for one variable. The value is
+ * built from {@link PlannedValues} if there are any, else from zeros. A stub that uses this is
+ * incomplete, so no proof depends on these choices.
+ */
+@NullMarked
+public final class StubValues {
+  private static final int MOST_DEPTH = 4;
+  private static final int MOST_ELEMENTS = 8;
+  private static final Pattern ONLY_RETURN = Pattern.compile("return ([^;]*);");
+
+  private final StubContext file;
+  private final StubPlan plan;
+  private final Optional<PlannedValues> planned;
+  private final StubInstances objects;
+  private final Set<String> needs = new LinkedHashSet<>();
+  private boolean alwaysNullable;
+  private int depth;
+
+  /**
+   * Starts one definition.
+   *
+   * @param scope the class whose private members it may use
+   */
+  public StubValues(StubPlan plan, Optional<CXType> scope, Optional<PlannedValues> planned) {
+    this.file = plan.context();
+    this.plan = plan;
+    this.planned = planned;
+    this.objects = new StubInstances(plan, this, scope.map(CppNames::unqualified).orElse(""));
+  }
+
+  public StubInstances objects() {
+    return objects;
+  }
+
+  /** The fakes and callbacks that the text so far names. */
+  public Set<String> needs() {
+    return needs;
+  }
+
+  /** Where further values come from, if there is room for them. */
+  public Optional<PlannedValues> source() {
+    return planned.filter(each -> each.hasRoom() && depth < MOST_DEPTH);
+  }
+
+  /** Makes pointers null unless a test plans otherwise; constructors could else recurse forever. */
+  void preferNull() {
+    alwaysNullable = true;
+  }
+
+  /** An expression of exactly this type; empty if there is none. */
+  public Optional<String> expression(CXType type, String name) {
+    return expression(type, () -> statements(type, name));
+  }
+
+  private Optional<String> expression(CXType type, Supplier<Optional<String>> statements) {
+    depth++;
+    Optional<String> body = depth > 2 * MOST_DEPTH ? Optional.empty() : statements.get();
+    depth--;
+    return body.map(
+        text -> {
+          Matcher single = ONLY_RETURN.matcher(text);
+          return single.matches()
+              ? single.group(1)
+              : "[%s]() -> %s { %s }()"
+                  .formatted(planned.isPresent() ? "&" : "", CppNames.of(type), text);
+        });
+  }
+
+  /** The same for a raw or smart pointer that is not null, if an object can be built. */
+  public Optional<String> nonNull(CXType type, String name) {
+    boolean raw = type.kind() == CXType_Pointer && file.types().read(type).isEmpty();
+    return raw || CppTypes.isOwner(type)
+        ? expression(type, () -> pointee(type, name, false)).or(() -> expression(type, name))
+        : expression(type, name);
+  }
+
+  /** Statements that return a value of this type. */
+  Optional<String> statements(CXType type, String name) {
+    if (CppTypes.isDependent(type)) {
+      return Optional.empty();
+    }
+    if (CppTypes.isReference(type)) {
+      return reference(type, name);
+    }
+    Optional<CType> plain = file.types().read(type).filter(StubPlan::isResult);
+    if (plain.isPresent() && source().isPresent()) {
+      return returning(source().get().add(name, plain.get(), declarable(type)));
+    }
+    if (type.kind() == CXType_Pointer || CppTypes.isOwner(type)) {
+      return pointer(type, name, false);
+    }
+    if (type.kind() != CXType_Record) {
+      return returning(source().flatMap(it -> enumerator(type, name, it)).orElse(zero(type)));
+    }
+    return source()
+        .flatMap(from -> new StubLibraryValues(this, file, from, type, name).statements())
+        .or(
+            () ->
+                CppClasses.isUsers(type) && plain.isEmpty()
+                    ? objects.value(type, name)
+                    : returning(zero(type)));
+  }
+
+  /** Tests cannot name a private enumeration, so they plan the number of an enumerator. */
+  private Optional<String> enumerator(CXType type, String name, PlannedValues from) {
+    if (type.kind() != CXType_Enum) {
+      return Optional.empty();
+    }
+    List<Long> values =
+        file.types().members(type).stream()
+            .filter(each -> each.kind() == CXCursor_EnumConstantDecl)
+            .map(each -> clang_getEnumConstantDeclValue(each.cursor()))
+            .toList();
+    long count = LongStream.range(0, values.size()).takeWhile(values::contains).count();
+    return Optional.of(type)
+        .filter(_ -> count > 1 && !CppNames.of(type).contains("("))
+        .map(_ -> from.add(name, PlainTypes.SELECTOR, "unsigned char "))
+        .map(it -> "static_cast<%s>(%s %% %d)".formatted(CppNames.unqualified(type), it, count));
+  }
+
+  private static String declarable(CXType type) {
+    return CppTypes.declarable(clang_getUnqualifiedType(type));
+  }
+
+  private static String zero(CXType type) {
+    String name = CppNames.unqualified(type);
+    return switch (type.kind()) {
+      case CXType_Record -> name + initialiser(type);
+      case CXType_Pointer, CXType_NullPtr -> "static_cast<%s>(nullptr)".formatted(name);
+      default -> name.equals("int") ? "0" : "static_cast<%s>(0)".formatted(name);
+    };
+  }
+
+  /** Some common classes of the standard library have no default constructor. */
+  private static String initialiser(CXType type) {
+    return switch (CppNames.unqualified(type)) {
+      case "std::type_index" -> "{typeid(void)}";
+      case "std::basic_ostream<char>", "std::basic_istream<char>" -> "{nullptr}";
+      default -> "{}";
+    };
+  }
+
+  private static Optional<String> returning(String expression) {
+    return Optional.of("return %s;".formatted(expression));
+  }
+
+  /** All calls refer to the object that the first one has built. */
+  private Optional<String> reference(CXType type, String name) {
+    CXType target = CppTypes.referred(type);
+    String result =
+        type.kind() == CXType_RValueReference
+            ? "static_cast<%s>(object)".formatted(CppNames.of(type))
+            : "object";
+    Optional<String> object;
+    if (CppClasses.isUsers(target) && file.types().read(target).isEmpty()) {
+      object = objects.shared(target, name, true);
+    } else if (source().isEmpty()
+        || (file.types().read(target).filter(StubPlan::isResult).isEmpty()
+            && target.kind() != CXType_Pointer
+            && !StubLibraryValues.has(target))) {
+      object = Optional.of("static %sobject%s;".formatted(declarable(target), initialiser(target)));
+    } else {
+      object =
+          expression(target, name)
+              .map(value -> "static %sobject = %s;".formatted(declarable(target), value));
+    }
+    return object.map(each -> "%s return %s;".formatted(each, result));
+  }
+
+  /**
+   * Statements that return a raw or smart pointer. It can be null only if the file tests such
+   * pointers; elsewhere null would only yield false alarms.
+   *
+   * @param owned whether the caller gets to delete the object
+   */
+  public Optional<String> pointer(CXType type, String name, boolean owned) {
+    Optional<String> none = returning(zero(type));
+    Optional<PlannedValues> from = source();
+    if (from.isEmpty()) {
+      return none;
+    }
+    return pointee(type, name, owned)
+        .map(body -> isNullable(type) ? unless(from.get(), name, type) + body : body)
+        .or(() -> none);
+  }
+
+  boolean isNullable(CXType type) {
+    return alwaysNullable || file.seen().testsForNull(type);
+  }
+
+  /** The statement that returns an empty value unless a test plans one. */
+  static String unless(PlannedValues from, String name, CXType type) {
+    return "if (!%s) return %s; "
+        .formatted(from.flag("has_" + name), type.kind() == CXType_Pointer ? "nullptr" : "{}");
+  }
+
+  private Optional<String> pointee(CXType type, String name, boolean owned) {
+    boolean smart = CppTypes.isOwner(type);
+    CXType target = smart ? CppTypes.argument(type, 0) : CppTypes.target(type);
+    String result = smart ? CppNames.unqualified(type) + "(%s)" : "%s";
+    if (target.kind() == CXType_FunctionProto) {
+      return returning("&" + callback(target));
+    }
+    if (CppClasses.isUsers(target) && file.types().read(target).isEmpty()) {
+      return smart || owned || file.seen().deletes(target)
+          ? objects
+              .allocated(target, name)
+              .map(it -> it + " return " + result.formatted("object") + ";")
+          : objects.shared(target, name, false).map(it -> it + " return &object;");
+    }
+    boolean known = file.types().read(target).isPresent() || StubLibraryValues.has(target);
+    if (!known || target.kind() == CXType_ConstantArray) {
+      return Optional.empty();
+    }
+    return expression(target, name)
+        .map(
+            value ->
+                smart
+                    ? "return %s(new %s(%s));"
+                        .formatted(CppNames.unqualified(type), CppNames.unqualified(target), value)
+                    : "static %sobject; object = %s; return &object;"
+                        .formatted(declarable(target), value));
+  }
+
+  /** The name of the stub for callbacks of a type. */
+  public String callback(CXType function) {
+    String name = plan.callback(function).owner();
+    needs.add(name);
+    return name;
+  }
+
+  /**
+   * The statements that give planned values to an object, a member or a variable.
+   *
+   * @param place its expression
+   * @return empty if tests can plan nothing of it
+   */
+  String assignment(CXType type, String place, String name) {
+    if (source().isEmpty() || CppTypes.isReference(type) || CTypeReader.constant(type)) {
+      return "";
+    }
+    if (CppClasses.isUsers(type) && file.types().read(type).isEmpty()) {
+      depth++;
+      String members = objects.assignments(type, place + ".", name);
+      depth--;
+      return members;
+    }
+    if (type.kind() == CXType_ConstantArray) {
+      CXType element = clang_getArrayElementType(type);
+      return LongStream.range(0, Math.min(clang_getNumElements(type), MOST_ELEMENTS))
+          .filter(_ -> file.types().number(element).isPresent())
+          .mapToObj(i -> assignment(element, "%s[%d]".formatted(place, i), name + "_" + i))
+          .collect(Collectors.joining());
+    }
+    int before = planned.orElseThrow().count();
+    return expression(type, name)
+        .filter(_ -> planned.orElseThrow().count() > before)
+        .map(value -> "%s = %s; ".formatted(place, value))
+        .orElse("");
+  }
+}

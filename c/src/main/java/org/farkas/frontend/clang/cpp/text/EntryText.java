@@ -1,0 +1,396 @@
+package org.farkas.frontend.clang.cpp.text;
+
+import static org.farkas.frontend.clang.cpp.text.EntryExpressions.parameter;
+import static org.farkas.frontend.clang.cpp.text.EntryExpressions.pointer;
+import static org.farkas.frontend.clang.cpp.text.EntryExpressions.slot;
+import static org.farkas.frontend.clang.cpp.text.EntryExpressions.text;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.base.ContentHash;
+import org.farkas.ir.MutantSwitch;
+import org.farkas.source.AbiTypes;
+import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppArgument.Recipe;
+import org.farkas.source.CppArgument.Step;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Writes the definition of a {@link CppEntry}. It builds and destroys objects in the same order as
+ * an emitted test does.
+ */
+@NullMarked
+public final class EntryText {
+  /** The function that copies the members of an object; it takes any pointer. */
+  public static final String KEEP = "__farkas_keep_state";
+
+  /** Line markers give each entry and call a file of its own, so that an error names them. */
+  public static final String MARKER = "farkas-entry/";
+
+  /** The value of a selector that stands for all that the entry cannot build. */
+  public static final int BEYOND = 201;
+
+  private final FunctionInfo function;
+  private final CppEntry entry;
+  private final boolean forMutants;
+  private final CType.Record outcome;
+  private final StringBuilder out = new StringBuilder();
+
+  /** The suffix of the last marker. */
+  private String current = "";
+
+  private EntryText(FunctionInfo function, CppEntry entry, boolean forMutants) {
+    this.forMutants = forMutants;
+    this.function = function;
+    this.entry = entry;
+    this.outcome = (CType.Record) function.type().result();
+  }
+
+  public static String of(FunctionInfo function, CppEntry entry) {
+    return new EntryText(function, entry, false).write();
+  }
+
+  /** The entry also tells the set-up from the unit, and keeps the private members of objects. */
+  public static String forMutants(FunctionInfo function, CppEntry entry) {
+    return new EntryText(function, entry, true).write();
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of Farkas
+  public void line(String format, Object... values) {
+    out.append(format.formatted(values)).append('\n');
+  }
+
+  private void mark(String suffix) {
+    current = suffix;
+    line("# 1 \"%s%s%s\"", MARKER, function.name(), suffix);
+  }
+
+  /** Writes something under a marker of its own. */
+  void marked(String suffix, Runnable writer) {
+    String outer = current;
+    mark(suffix);
+    writer.run();
+    mark(outer);
+  }
+
+  private String write() {
+    mark("");
+    line("#ifndef FARKAS_ROWS\n#define FARKAS_ROWS\n%s\n#endif", CallHistory.DEFINITION);
+    line("struct %s {", outcome.spelling());
+    outcome.fields().forEach(each -> out.append(declaration(each)));
+    List<CType> types = function.type().parameters();
+    String head =
+        "static %s %s(%s)"
+            .formatted(
+                outcome.spelling(),
+                CppEntry.identifier(function.name()),
+                IntStream.range(0, types.size())
+                    .mapToObj(i -> abi(types.get(i)) + " " + nameOf(types.get(i), i))
+                    .collect(Collectors.joining(", ")));
+    line(" };\n%s __asm__(\"%s\");\n__attribute__((used)) %s {", head, function.name(), head);
+    line("%s __farkas_out = {}; __farkas_cxx_start();", outcome.spelling());
+    line("#ifdef __cpp_exceptions\ntry\n#endif\n{");
+    entry.unit().inOrder().forEach(each -> declare(each, ""));
+    phase(MutantSwitch.SET_UP);
+    buildArguments(entry.unit());
+    unit();
+    line("}\n#ifdef __cpp_exceptions");
+    int number = 1;
+    for (String type : entry.exceptions()) {
+      line("catch (%s const &) { __farkas_out.thrown = %d; }", type, number++);
+    }
+    line("catch (...) { __farkas_out.thrown = %d; }\n#endif\nreturn __farkas_out; }", number);
+    return out.toString();
+  }
+
+  private static String nameOf(CType type, int index) {
+    return CallHistory.elements(type).isPresent() ? HistoryText.row(index) : parameter(index);
+  }
+
+  /**
+   * Declares the objects of an argument, each after those that it needs.
+   *
+   * @param call the marker's suffix for the call that an error would cost
+   */
+  private void declare(CppArgument argument, String call) {
+    argument.parts().forEach(each -> declare(each, call));
+    if (argument instanceof Instance object) {
+      for (Recipe recipe : object.recipes()) {
+        Step construction = recipe.construction();
+        declare(
+            construction, construction.choices().size() > 1 ? Optional.empty() : Optional.of(call));
+        recipe.preparation().forEach(step -> declare(step, Optional.empty()));
+      }
+      mark(call);
+      declare(object);
+      mark("");
+    }
+  }
+
+  /** The same for a step, whose calls can be omitted singly unless they belong to an outer one. */
+  private void declare(Step step, Optional<String> outer) {
+    for (CppCall each : step.choices()) {
+      if (!entry.omitted().contains(each.id())) {
+        each.inOrder().forEach(argument -> declare(argument, outer.orElse("/" + each.id())));
+      }
+    }
+  }
+
+  private void declare(Instance object) {
+    line("__typeof__(%s) *%s = nullptr;", object.type(), pointer(object.id()));
+    if (!object.passing().owner().isEmpty()) {
+      line("%s __farkas_owner%d;", object.passing().owner(), object.id());
+      return;
+    }
+    for (Recipe each : object.recipes()) {
+      List<CppCall> calls = each.construction().choices();
+      if (calls.stream().anyMatch(call -> call.form().yields() == CppCall.Yield.OBJECT)) {
+        room(each.type(), slot(object, each));
+      }
+      for (CppCall call : calls) {
+        if (call.form().yields() == CppCall.Yield.OWNER && !entry.omitted().contains(call.id())) {
+          marked(
+              calls.size() > 1 ? "/" + call.id() : current,
+              () -> room("decltype(%s)".formatted(text(call)), holder(call)));
+        }
+      }
+    }
+  }
+
+  private void room(String type, String name) {
+    line("__farkas_room<%1$s> %2$s; __farkas_guard<%1$s> __farkas_guard_%2$s = {};", type, name);
+  }
+
+  private static String holder(CppCall call) {
+    return "owner_" + call.id();
+  }
+
+  private void unit() {
+    CppCall unit = entry.unit();
+    line("__farkas_out.step = %d;", unit.id());
+    phase(MutantSwitch.UNIT);
+    if (entry.result().isEmpty() && !(forMutants && entry.effects().returnsValue())) {
+      line("(void)%s;", text(unit));
+    } else if (!entry.result().isEmpty()
+        && entry.result().getFirst().pattern().equals(CppEntry.View.WHOLE)) {
+      keep(entry.result(), text(unit));
+    } else {
+      line("auto &&__farkas_result = %s;", text(unit));
+      keep(entry.result(), "__farkas_result");
+      keepState("__builtin_addressof(__farkas_result)");
+    }
+    phase(MutantSwitch.SET_UP);
+    for (CppArgument argument : unit.arguments()) {
+      if (argument instanceof Instance object
+          && object.passing().owner().isEmpty()
+          && object.passing().use() != CppArgument.Use.MOVED) {
+        keepState(pointer(object.id()));
+      }
+    }
+    for (Instance each : entry.instances()) {
+      if (!each.views().isEmpty()) {
+        line("if (%s) {", pointer(each.id()));
+        keep(each.views(), "(*%s)".formatted(pointer(each.id())));
+        line("}");
+      }
+    }
+  }
+
+  /** A constructor or destructor runs among the other statements. */
+  private void phase(int phase) {
+    if (forMutants && entry.unit().form() != CppCall.Form.VALUE) {
+      line("%s(%d);", MutantSwitch.FUNCTION, phase);
+    }
+  }
+
+  private void keepState(String pointer) {
+    if (forMutants) {
+      line("if (%s) %s(%1$s);", pointer, EntryText.KEEP);
+    }
+  }
+
+  void keep(List<CppEntry.View> views, String value) {
+    for (CppEntry.View view : views) {
+      CType type =
+          outcome.fields().stream()
+              .filter(each -> each.name().equals(view.member()))
+              .findFirst()
+              .orElseThrow()
+              .type();
+      if (!view.guard().isEmpty()) {
+        line("if (__farkas_out.%s > %d)", view.guard(), view.index());
+      }
+      if (type instanceof CType.Array array) {
+        line(
+            "__builtin_memcpy(__farkas_out.%1$s, %2$s.data(), %3$s < %4$d ? %3$s : %4$d);",
+            view.member(), view.of(value), "__farkas_out." + view.guard(), array.count());
+      } else {
+        line("__farkas_out.%s = (%s)%s;", view.member(), abi(type), view.of(value));
+      }
+    }
+  }
+
+  void buildArguments(CppCall call) {
+    call.inOrder().forEach(new ArgumentStatements(this)::build);
+  }
+
+  public void instance(Instance object) {
+    String selector = parameter(object.selector());
+    if (!object.beyond().isEmpty()) { // the constructors may all fail
+      bound(selector + " == " + (BEYOND + 1), object.beyond(), "nullptr");
+    }
+    if (object.passing().nullable()) {
+      line("if (%s == %d) {} else", selector, Instance.NULL);
+    }
+    if (object.same() >= 0) {
+      line("if (%s == %d) {} else", selector, Instance.SAME);
+    }
+    for (int i = object.recipes().size() - 1; i > 0; i--) {
+      line("if (%s == %d) {", selector, i);
+      recipe(object, object.recipes().get(i));
+      line("} else");
+    }
+    line("{");
+    object.recipes().stream().findFirst().ifPresent(first -> recipe(object, first));
+    line("}");
+    if (!object.beyond().isEmpty()) {
+      bound(selector + " == " + BEYOND, object.beyond(), "(const void *)" + pointer(object.id()));
+    }
+  }
+
+  private void recipe(Instance object, Recipe recipe) {
+    String self = "__farkas_self" + object.id();
+    line("__typeof__(%s) *%s;", recipe.type(), self);
+    choose(recipe.construction(), true, this::buildArguments);
+    recipe.preparation().stream()
+        .filter(step -> step.choices().stream().anyMatch(EntryText::needsStatements))
+        .forEach(
+            step ->
+                history(step)
+                    .ifPresentOrElse(
+                        HistoryText::buildArguments,
+                        () -> choose(step, false, this::buildArguments)));
+    choose(recipe.construction(), true, call -> construct(object, recipe, call, self));
+    line("%s = %s;", pointer(object.id()), self);
+    for (Step step : recipe.preparation()) {
+      history(step)
+          .ifPresentOrElse(HistoryText::makeCalls, () -> choose(step, false, this::prepare));
+    }
+  }
+
+  private Optional<HistoryText> history(Step step) {
+    return CallHistory.of(step, function.type().parameters()::get)
+        .map(history -> new HistoryText(this, entry, history));
+  }
+
+  private void prepare(CppCall call) {
+    line("__farkas_out.step = %d;", call.id());
+    CppEntry.View result = entry.earlier().get(call.id());
+    if (result == null) {
+      line("%s;", text(call));
+    } else {
+      keep(List.of(result), text(call));
+    }
+  }
+
+  static boolean needsStatements(CppCall call) {
+    return !call.arguments().stream()
+        .allMatch(
+            each ->
+                each instanceof CppArgument.Value
+                    || each instanceof CppArgument.Reference
+                    || each instanceof CppArgument.Self);
+  }
+
+  private void construct(Instance object, Recipe recipe, CppCall call, String self) {
+    line("__farkas_out.step = %d;", call.id());
+    String created = recipe.type() + call.initialiser(EntryExpressions.values(call));
+    CppCall.Yield yields = call.form().yields();
+    boolean owned = !object.passing().owner().isEmpty();
+    if (owned && yields != CppCall.Yield.OWNER) {
+      line("__farkas_owner%d.reset(%s = new %s);", object.id(), self, created);
+      return;
+    }
+    String placed = "(__farkas_guard_%1$s.built = ::new ((void *)&%1$s) %2$s)";
+    line(
+        "%s = %s;",
+        self,
+        switch (yields) {
+          case OBJECT -> placed.formatted(slot(object, recipe), created);
+          case REFERENCE -> "__builtin_addressof(%s)".formatted(text(call));
+          case POINTER -> text(call);
+          case OWNER ->
+              owned
+                  ? "static_cast<%s *>((__farkas_owner%d = %s).get())"
+                      .formatted(recipe.type(), object.id(), text(call))
+                  : placed.formatted(holder(call), "auto(%s)".formatted(text(call))) + "->get()";
+        });
+    if (yields == CppCall.Yield.POINTER || yields == CppCall.Yield.OWNER) {
+      bound("!" + self, "an object from a call that returns null", "nullptr");
+    }
+  }
+
+  /**
+   * Writes something for the call that a step selects.
+   *
+   * @param required whether the first call is the default
+   */
+  private void choose(Step step, boolean required, Consumer<CppCall> writer) {
+    line(step.selector() < 0 ? "{" : "switch (%s) {".formatted(parameter(step.selector())));
+    for (int i = 0; i < step.choices().size(); i++) {
+      CppCall call = step.choices().get(i);
+      String label =
+          step.usual()
+              ? "case %d: break; default:".formatted(Step.SKIP)
+              : required && i == 0 ? "default:" : "case %d:".formatted(i + 1);
+      line(step.selector() < 0 ? "{" : label + " {");
+      if (!entry.omitted().contains(call.id())) {
+        marked(
+            required && step.choices().size() == 1 ? current : "/" + call.id(),
+            () -> writer.accept(call));
+      } else if (required) {
+        bound("true", "a constructor that tests cannot call", "nullptr");
+      }
+      line(step.selector() < 0 ? "}" : "} break;");
+    }
+    line("}");
+  }
+
+  /**
+   * A path on which something unknown happens. Every prover finds it in the way of the unit's
+   * targets, so a limit on the inputs is never taken for a proof. It has the line of the unit.
+   */
+  void bound(String condition, String reason, String object) {
+    line("# %d %s", function.where().line(), quoted(function.where().file()));
+    line(
+        "if (%s) FARKAS_BOUND(__farkas_bound_%s, %s, (%s))",
+        condition,
+        new ContentHash().add(reason).toString().substring(0, 16),
+        quoted(reason),
+        object);
+    mark(current);
+  }
+
+  public static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+  }
+
+  private static String declaration(CType.Field member) {
+    return member.type() instanceof CType.Array array
+        ? " char %s[%d];".formatted(member.name(), array.count())
+        : " %s %s;".formatted(abi(member.type()), member.name());
+  }
+
+  public static String abi(CType type) {
+    return AbiTypes.spell(type).orElseThrow();
+  }
+}

@@ -1,0 +1,2 @@
+/** Writes the definitions of planned entries. */
+package org.farkas.frontend.clang.cpp.text;
