@@ -19,10 +19,13 @@ final class Decisions {
   static List<Decision> in(DecisionModel source, Set<String> functions) {
     return source.decisions().stream()
         .filter(decision -> decision.counts() && functions.contains(decision.function()))
-        .filter(
-            decision ->
-                conditions(source, decision).size() > (decision.kind().controlling() ? 0 : 1))
+        .filter(decision -> !isOnlyDueToMessages(source, decision))
         .toList();
+  }
+
+  private static boolean isOnlyDueToMessages(DecisionModel source, Decision decision) {
+    int others = conditions(source, decision).size();
+    return others < decision.conditions().size() && others <= (decision.kind().controlling() ? 0 : 1);
   }
 
   /** Its conditions without messages. So {@code x && "text"} is a decision only where x is one. */
