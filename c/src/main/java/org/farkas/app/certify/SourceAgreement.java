@@ -1,5 +1,6 @@
 package org.farkas.app.certify;
 
+import org.farkas.model.Condition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -46,9 +47,20 @@ final class SourceAgreement {
     Criterion criterion = Criterion.named(basis.criterion()).orElseThrow();
     Set<String> functions =
         source.functions().stream().map(FunctionInfo::name).collect(Collectors.toSet());
-    criterion.targets(source, functions).forEach(target -> targets.put(target.id(), target));
-    criterion.auxiliary(source, functions).forEach(target -> targets.put(target.id(), target));
+    for (SourceModel each : List.of(withMessagesAsConditions(source), source)) {
+      criterion.targets(each, functions).forEach(target -> targets.put(target.id(), target));
+      criterion.auxiliary(each, functions).forEach(target -> targets.put(target.id(), target));
+    }
     targets.values().removeIf(target -> !ProbeCriterion.provable(source, target));
+  }
+
+  /** Released versions gave targets to the literal in {@code assert(x && "text")}. */
+  private static SourceModel withMessagesAsConditions(SourceModel source) {
+    return source.withMarks(
+        source.decisions(),
+        source.conditions().stream()
+            .map(it -> new Condition(it.id(), it.decision(), it.where(), it.text(), it.constant()))
+            .toList());
   }
 
   /** The first statement of the certificate that the source does not support. */
