@@ -33,6 +33,18 @@ class CppDifferentialTest {
   }
 
   @Test
+  void aStoreAtAnInputIndexLeavesTheVirtualTableOfASmallObject() throws Exception {
+    String text =
+        """
+        namespace ring {
+        struct Ring { unsigned values[2] = {}; virtual unsigned last() { return values[1]; } };
+        unsigned long long run(unsigned x) { Ring ring, *p = &ring; p->values[x % 2] = x; return p->last(); }
+        }
+        """;
+    assertThat(CppDifferential.differences(text, List.of("ring"), folder)).isEmpty();
+  }
+
+  @Test
   @InTier(Tier.ALL)
   void theModelsBehaveAsTheLibraryDoes() throws Exception {
     String text =

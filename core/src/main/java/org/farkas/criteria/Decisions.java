@@ -25,7 +25,8 @@ final class Decisions {
 
   private static boolean isOnlyDueToMessages(DecisionModel source, Decision decision) {
     int others = conditions(source, decision).size();
-    return others < decision.conditions().size() && others <= (decision.kind().controlling() ? 0 : 1);
+    return others < decision.conditions().size()
+        && others <= (decision.kind().controlling() ? 0 : 1);
   }
 
   /** Its conditions without messages. So {@code x && "text"} is a decision only where x is one. */

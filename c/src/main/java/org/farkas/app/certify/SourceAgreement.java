@@ -1,6 +1,5 @@
 package org.farkas.app.certify;
 
-import org.farkas.model.Condition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.model.Assumption;
+import org.farkas.model.Condition;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;

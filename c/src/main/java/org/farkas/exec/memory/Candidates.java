@@ -2,6 +2,7 @@ package org.farkas.exec.memory;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -35,15 +36,22 @@ final class Candidates {
   /**
    * The candidates of an access of {@code size} bytes inside {@code objectSize}.
    *
+   * @param holdsPointers then only the possible cells count, since a pointer would become a number
    * @return empty if there are more than {@code limit}
    */
   static Optional<Candidates> of(
-      TermContext terms, Term offset, KnownRanges known, long objectSize, int size, int limit) {
+      TermContext terms,
+      Term offset,
+      KnownRanges known,
+      long objectSize,
+      BooleanSupplier holdsPointers,
+      int size,
+      int limit) {
     OffsetShape shape = OffsetShape.of(offset, known);
     long low = Math.max(0, shape.low());
     long high = Math.min(shape.high(), objectSize - size);
     long most = Math.max(1, shape.stride()) * FEW;
-    if (low < high && objectSize <= most) {
+    if (low < high && objectSize <= most && !holdsPointers.getAsBoolean()) {
       low = 0;
       high = objectSize - size;
     }

@@ -54,7 +54,14 @@ public final class SymbolicAccess {
   /** The offsets that an access of a width may mean; empty if there are too many. */
   public List<PossibleOffset> possibleOffsets(MemoryObject object, Term offset, int widthBits) {
     List<PossibleOffset> result = new ArrayList<>();
-    candidates(object, offset, widthBits)
+    Candidates.of(
+            terms,
+            offset,
+            known,
+            object.sizeBytes(),
+            () -> false,
+            (widthBits + 7) >>> 3,
+            maxCandidates)
         .ifPresent(
             candidates -> {
               for (int i = 0; i < candidates.count(); i++) {
@@ -76,7 +83,7 @@ public final class SymbolicAccess {
       int widthBits,
       boolean pointer,
       ValueSlot result) {
-    Optional<Candidates> found = candidates(object, offset, widthBits);
+    Optional<Candidates> found = candidates(memory, object, offset, widthBits);
     if (found.isEmpty()) {
       return false;
     }
@@ -101,7 +108,8 @@ public final class SymbolicAccess {
         };
     int parts = MOST_LOADS_OF_PARTS / candidates.count();
     Term value =
-        inParts(object, offset, widthBits, parts, chosen).orElseGet(() -> chosen.apply(candidates));
+        inParts(memory, object, offset, widthBits, parts, chosen)
+            .orElseGet(() -> chosen.apply(candidates));
     MemoryAccess.setTerm(value, result);
     return true;
   }
@@ -114,6 +122,7 @@ public final class SymbolicAccess {
    * @return empty if there are more of them, or nothing to take apart
    */
   private Optional<Term> inParts(
+      Memory memory,
       MemoryObject object,
       Term offset,
       int widthBits,
@@ -124,21 +133,24 @@ public final class SymbolicAccess {
       return Optional.empty();
     }
     OffsetChoice two = choice.get();
-    Optional<Term> first = part(object, two.whenTrue(), widthBits, 1, chosen);
-    Optional<Term> second = part(object, two.whenFalse(), widthBits, parts - 1, chosen);
+    Optional<Term> first = part(memory, object, two.whenTrue(), widthBits, 1, chosen);
+    Optional<Term> second = part(memory, object, two.whenFalse(), widthBits, parts - 1, chosen);
     return first.isPresent() && second.isPresent()
         ? Optional.of(terms.ite(two.condition(), first.get(), second.get()))
         : Optional.empty();
   }
 
   private Optional<Term> part(
+      Memory memory,
       MemoryObject object,
       Term offset,
       int widthBits,
       int parts,
       Function<Candidates, Term> chosen) {
-    Optional<Term> smaller = inParts(object, offset, widthBits, parts, chosen);
-    return smaller.isPresent() ? smaller : candidates(object, offset, widthBits).map(chosen);
+    Optional<Term> smaller = inParts(memory, object, offset, widthBits, parts, chosen);
+    return smaller.isPresent()
+        ? smaller
+        : candidates(memory, object, offset, widthBits).map(chosen);
   }
 
   /**
@@ -152,7 +164,7 @@ public final class SymbolicAccess {
   public List<Piece> pieces(Memory memory, MemoryObject object, Term offset, int size) {
     BitSet cuts = new BitSet(size + 1);
     BitSet pointers = new BitSet(size);
-    Candidates.of(terms, offset, known, object.sizeBytes(), size, maxCandidates)
+    Candidates.of(terms, offset, known, object.sizeBytes(), () -> false, size, maxCandidates)
         .ifPresent(
             candidates -> {
               for (int i = 0; i < candidates.count(); i++) {
@@ -172,9 +184,17 @@ public final class SymbolicAccess {
     return pieces;
   }
 
-  private Optional<Candidates> candidates(MemoryObject object, Term offset, int widthBits) {
+  private Optional<Candidates> candidates(
+      Memory memory, MemoryObject object, Term offset, int widthBits) {
     int size = (widthBits + 7) >>> 3;
-    return Candidates.of(terms, offset, known, object.sizeBytes(), size, maxCandidates);
+    return Candidates.of(
+        terms,
+        offset,
+        known,
+        object.sizeBytes(),
+        () -> memory.find(object).holdsPointers(),
+        size,
+        maxCandidates);
   }
 
   private void addOptions(Term guard, ValueSlot value, List<ChoicePointer.Option> options) {
@@ -202,7 +222,7 @@ public final class SymbolicAccess {
       boolean pointer,
       long bits,
       Object reference) {
-    Optional<Candidates> found = candidates(object, offset, widthBits);
+    Optional<Candidates> found = candidates(memory, object, offset, widthBits);
     if (found.isEmpty()) {
       return false;
     }
