@@ -138,7 +138,7 @@ public final class ObjectState {
   }
 
   /**
-   * The overloads of {@link #EntryText.KEEP}, for the text with all mutants.
+   * The overloads of {@link EntryText#KEEP}, for the text with all mutants.
    *
    * @param members by the name of a class
    */
