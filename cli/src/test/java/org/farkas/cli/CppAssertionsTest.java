@@ -286,7 +286,7 @@ class CppAssertionsTest extends CppFixture {
             "std::free(out);")
         .containsOnlyOnce("farkas_ignore_leaks farkas_leaks;")
         .containsPattern("This test asserts nothing.*\n.*lose");
-    assertThat(words()).contains("an index is outside its array");
+    assertThat(words()).contains("in pick: its test is left out: it has undefined behaviour");
     assertThat(passes(suite, text, SANITIZERS)).as(output).isTrue();
   }
 

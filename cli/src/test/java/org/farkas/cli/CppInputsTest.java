@@ -63,7 +63,7 @@ class CppInputsTest extends CppFixture {
       struct Listener { virtual void tell() = 0; };
       void later(void (*)(int *), int *);
       extern int foreign;
-      int history(const Counter &c) { return c.get() == 9 ? 1 : 0; }
+      int history(const Counter &c) { return c.get() == 90000 ? 1 : 0; }
       int changed() { Counter c; c.reload(); return c.get() == 9 ? 1 : 0; }
       int called() { int x = 0; later([](int *p) { if (*p == 3) *p = 4; }, &x); return 0; }
       int same(Listener &a, Listener &b) { return &a == &b ? 1 : 0; }

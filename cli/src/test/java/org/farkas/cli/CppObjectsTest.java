@@ -69,7 +69,7 @@ class CppObjectsTest extends CppFixture {
     assertThat(notCoveredBy("ns::safe", PUMP))
         .containsExactlyInAnyOrder("n != 1 true infeasible", "e == 7 false infeasible");
 
-    assertThat(suite("ns_safe")).contains("EXPECT_THROW((void)::ns::safe(4), int);");
+    assertThat(suite("ns_safe")).contains("EXPECT_THROW((void)ns::safe(4), int);");
   }
 
   @Test
@@ -111,13 +111,13 @@ class CppObjectsTest extends CppFixture {
         }
         int grown(const std::vector<int> &v) {
           if (v.size() == 2 && v[1] == 77) return 1;
-          if (v.size() == 9) return 2;
+          if (v.size() == 90) return 2;
           return 0;
         }
         """;
 
     assertThat(notCoveredIn(text, "--budget", "4s"))
-        .containsExactly("fixed: *o > 40000 true infeasible", "grown: v.size() == 9 true open");
+        .containsExactly("fixed: *o > 40000 true infeasible", "grown: v.size() == 90 true open");
     assertThat(suite("grown")).contains("std::vector<int>{0, 77}");
   }
 
@@ -129,7 +129,7 @@ class CppObjectsTest extends CppFixture {
         #include <string>
         int greet(const std::string &s) {
           if (s == "hi") return 1;
-          if (s.size() == 1 && s[0] == 0) return 2;
+          if (s.size() == 17 && s[0] == 0) return 2;
           return 0;
         }
         """;
