@@ -195,7 +195,7 @@ class CppNativeTest extends CppFixture {
     project(WITHOUT_MODELS, "700ms");
     assertThat(results().resolve("tests/test_unit.cpp")).hasContent(suite);
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
-    assertThat(farkas("explain", results().toString(), "unit.cpp:52")).as(said()).isZero();
+    assertThat(farkas("explain", results().toString(), "unit.cpp:16")).as(said()).isZero();
     assertThat(words()).contains("confirmed only by native runs under sanitizers");
   }
 

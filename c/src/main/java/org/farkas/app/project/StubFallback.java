@@ -25,6 +25,7 @@ import org.farkas.job.Suggestions;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -113,8 +114,12 @@ record StubFallback(
             .filter(gap -> gap.kind().needsJustification())
             .map(ModuleReport.Gap::function)
             .collect(Collectors.toSet());
-    // A C++ function without an entry is reached through its callers.
-    StaticHelpers helpers = new StaticHelpers(program);
+    // A C++ function without an entry is reached through its callers. For C, StaticHelpers would
+    // read a scratch file that is gone by now.
+    Optional<StaticHelpers> helpers =
+        Optional.of(program)
+            .filter(_ -> source.language().has(Language.Trait.GENERATED_ENTRIES))
+            .map(StaticHelpers::new);
     List<String> uncovered =
         source.functions().stream()
             .filter(each -> shown.contains(source.shownName(each.name())))
@@ -122,7 +127,7 @@ record StubFallback(
                 each ->
                     each.callable()
                         ? Stream.of(each.name())
-                        : helpers.callers(each.name()).stream())
+                        : helpers.orElseThrow().callers(each.name()).stream())
             .toList();
     return calls.reachableFrom(uncovered).stream()
         .filter(name -> !real.contains(name))
