@@ -298,8 +298,8 @@ class FuzzSearchTest {
     assertThat(unit.ledger().undecided()).isEmpty();
     try (Stream<Path> builds = Files.list(scratch)) {
       assertThat(builds.map(each -> each.getFileName().toString()))
-          .anyMatch(name -> name.startsWith("build-"))
-          .noneMatch(name -> name.startsWith("search-"));
+          .anyMatch(name -> name.startsWith("TRACES-"))
+          .noneMatch(name -> name.startsWith("SEARCHES-"));
     }
   }
 }
