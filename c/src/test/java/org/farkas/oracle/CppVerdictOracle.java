@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class CppVerdictOracle {
   private static final int BATCH = 2;
 
+  @SuppressWarnings("InlineFormatString") // a whole program would hide the steps of the oracle
   private static final String DRIVER =
       """
       #include <cstdio>
