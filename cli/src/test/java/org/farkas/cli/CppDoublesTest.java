@@ -149,8 +149,10 @@ class CppDoublesTest extends CppFixture {
     Path library = Files.createDirectories(folder.resolve("sdk"));
     Files.writeString(
         library.resolve("sdk.h"),
-        "extern \"C\" int sdk_raw(int pin);\n"
-            + "inline int sdk_read(int pin) { return sdk_raw(pin); }\n");
+        """
+        extern "C" int sdk_raw(int pin);
+        inline int sdk_read(int pin) { return sdk_raw(pin); }
+        """);
     String text =
         """
         #include <cerrno>
