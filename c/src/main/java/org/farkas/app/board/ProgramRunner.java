@@ -1,0 +1,32 @@
+package org.farkas.app.board;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.report.BoardRun;
+import org.farkas.report.TestOutcome;
+import org.jspecify.annotations.NullMarked;
+
+/** Builds and runs plain C suites on one board, or on this machine. */
+@NullMarked
+public interface ProgramRunner {
+  /**
+   * The run of one test.
+   *
+   * @param records those that the suite printed during the test and that the runner does not know
+   */
+  record TestRun(TestOutcome outcome, List<String> records) {}
+
+  /** The name of the board, or {@link BoardRun#HOST}. */
+  String name();
+
+  BoardRun.Compiler compiler();
+
+  /**
+   * Returns one run for each test, in order, also if the suite does not build or a test crashes.
+   *
+   * @param folder the paths of the build are relative to it
+   * @param build its first part is the suite
+   */
+  List<TestRun> run(Path folder, SuiteBuild build);
+}
