@@ -302,7 +302,8 @@ public final class Ledger {
     return credit(test, observations(usablePrefix));
   }
 
-  private Credit credit(int test, Observations observations) {
+  /** The same for a run of which only the rows and selections are known. */
+  public synchronized Credit credit(int test, Observations observations) {
     Credit credit = preview(observations);
     if (tests.putIfAbsent(test, observations) != null) {
       throw new IllegalArgumentException("test " + test + " is credited already");

@@ -54,13 +54,14 @@ final class CoverageReader {
    */
   static Coverage read(ResultFolder folder, Optional<Path> sourceRoot, Proofs proofs) {
     JsonNode project = folder.project();
-    List<StoredUnit> units = folder.read(project);
+    List<BoardEvidence> boards = BoardEvidence.in(folder.path());
+    List<StoredUnit> units = folder.read(project, boards);
     CoverageReader reader =
         new CoverageReader(project, new SourceFiles(units, sourceRoot, folder.path()));
     units.forEach(reader::add);
     List<Omission> untested = ProjectChecks.untested(project);
     reader.addUntested(untested, units);
-    return reader.coverage(untested, proofs);
+    return reader.coverage(untested, proofs, boards);
   }
 
   private void addUntested(List<Omission> untested, List<StoredUnit> units) {
@@ -189,7 +190,7 @@ final class CoverageReader {
         .collect(Collectors.joining(":"));
   }
 
-  private Coverage coverage(List<Omission> untested, Proofs proofs) {
+  private Coverage coverage(List<Omission> untested, Proofs proofs, List<BoardEvidence> boards) {
     Map<String, String> justified = ProjectChecks.justifications(project);
     boolean awaitsAccept = ProjectChecks.hasChanges(project);
     List<FileCoverage> all =
@@ -222,7 +223,8 @@ final class CoverageReader {
         List.copyOf(warnings),
         List.copyOf(preconditions.values()),
         ProjectChecks.of(project),
-        untested);
+        untested,
+        boards.stream().map(board -> board.result(all)).toList());
   }
 
   private void addWarnings(FileCoverage file) {

@@ -49,7 +49,7 @@ final class LineQuery {
           "%s:%d has no target, decision or finding".formatted(file.name(), line),
           nearest.isEmpty() ? "the file has no targets" : "the nearest lines with one: " + nearest);
     }
-    return new LineExplanation(file, line, sites, findings);
+    return new LineExplanation(file, line, sites, findings, coverage.boards());
   }
 
   private static FileCoverage file(Coverage coverage, String name) {

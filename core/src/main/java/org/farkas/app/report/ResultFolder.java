@@ -64,7 +64,7 @@ final class ResultFolder {
   }
 
   /** Reads the results, except those of modules that the last project run did not include. */
-  List<StoredUnit> read(JsonNode project) {
+  List<StoredUnit> read(JsonNode project, List<BoardEvidence> boards) {
     if (isEmpty()) {
       throw DiagnosticException.user(
           "results-missing",
@@ -80,7 +80,7 @@ final class ResultFolder {
     List<StoredUnit> all = new ArrayList<>();
     int tests = 0;
     for (Path folder : units) {
-      StoredUnit unit = new StoredUnit(folder, tests + 1, languages);
+      StoredUnit unit = new StoredUnit(folder, tests + 1, languages, boards);
       if (!isProject()
           || !Files.exists(folder.resolve(ModuleReport.FILE_NAME))
           || modules.contains(unit.file())) {
@@ -100,6 +100,7 @@ final class ResultFolder {
       hash.add(text(unit.resolve(ResultJson.FILE_NAME)));
       hash.add(text(unit.resolve(Outline.FILE_NAME)));
     }
+    BoardEvidence.in(path).forEach(board -> hash.add(board.fingerprint()));
     return hash.toString();
   }
 

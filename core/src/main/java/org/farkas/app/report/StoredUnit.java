@@ -19,6 +19,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.model.RunFault;
 import org.farkas.report.Outline;
+import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.TestCase;
 import org.farkas.report.json.ResultJson;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class StoredUnit {
   private final Path folder;
+  private final Path realFolder;
+  private final List<BoardEvidence> boards;
   private final JsonNode result;
   private final Optional<Outline> outline;
 
@@ -42,7 +45,10 @@ final class StoredUnit {
    *
    * @param firstTest the number of its first test in the report
    */
-  StoredUnit(Path folder, int firstTest, ResultLanguage.Choice languages) {
+  StoredUnit(
+      Path folder, int firstTest, ResultLanguage.Choice languages, List<BoardEvidence> boards) {
+    this.boards = boards;
+    this.realFolder = ProjectFiles.real(folder);
     this.folder = folder;
     this.result = ResultReader.tree(folder.resolve(ResultJson.FILE_NAME));
     for (String member : List.of("items", "decisions")) {
@@ -163,6 +169,11 @@ final class StoredUnit {
   Stream<TestCase> tests(JsonNode names) {
     return (names.isArray() ? names.valueStream() : Stream.of(names))
         .flatMap(name -> Stream.ofNullable(tests.get(name.asText())));
+  }
+
+  /** What each board says of an item. */
+  Stream<BoardVerdict> boards(JsonNode item) {
+    return boards.stream().map(board -> board.verdict(realFolder, item));
   }
 
   Set<String> criteriaOf(JsonNode item) {

@@ -2,9 +2,11 @@ package org.farkas.app.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -15,6 +17,7 @@ import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.model.RunFault;
+import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Explanation;
 import org.farkas.report.coverage.Status;
 import org.farkas.report.coverage.TargetResult;
@@ -132,7 +135,16 @@ final class TargetMerge {
         entries.stream()
             .flatMap(each -> RecordJson.read(each.item().path("tree"), TargetTree.class).stream())
             .findFirst(),
-        entries.stream().anyMatch(each -> each.item().path("byExistingTests").asBoolean()));
+        entries.stream().anyMatch(each -> each.item().path("byExistingTests").asBoolean()),
+        boards());
+  }
+
+  private List<BoardVerdict> boards() {
+    SequencedMap<String, BoardVerdict> merged = new LinkedHashMap<>();
+    entries.stream()
+        .flatMap(each -> each.unit().boards(each.item()))
+        .forEach(each -> merged.merge(each.board(), each, BoardVerdict::with));
+    return List.copyOf(merged.values());
   }
 
   private Status status(String function) {

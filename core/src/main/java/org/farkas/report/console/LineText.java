@@ -1,5 +1,6 @@
 package org.farkas.report.console;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.TargetTree;
+import org.farkas.report.BoardTrace;
+import org.farkas.report.coverage.BoardResult;
+import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.LineExplanation;
 import org.farkas.report.coverage.Printable;
@@ -40,6 +44,7 @@ public final class LineText {
         "  " + (source.problem().isEmpty() ? source.line(line.line()).strip() : source.problem()));
     line.sites().forEach(text::site);
     line.findings().forEach(text::finding);
+    line.boards().forEach(board -> text.board(board, line));
     text.tests();
     return text.out.toString().stripLeading();
   }
@@ -110,6 +115,32 @@ public final class LineText {
       line("  Rank %d: needs %s".formatted(finding.rank(), finding.needs()));
     }
     line("  Shown by " + references(finding.tests()));
+  }
+
+  private void board(BoardResult board, LineExplanation line) {
+    heading("board %s (%s)".formatted(board.name(), board.compiler()));
+    for (Site site : line.sites()) {
+      for (TargetResult target : site.targets()) {
+        target.on(board.name()).ifPresent(verdict -> verdict(target, verdict));
+      }
+    }
+    for (BoardResult.Difference each : board.differences()) {
+      if (each.steps().stream().anyMatch(step -> isAt(step, line))) {
+        paragraph(each.toString(), "  ");
+      }
+    }
+  }
+
+  private void verdict(TargetResult target, BoardVerdict verdict) {
+    String detail = verdict.detail().isEmpty() ? "" : ": " + verdict.detail();
+    paragraph(verdict.label() + ": " + target.title() + detail, "  ");
+  }
+
+  private static boolean isAt(BoardTrace.Step step, LineExplanation line) {
+    Path file = Path.of(step.file());
+    Path shown = Path.of(line.file().name());
+    return (file.endsWith(shown) || shown.endsWith(file))
+        && line.sites().stream().anyMatch(site -> site.line() == step.line());
   }
 
   private String references(TestList tests) {

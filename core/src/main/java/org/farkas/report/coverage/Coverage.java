@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * @param preconditions what callers must ensure, each with its place
  * @param checks the requirements of a project run, and its failures
  * @param untested the code that a project run has not tested; its targets are in the files too
+ * @param boards the stored runs on boards
  */
 @NullMarked
 public record Coverage(
@@ -24,7 +25,8 @@ public record Coverage(
     List<String> warnings,
     List<String> preconditions,
     List<Check> checks,
-    List<Omission> untested) {
+    List<Omission> untested,
+    List<BoardResult> boards) {
 
   /**
    * How one result was made.
@@ -46,7 +48,8 @@ public record Coverage(
   /** The same without the less likely faults. */
   public Coverage withLikelyFindings() {
     List<FileCoverage> kept = files.stream().map(FileCoverage::withLikelyFindings).toList();
-    return new Coverage(toolVersion, root, kept, runs, warnings, preconditions, checks, untested);
+    return new Coverage(
+        toolVersion, root, kept, runs, warnings, preconditions, checks, untested, boards);
   }
 
   public Counts counts() {

@@ -54,6 +54,7 @@ public record Omission(Untested code, List<String> criteria, String justificatio
         new TestList(List.of()),
         new Explanation("not tested: " + code.reason(), "", justification, List.of(), List.of()),
         Optional.empty(),
-        false);
+        false,
+        List.of());
   }
 }

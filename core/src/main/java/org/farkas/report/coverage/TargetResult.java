@@ -1,5 +1,6 @@
 package org.farkas.report.coverage;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.criteria.TargetTree;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * @param kind as in {@code result.json}; any word is allowed
  * @param condition the letter of its condition in the truth table; or empty
  * @param deciding whether the outcome counts only where it decides the decision, as in MC/DC
+ * @param boards one verdict for each board with a stored run
  */
 @NullMarked
 public record TargetResult(
@@ -29,7 +31,12 @@ public record TargetResult(
     TestList tests,
     Explanation explanation,
     Optional<TargetTree> tree,
-    boolean byExistingTests) {
+    boolean byExistingTests,
+    List<BoardVerdict> boards) {
+
+  public Optional<BoardVerdict> on(String board) {
+    return boards.stream().filter(each -> each.board().equals(board)).findFirst();
+  }
 
   /** What a test must show, such as {@code true and decides}. */
   public String goal() {

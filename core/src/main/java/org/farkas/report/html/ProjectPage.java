@@ -3,6 +3,8 @@ package org.farkas.report.html;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.farkas.report.coverage.BoardResult;
+import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Counts;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Fault;
@@ -32,7 +34,8 @@ record ProjectPage(
     List<Row> functions,
     List<InFile<Fault>> findings,
     List<InFile<Fault>> unlikely,
-    List<InFile<TargetResult>> gaps) {
+    List<InFile<TargetResult>> gaps,
+    List<BoardSection> boards) {
 
   /**
    * A row of a table of totals.
@@ -43,6 +46,11 @@ record ProjectPage(
 
   /** Something in a file, with the link to its details. */
   record InFile<T>(String file, String function, String link, T item) {}
+
+  /** A board, and the covered targets that it has not confirmed. */
+  record BoardSection(BoardResult board, List<InFile<Unconfirmed>> unconfirmed) {}
+
+  record Unconfirmed(TargetResult target, BoardVerdict verdict) {}
 
   static ProjectPage of(Coverage coverage) {
     List<Row> files = new ArrayList<>();
@@ -81,7 +89,27 @@ record ProjectPage(
         functions,
         findings.stream().filter(each -> each.item().likely()).toList(),
         findings.stream().filter(each -> !each.item().likely()).toList(),
-        gaps);
+        gaps,
+        coverage.boards().stream().map(board -> section(coverage, board)).toList());
+  }
+
+  private static BoardSection section(Coverage coverage, BoardResult board) {
+    List<InFile<Unconfirmed>> unconfirmed = new ArrayList<>();
+    for (FileCoverage file : coverage.files()) {
+      String page = HtmlReport.page(file);
+      for (Site site : file.sites()) {
+        String link = page + "#" + site.id();
+        for (TargetResult target : site.targets()) {
+          target
+              .on(board.name())
+              .filter(verdict -> verdict.required() && !verdict.confirmed())
+              .map(verdict -> new Unconfirmed(target, verdict))
+              .ifPresent(
+                  each -> unconfirmed.add(new InFile<>(file.name(), site.function(), link, each)));
+        }
+      }
+    }
+    return new BoardSection(board, unconfirmed);
   }
 
   /** Whether the tables tell existing tests from generated ones. */

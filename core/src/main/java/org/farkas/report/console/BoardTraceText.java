@@ -1,0 +1,101 @@
+package org.farkas.report.console;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import org.farkas.report.BoardTrace;
+import org.farkas.report.coverage.BoardResult;
+import org.farkas.report.coverage.BoardVerdict;
+import org.farkas.report.coverage.Printable;
+import org.jspecify.annotations.NullMarked;
+
+/** The part of the summary of {@code farkas run} that is about coverage on the board. */
+@NullMarked
+public final class BoardTraceText {
+  private static final int MAX_LISTED = 10;
+
+  private final Style style;
+  private final StringBuilder out = new StringBuilder();
+
+  private BoardTraceText(Style style) {
+    this.style = style;
+  }
+
+  public static String of(BoardTrace trace, Style style) {
+    SequencedMap<String, BoardVerdict> verdicts = new LinkedHashMap<>();
+    Map<String, String> titles = new HashMap<>();
+    List<String> paths = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    for (BoardTrace.Suite suite : trace.suites()) {
+      for (BoardTrace.Target each : suite.targets()) {
+        titles.put(each.key(), each.title());
+        verdicts.merge(
+            each.key(), BoardVerdict.of(trace.board(), suite.file(), each), BoardVerdict::with);
+      }
+      for (BoardTrace.PathDifference each : suite.differences()) {
+        paths.add("%s, test %d: %s".formatted(suite.file(), each.test(), each.text()));
+      }
+      suite.notes().forEach(each -> notes.add(suite.file() + ": " + each));
+    }
+    Map<BoardTrace.Status, List<String>> lines = new EnumMap<>(BoardTrace.Status.class);
+    verdicts.forEach(
+        (key, verdict) -> {
+          if (verdict.required() || verdict.failed()) {
+            String place =
+                verdict.status() == BoardTrace.Status.NOT_MEASURED ? "" : titles.get(key) + ": ";
+            lines
+                .computeIfAbsent(verdict.status(), _ -> new ArrayList<>())
+                .add(place + verdict.detail());
+          }
+        });
+    Function<BoardTrace.Status, List<String>> with = each -> lines.getOrDefault(each, List.of());
+
+    BoardTraceText text = new BoardTraceText(style);
+    text.list(style.attention("Paths that differ from the host"), paths, MAX_LISTED);
+    text.list(
+        style.attention("Not confirmed"), with.apply(BoardTrace.Status.NOT_CONFIRMED), MAX_LISTED);
+    text.list("Not measured", counted(with.apply(BoardTrace.Status.NOT_MEASURED)), MAX_LISTED);
+    text.list("Notes", notes, MAX_LISTED);
+    text.out.append('\n');
+    text.paragraph(
+        "Coverage on %s: %d of %d covered targets confirmed (%s)"
+            .formatted(
+                trace.board(),
+                with.apply(BoardTrace.Status.CONFIRMED).size(),
+                verdicts.values().stream().filter(BoardVerdict::required).count(),
+                BoardResult.describe(trace.compiler())),
+        "");
+    text.list(
+        style.bad("ERROR: the board reaches targets that are proved infeasible"),
+        with.apply(BoardTrace.Status.CONTRADICTED),
+        Integer.MAX_VALUE);
+    return text.out.toString();
+  }
+
+  private static List<String> counted(List<String> reasons) {
+    return reasons.stream()
+        .distinct()
+        .map(each -> Phrases.count(Collections.frequency(reasons, each), "target") + ": " + each)
+        .toList();
+  }
+
+  private void list(String heading, List<String> lines, int most) {
+    if (!lines.isEmpty()) {
+      out.append('\n').append(style.bold(heading)).append('\n');
+    }
+    lines.stream().limit(most).forEach(each -> paragraph(each, "  "));
+    if (lines.size() > most) {
+      paragraph("and %d more; see 'farkas report'".formatted(lines.size() - most), "  ");
+    }
+  }
+
+  private void paragraph(String text, String indent) {
+    out.append(style.wrap(Printable.line(text), indent, indent + "  "));
+  }
+}
