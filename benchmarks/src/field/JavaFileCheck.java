@@ -65,6 +65,7 @@ record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
     long branches = classes.branchCount();
     return new Score(
         new Share(passes ? claimed : 0, Math.max(targets, branches)),
+        Share.NONE,
         new Share(passes ? outcome.branches() : 0, branches),
         new Share(mutants.killed(), mutants.total()),
         new Share(mutants.killed(), mutants.covered()),

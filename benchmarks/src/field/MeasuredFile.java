@@ -5,16 +5,23 @@ import field.LlvmCoverage.Region;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** A C or C++ file with the functions that clang finds in it, whatever Farkas finds. */
 @NullMarked
 public record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
-  /** A target that Farkas reports. */
-  public record Target(int line, boolean decided, boolean byExistingTests) {}
+  /**
+   * A target that Farkas reports.
+   *
+   * @param unsupported whether it is open for that reason
+   */
+  public record Target(int line, boolean decided, boolean byExistingTests, boolean unsupported) {}
 
   static MeasuredFile of(Path path, LlvmCoverage coverage) throws IOException {
     SourceText source = SourceText.read(path);
@@ -62,20 +69,39 @@ public record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
    */
   public Share decided(List<Target> targets) {
     long whole = targets.size();
+    for (Map.Entry<Region, List<Target>> each : byFunction(targets).entrySet()) {
+      List<Target> own = each.getValue();
+      if (own.stream().noneMatch(Target::decided)) {
+        Stream<Body> inside =
+            bodies.stream().filter(body -> each.getKey().contains(body.body().start()));
+        whole += Math.max(0, 1 + LlvmCoverage.branches(inside).whole() - own.size());
+      }
+    }
+    return new Share(targets.stream().filter(Target::decided).count(), whole);
+  }
+
+  /** Returns the share of the functions that have no targets, or only unsupported ones. */
+  Share refused(List<Target> targets) {
+    Collection<List<Target>> functions = byFunction(targets).values();
+    long refused =
+        functions.stream().filter(own -> own.stream().allMatch(Target::unsupported)).count();
+    return new Share(refused, functions.size());
+  }
+
+  private Map<Region, List<Target>> byFunction(List<Target> targets) {
+    Map<Region, List<Target>> owned = new LinkedHashMap<>();
     int previousLine = 0;
     for (Region function : functions()) {
       // A function's entry target lies before its body, so it owns the lines since the last body.
       int firstLine = Math.min(previousLine + 1, source.line(function.start()));
       int lastLine = source.line(function.end() - 1);
-      List<Target> own =
-          targets.stream().filter(each -> firstLine <= each.line && each.line <= lastLine).toList();
-      if (own.stream().noneMatch(Target::decided)) {
-        Stream<Body> inside =
-            bodies.stream().filter(each -> function.contains(each.body().start()));
-        whole += Math.max(0, 1 + LlvmCoverage.branches(inside).whole() - own.size());
-      }
+      owned.put(
+          function,
+          targets.stream()
+              .filter(each -> firstLine <= each.line && each.line <= lastLine)
+              .toList());
       previousLine = lastLine;
     }
-    return new Share(targets.stream().filter(Target::decided).count(), whole);
+    return owned;
   }
 }

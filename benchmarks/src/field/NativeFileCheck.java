@@ -46,6 +46,7 @@ record NativeFileCheck(MeasuredFile source, Pending<MutantSchema> schema, Option
     if (!passes()) {
       return new Score(
           source.decided(targets),
+          source.refused(targets),
           source.branches(),
           new Share(0, mutants.size()),
           Share.NONE,
@@ -70,6 +71,7 @@ record NativeFileCheck(MeasuredFile source, Pending<MutantSchema> schema, Option
     long testLines = SourceText.read(built.suite().file()).nonBlankLines();
     return new Score(
         source.decided(targets),
+        source.refused(targets),
         covered.branches(),
         new Share(killed, mutants.size()),
         new Share(killed, reached.size()),

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -78,11 +80,19 @@ public record NativeResults(Path project, Path out, JsonNode summary) {
 
   public List<MeasuredFile.Target> targets(MeasuredFile file, boolean suitePasses)
       throws IOException {
-    return functions().stream()
-        .flatMap(result -> result.path("items").valueStream())
-        .filter(item -> fileOf(item).equals(file.path()))
-        .map(item -> target(item, suitePasses))
-        .toList();
+    // Several modules may have a target of a template. It counts once, and a test of any covers it.
+    Map<String, MeasuredFile.Target> targets = new LinkedHashMap<>();
+    for (JsonNode result : functions()) {
+      for (JsonNode item : result.path("items")) {
+        if (fileOf(item).equals(file.path())) {
+          targets.merge(
+              item.path("key").asText(result.at("/unit/file").asText() + item.path("id")),
+              target(item, suitePasses),
+              (one, other) -> one.decided() || other.unsupported() ? one : other);
+        }
+      }
+    }
+    return List.copyOf(targets.values());
   }
 
   private static MeasuredFile.Target target(JsonNode item, boolean suitePasses) {
@@ -92,7 +102,8 @@ public record NativeResults(Path project, Path out, JsonNode summary) {
     return new MeasuredFile.Target(
         item.path("line").asInt(),
         verdict.equals("infeasible") || existing || (inSuite && suitePasses),
-        existing);
+        existing,
+        item.path("reasonKind").asText().equals("unsupported"));
   }
 
   public Path fileOf(JsonNode node) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * part.
  *
  * @param decided targets in a passing suite or infeasible, of all targets
+ * @param refused see {@link MeasuredFile#refused}; none for Java
  * @param branches branches that the suites take according to llvm-cov or JaCoCo, of all branches
  * @param mutants killed mutants, of all seeded ones
  * @param coveredMutants killed mutants, of those on lines that the suites execute
@@ -21,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Score(
     Share decided,
+    Share refused,
     Share branches,
     Share mutants,
     Share coveredMutants,
@@ -33,12 +35,13 @@ record Score(
   /** Returns the figures of a run, to which those of its files are added. */
   static Score ofRun(int findings, double seconds, List<String> remarks) {
     Share none = Share.NONE;
-    return new Score(none, none, none, none, none, findings, none, seconds, remarks);
+    return new Score(none, none, none, none, none, none, findings, none, seconds, remarks);
   }
 
   Score plus(Score other) {
     return new Score(
         decided.plus(other.decided),
+        refused.plus(other.refused),
         branches.plus(other.branches),
         mutants.plus(other.mutants),
         coveredMutants.plus(other.coveredMutants),

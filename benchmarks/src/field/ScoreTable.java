@@ -16,6 +16,7 @@ final class ScoreTable {
   private static final List<Column> COLUMNS =
       List.of(
           new Column("targets decided", Score::decided, true),
+          new Column("functions refused", Score::refused, true),
           new Column("branches covered", Score::branches, true),
           new Column("mutants killed", Score::mutants, true),
           new Column("killed in covered code", Score::coveredMutants, true),
