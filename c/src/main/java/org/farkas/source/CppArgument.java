@@ -16,6 +16,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public sealed interface CppArgument {
+  /** The bound of an argument that the unit's own container gives it. */
+  String OTHER_POSITION = "an iterator or handle that the container does not return by itself";
+
   /** A number, pointer or plain structure. */
   record Value(int parameter, String type) implements CppArgument {}
 
@@ -182,7 +185,9 @@ public sealed interface CppArgument {
     }
   }
 
-  /** The object of an {@link Instance} in an earlier argument of the same call. */
+  /**
+   * The object of an {@link Instance} in an earlier argument of the same call, or in its receiver.
+   */
   record Shared(int instance) implements CppArgument {}
 
   /**

@@ -31,9 +31,14 @@ public record CppFunction(
    * @param template the name of that function
    * @param all whether every instance that the file makes of this template has a function
    * @param request the value of {@code --instantiate} that asks for it; or empty
+   * @param identity the same in all files that make this instance, and in no others; empty for an
+   *     unused member of a class
    */
   public record Instance(
-      String template, String templateQualifiedName, boolean all, String request) {}
+      String template, String templateQualifiedName, boolean all, String request, String identity) {
+    /** Starts the identity of an instance without external linkage, which files never share. */
+    public static final String LOCAL = "local ";
+  }
 
   public CppFunction with(CppEntry other) {
     return new CppFunction(

@@ -104,8 +104,9 @@ public final class CppVerdictOracle {
     arguments.addAll(List.of(options.split(" ", -1)));
     farkas.run(arguments);
     List<String> infeasible = new ArrayList<>();
-    Path result = out.resolve("modules/a/result.json");
-    for (JsonNode item : new ObjectMapper().readTree(result.toFile()).required("items")) {
+    JsonNode result = new ObjectMapper().readTree(out.resolve("project.json").toFile());
+    for (JsonNode item :
+        result.findValues("gaps").stream().flatMap(JsonNode::valueStream).toList()) {
       if (item.required("verdict").asText().equals("infeasible")) {
         infeasible.add(
             "%s:%s %s"

@@ -102,8 +102,46 @@ class CppTemplatesTest extends ProjectFixture {
     assertThat(gaps("infeasible")).containsExactly("large");
 
     file("b.cpp", "#include \"large.hpp\"\nint b(int n) { return large(n); }\n");
-    plain(root());
+    plain(root(), "--exclude", "b.cpp");
     assertThat(gaps("infeasible")).isEmpty();
+    assertThat(gaps("open")).containsExactly("large");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void everyFileTestsItsOwnInstancesAndEachTargetCountsOnce() throws Exception {
+    file(
+        "size.hpp",
+        """
+        template <class T> int large(T v) { return v > 300 ? 1 : 0; }
+        template <class T> int huge(T v) { return v > 70000 ? 1 : 0; }
+        template <class T> int wide(T v) { return v.n > 300 ? 1 : 0; }
+        """);
+    String start = "#include \"size.hpp\"\nstruct Item { %s n; };\n";
+    file(
+        "a.cpp",
+        start.formatted("char") + "int a() { return large('a') + huge('a') + wide(Item{}); }");
+    file(
+        "b.cpp",
+        start.formatted("int")
+            + "int b() { return large('a') + large(1) + huge(short{}) + wide(Item{}); }");
+
+    assertThat(plain(root(), "--criterion", "branch")).as(said()).isZero();
+
+    assertThat(gaps("infeasible")).containsExactly("huge");
+    assertThat(project().at("/targets/total").asInt()).isEqualTo(6);
+    assertThat(project().at("/targets/covered").asInt()).isEqualTo(5);
+    assertThat(text("farkas-out/tests/test_b.cpp")).contains("large<int>(", "wide<Item>(");
+    assertThat(output().resolve("modules/b/large_char")).doesNotExist();
+    assertThat(farkas("explain", output().toString(), "size.hpp:2")).as(said()).isZero();
+    assertThat(said()).contains("infeasible", "huge<char>", "huge<short>");
+    assertThat(farkas("certify", output().toString())).as(said()).isZero();
+
+    // The unchanged file takes over the instance that the other one no longer makes.
+    file("a.cpp", "#include \"size.hpp\"\nint a() { return huge(1); }");
+    assertThat(plain(root(), "--criterion", "branch", "--accept")).as(said()).isZero();
+    assertThat(gaps("infeasible")).isEmpty();
+    assertThat(output().resolve("modules/b/large_char")).exists();
   }
 
   @Test

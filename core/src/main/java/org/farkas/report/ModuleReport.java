@@ -14,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
  * @param gaps the targets that the suite does not cover, in source order
  * @param changes stored tests that give other results now
  * @param dataModel the sizes of the basic types, in words; empty if the language fixes them
- * @param coveredOnlyDirectly how many targets only direct calls of static helpers cover
+ * @param coveredOnlyDirectly how many targets only direct calls of helpers cover
+ * @param shared the targets that other modules may have too
  */
 @NullMarked
 public record ModuleReport(
@@ -27,7 +28,34 @@ public record ModuleReport(
     List<RankedFinding> findings,
     List<Change> changes,
     String dataModel,
-    int coveredOnlyDirectly) {
+    int coveredOnlyDirectly,
+    List<SharedTarget> shared) {
+  /** A report without shared targets. */
+  public ModuleReport(
+      String file,
+      String suite,
+      int tests,
+      List<FunctionEntry> functions,
+      SortedMap<String, Totals> byCriterion,
+      List<Gap> gaps,
+      List<RankedFinding> findings,
+      List<Change> changes,
+      String dataModel,
+      int coveredOnlyDirectly) {
+    this(
+        file,
+        suite,
+        tests,
+        functions,
+        byCriterion,
+        gaps,
+        findings,
+        changes,
+        dataModel,
+        coveredOnlyDirectly,
+        List.of());
+  }
+
   /** The file in which a module's report is kept, with what else its language needs for reuse. */
   public static final String FILE_NAME = "module.json";
 
@@ -155,6 +183,7 @@ public record ModuleReport(
         findings,
         List.of(),
         dataModel,
-        coveredOnlyDirectly);
+        coveredOnlyDirectly,
+        shared);
   }
 }

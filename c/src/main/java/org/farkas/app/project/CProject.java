@@ -24,6 +24,7 @@ import org.farkas.app.project.existing.TestFiles;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.IncludeGraph;
+import org.farkas.app.project.scope.InstanceCensus;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
@@ -347,6 +348,19 @@ public final class CProject implements Project, AutoCloseable {
                     each.toString(), "it defines functions, but no tested file includes it"))
         .forEach(untested::add);
     return untested;
+  }
+
+  @Override
+  public Predicate<String> testsAllInstances(Set<String> failed) {
+    // A single file says nothing about the other users of its headers.
+    if (tree.isEmpty()) {
+      return _ -> false;
+    }
+    Set<Path> untested = new HashSet<>(sources);
+    modules.forEach(each -> untested.remove(Path.of(each.file())));
+    failed.forEach(each -> untested.add(Path.of(each)));
+    return new InstanceCensus(
+        layout.root(), untested, modules.stream().map(CModule::scope).toList(), headerFunctions);
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +14,6 @@ import java.util.stream.Stream;
 import org.farkas.app.project.ModuleSurvey.Definition;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.base.SourceSpan;
 import org.farkas.report.Untested;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
@@ -22,7 +22,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Divides the functions that a module sees into those whose targets count there and the rest. One
- * of a header belongs to the first module that can test it.
+ * of a header belongs to the first module that can test it, and so does each instance of a
+ * template. So several modules may have the targets of a template.
  */
 @NullMarked
 final class ModuleFunctions {
@@ -41,6 +42,11 @@ final class ModuleFunctions {
 
   private final Set<String> executed;
   private final List<ModuleSurvey.Instance> instances;
+
+  /** The names of the instances that other modules test. */
+  private final Set<String> foreign = new HashSet<>();
+
+  private final Map<String, List<String>> leftInstances = new HashMap<>();
 
   /**
    * Claims the functions of headers in the project.
@@ -66,7 +72,7 @@ final class ModuleFunctions {
     survey.unmarked().forEach(this::unmarked);
     Set<String> owned = Set.copyOf(names);
     instances.stream()
-        .filter(each -> owned.contains(each.template()))
+        .filter(each -> owned.contains(each.of().template()) && !foreign.contains(each.name()))
         .forEach(each -> names.add(each.name()));
   }
 
@@ -85,22 +91,33 @@ final class ModuleFunctions {
               .isPresent()
           || (isOwnHeader(project, source, file)
               && (function.template().isPresent() || !project.belongsToOther(header, source.file()))
-              && !project.headerFunctions.contains(
-                  key(file, function.where(), templateName(function))));
+              && !project.headerFunctions.contains(key(file, function, source)));
     };
   }
 
-  private static String templateName(FunctionInfo function) {
+  private static String key(Path file, FunctionInfo function, ModuleSource source) {
     return function
         .cpp()
         .flatMap(CppFunction::instance)
-        .map(CppFunction.Instance::templateQualifiedName)
-        .orElse(function.qualifiedName());
+        .map(
+            it ->
+                key(
+                    ModuleScope.key(file, function.where(), it.templateQualifiedName()),
+                    it,
+                    source))
+        .orElseGet(() -> ModuleScope.key(file, function.where(), function.qualifiedName()));
   }
 
-  /** Overloads and specialisations share a name. C and C++ modules must get the same key. */
-  private static String key(Path file, SourceSpan where, String qualifiedName) {
-    return "%s:%d:%d:%s".formatted(file, where.line(), where.column(), qualifiedName);
+  /**
+   * An unused member has the key of its template, so only the template's first module tests one.
+   */
+  private static String key(String template, CppFunction.Instance instance, ModuleSource source) {
+    String identity = instance.identity();
+    if (identity.isEmpty()) {
+      return template;
+    }
+    boolean local = identity.startsWith(CppFunction.Instance.LOCAL);
+    return "%s#%s%s".formatted(template, identity, local ? " " + source.file() : "");
   }
 
   private void unmarked(ModuleSurvey.Unmarked code) {
@@ -126,12 +143,45 @@ final class ModuleFunctions {
   }
 
   private void ofHeader(Definition function) {
-    String key = key(file(function), function.where(), function.qualifiedName());
-    if (!canTest(function)) {
+    String key = ModuleScope.key(file(function), function.where(), function.qualifiedName());
+    List<ModuleSurvey.Instance> made =
+        instances.stream().filter(each -> each.of().template().equals(function.name())).toList();
+    if (!made.isEmpty()) {
+      ofTemplate(function, key, made);
+    } else if (!canTest(function)) {
       unclaimed.put(key, untested(function));
     } else if (ofHeaders.computeIfAbsent(key, project.headerFunctions::add)) {
       own(function);
       claimed.add(function);
+    }
+  }
+
+  private void ofTemplate(Definition template, String key, List<ModuleSurvey.Instance> made) {
+    List<String> fresh = new ArrayList<>();
+    for (ModuleSurvey.Instance each : made) {
+      String own = key(key, each.of(), source);
+      if (project.headerFunctions.contains(own) && !ofHeaders.getOrDefault(own, false)) {
+        ofHeaders.putIfAbsent(own, false);
+        foreign.add(each.name());
+      } else {
+        fresh.add(own);
+      }
+    }
+    if (!fresh.isEmpty() && canTest(template)) {
+      fresh.forEach(each -> ofHeaders.computeIfAbsent(each, project.headerFunctions::add));
+      fresh.clear();
+      own(template);
+      if (ofHeaders.computeIfAbsent(key, project.headerFunctions::add)) {
+        claimed.add(template);
+      }
+    } else {
+      unclaimed.put(key, untested(template));
+    }
+    if (!made.stream().allMatch(each -> each.of().all())) {
+      fresh.add(key + "#unlisted"); // no module claims this key
+    }
+    if (!fresh.isEmpty()) {
+      leftInstances.put(key, fresh);
     }
   }
 
@@ -147,7 +197,9 @@ final class ModuleFunctions {
     if (function.helper()) {
       return "no tested function calls it, and "
           + instances.stream()
-              .filter(each -> each.template().equals(function.name()) && !each.obstacle().isEmpty())
+              .filter(
+                  each ->
+                      each.of().template().equals(function.name()) && !each.obstacle().isEmpty())
               .map(ModuleSurvey.Instance::obstacle)
               .findFirst()
               .orElse(function.obstacle());
@@ -187,15 +239,15 @@ final class ModuleFunctions {
 
   /** What the module leaves untested if it finishes. */
   ModuleScope scope() {
-    return new ModuleScope(read, unclaimed, untested, requests());
+    return new ModuleScope(read, unclaimed, untested, requests(), leftInstances);
   }
 
   private Map<String, String> requests() {
     return instances.stream()
-        .filter(each -> !each.request().isEmpty())
+        .filter(each -> !each.of().request().isEmpty())
         .collect(
             Collectors.toMap(
-                ModuleSurvey.Instance::request,
+                each -> each.of().request(),
                 ModuleSurvey.Instance::obstacle,
                 (one, other) -> other.isEmpty() ? other : one));
   }
@@ -209,6 +261,6 @@ final class ModuleFunctions {
                 each ->
                     Untested.estimated(
                         file(each).toString(), each.where().line(), each.shownName(), reason));
-    return new ModuleScope(read, unclaimed, lost.toList(), requests());
+    return new ModuleScope(read, unclaimed, lost.toList(), requests(), leftInstances);
   }
 }

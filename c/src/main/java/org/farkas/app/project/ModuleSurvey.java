@@ -60,11 +60,11 @@ record ModuleSurvey(
       Map<String, Long> byCriterion) {}
 
   /**
-   * See {@link CppFunction.Instance}.
+   * An instance of a template.
    *
    * @param obstacle why tests cannot call it; empty if they can
    */
-  record Instance(String name, String template, String request, String obstacle) {}
+  record Instance(String name, CppFunction.Instance of, String obstacle) {}
 
   /**
    * Code without targets.
@@ -131,10 +131,7 @@ record ModuleSurvey(
         .flatMap(
             cpp ->
                 cpp.instance().stream()
-                    .map(
-                        it ->
-                            new Instance(
-                                function.name(), it.template(), it.request(), cpp.obstacle())));
+                    .map(it -> new Instance(function.name(), it, cpp.obstacle())));
   }
 
   private static Definition definition(

@@ -3,6 +3,8 @@ package org.farkas.job.project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.existing.Measurement;
@@ -41,6 +43,16 @@ public interface Project {
    */
   default List<Untested> untested() {
     return List.of();
+  }
+
+  /**
+   * Whether the modules test all instances that the project makes of a {@link
+   * org.farkas.report.SharedTarget#template}. Call it after the modules have run.
+   *
+   * @param failed the files of the modules without a result
+   */
+  default Predicate<String> testsAllInstances(Set<String> failed) {
+    return _ -> false;
   }
 
   /** What the project's own tests cover, if the options ask for that. */

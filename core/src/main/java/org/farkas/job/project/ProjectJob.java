@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -65,7 +66,12 @@ public final class ProjectJob {
   /** Runs the project. A source that fails stops no other one. */
   public Outcome run() {
     List<Project.Done> done = options.cluster().map(this::modulesOn).orElseGet(this::modules);
-    List<ModuleReport> modules = done.stream().flatMap(each -> each.report().stream()).toList();
+    Set<String> failed =
+        failures.stream().map(ProjectReport.Failure::file).collect(Collectors.toSet());
+    List<ModuleReport> modules =
+        SharedTargets.join(
+            done.stream().flatMap(each -> each.report().stream()).toList(),
+            project.testsAllInstances(failed).and(_ -> !whole.cancelled()));
     failures.sort(Comparator.comparing(ProjectReport.Failure::file));
     List<Untested> untested = untested(done);
     JustifiedCode code = new JustifiedCode(project.root(), modules, untested);

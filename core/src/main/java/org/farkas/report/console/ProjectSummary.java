@@ -158,11 +158,17 @@ public final class ProjectSummary {
   /** With more time, the search of a caller may reach these targets or prove them infeasible. */
   private void directCalls() {
     int targets = report.modules().stream().mapToInt(ModuleReport::coveredOnlyDirectly).sum();
+    boolean hasOnlyC =
+        report.modules().stream()
+            .allMatch(each -> each.coveredOnlyDirectly() == 0 || each.file().endsWith(".c"));
     if (targets > 0) {
       line(
           Phrases.count(targets, "target")
-              + " covered only by a direct call of a static function: try a larger --budget and a"
-              + " new --out");
+              + " covered only by a direct call of "
+              + (hasOnlyC
+                  ? "a static function"
+                  : "a static function or a method that is not public")
+              + ": try a larger --budget and a new --out");
     }
   }
 

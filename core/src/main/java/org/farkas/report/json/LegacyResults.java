@@ -61,6 +61,9 @@ public final class LegacyResults {
         "unsupported",
         (text, each) ->
             each.path("kind").asText().equals("OPEN") && text.startsWith("unsupported"));
+    if (root.path("report") instanceof ObjectNode report && report.has("gaps")) {
+      report.putIfAbsent("shared", report.arrayNode());
+    }
     return RecordJson.read(root, type);
   }
 

@@ -50,6 +50,9 @@ final class CppFaults {
     if (is(UndefinedKind.NULL_DEREFERENCE, UndefinedKind.PROMISED_NOT_NULL) && passesNull()) {
       return Optional.of(Rank.NULL);
     }
+    if (entry.unit().arguments().stream().anyMatch(CppFaults::isPosition)) {
+      return Optional.of(Rank.INPUT); // the container may be empty
+    }
     if (is(UndefinedKind.INVALID_FREE) && !entry.unit().arguments().isEmpty()) {
       return Optional.of(Rank.INPUT); // the arguments of a test are not on the heap
     }
@@ -73,6 +76,14 @@ final class CppFaults {
             && is(UndefinedKind.NULL_DEREFERENCE, UndefinedKind.INDETERMINATE_VALUE);
     return Optional.of(Rank.ORDER)
         .filter(_ -> unprepared || makesEarlierCalls() || isInSetUp(machine));
+  }
+
+  private static boolean isPosition(CppArgument argument) {
+    return switch (argument) {
+      case CppArgument.Composed it -> it.beyond().equals(CppArgument.OTHER_POSITION);
+      case CppArgument.Instance it -> it.beyond().equals(CppArgument.OTHER_POSITION);
+      default -> false;
+    };
   }
 
   private boolean is(UndefinedKind... kinds) {

@@ -88,7 +88,7 @@ public final class FindingRanks {
 
   private Rank ofCalls(Finding finding, FunctionInfo unit) {
     if (unit.helper() || (unit.fileLocal() && !unit.inline())) {
-      return Rank.HELPER;
+      return unit.cpp().isPresent() ? Rank.INTERNAL : Rank.HELPER;
     }
     if (unit.qualifiedName().startsWith("_") || Constructor.isNamed(unit, INTERNAL)) {
       return Rank.INTERNAL;

@@ -13,6 +13,7 @@ import org.farkas.job.UnitJob;
 import org.farkas.report.Gaps;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
+import org.farkas.report.SharedTarget;
 import org.farkas.report.Totals;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
@@ -37,11 +38,14 @@ final class ModuleReports {
     Map<String, List<Report.Item>> items =
         report.items().stream().collect(Collectors.groupingBy(Report.Item::function));
     List<ModuleReport.FunctionEntry> functions = new ArrayList<>();
+    List<SharedTarget> shared = new ArrayList<>();
+    TemplateTargets templates = new TemplateTargets(module, verdicts);
     for (String name : module.functions) {
       FunctionInfo function = module.engine.source().function(name).orElseThrow();
       if (function.template().isPresent()) {
         continue; // its template has the targets
       }
+      shared.addAll(templates.of(function, functions.size(), items.getOrDefault(name, List.of())));
       SourceSpan where = layout.portable(function.where());
       functions.add(
           new ModuleReport.FunctionEntry(
@@ -80,7 +84,8 @@ final class ModuleReports {
                         report.header().shown(each.function()), each.test(), each.difference()))
             .toList(),
         module.engine.source().dataModel().assumption().subject(),
-        coveredOnlyDirectly(module, outcome.result(), report));
+        coveredOnlyDirectly(module, outcome.result(), report),
+        shared);
   }
 
   /** Counts the covered targets that no test of an entry point reaches. */

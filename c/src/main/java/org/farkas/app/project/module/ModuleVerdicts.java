@@ -49,36 +49,59 @@ final class ModuleVerdicts {
    * The proof of a helper's target for every entry point that calls the helper, if there is one.
    */
   Optional<Verdict.Infeasible> fromCallers(Target target) {
-    Set<String> instances = module.helpers.instances(target.function());
-    List<String> callers =
-        (instances.isEmpty() ? module.helpers.callers(target.function()) : instances)
-            .stream().filter(each -> proof(each, target).isPresent()).sorted().toList();
-    if (!module.helpers.areAllCallers(target.function(), Set.copyOf(callers))
-        || (!instances.isEmpty()
-            && !ExclusiveHeaders.seesAllInstances(module, target.function()))) {
-      return Optional.empty();
+    String function = target.function();
+    if (!instances(function).isEmpty()) {
+      return fromInstances(target, "the template has no instances but ")
+          .filter(_ -> ExclusiveHeaders.seesAllInstances(module, function))
+          .filter(_ -> instances(function).size() == module.helpers.instances(function).size());
     }
-    List<Verdict.Infeasible> proofs =
-        callers.stream().flatMap(each -> proof(each, target).stream()).toList();
-    return Optional.of(
-        new Verdict.Infeasible(
-            proofs.stream().map(Verdict.Infeasible::certificate).collect(Collectors.joining(", ")),
-            Stream.concat(
-                    proofs.stream().flatMap(each -> each.assumptions().stream()),
-                    Stream.of(instances).filter(each -> !each.isEmpty()).map(this::onlyInstances))
-                .distinct()
-                .toList()));
+    List<String> callers =
+        module.helpers.callers(function).stream()
+            .filter(each -> proof(each, target).isPresent())
+            .toList();
+    return module.helpers.areAllCallers(function, Set.copyOf(callers))
+        ? Optional.of(joined(callers, target, List.of()))
+        : Optional.empty();
   }
 
-  private Assumption onlyInstances(Set<String> instances) {
-    return new Assumption(
-        Assumption.Kind.OBJECTS,
-        "",
+  /** The instances of a template that the module tests, if proofs for them are possible. */
+  private List<String> instances(String template) {
+    return module.helpers.instances(template).stream()
+        .filter(module.functions::contains)
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * The proof of a template's target for all instances that the module tests, if there is one.
+   *
+   * @param assumed the start of the assumption that lists them
+   */
+  Optional<Verdict.Infeasible> fromInstances(Target target, String assumed) {
+    List<String> instances = instances(target.function());
+    if (instances.isEmpty() || instances.stream().anyMatch(it -> proof(it, target).isEmpty())) {
+      return Optional.empty();
+    }
+    String listed =
         instances.stream()
             .map(module.engine.source()::shownName)
             .sorted()
-            .collect(Collectors.joining(" and ", "the template has no instances but ", "")),
-        false);
+            .collect(Collectors.joining(" and ", assumed, ""));
+    return Optional.of(
+        joined(
+            instances,
+            target,
+            List.of(new Assumption(Assumption.Kind.OBJECTS, "", listed, false))));
+  }
+
+  private Verdict.Infeasible joined(List<String> functions, Target target, List<Assumption> more) {
+    List<Verdict.Infeasible> proofs =
+        functions.stream().flatMap(each -> proof(each, target).stream()).toList();
+    return new Verdict.Infeasible(
+        proofs.stream().map(Verdict.Infeasible::certificate).collect(Collectors.joining(", ")),
+        Stream.concat(proofs.stream().flatMap(each -> each.assumptions().stream()), more.stream())
+            .distinct()
+            .toList());
   }
 
   /** A function's proof, named {@code function/certificate}. */
@@ -119,8 +142,7 @@ final class ModuleVerdicts {
   }
 
   private Verdict.Open open(Target target, Set<String> untried) {
-    Set<String> instances = module.helpers.instances(target.function());
-    if (!instances.isEmpty() && instances.stream().allMatch(it -> proof(it, target).isPresent())) {
+    if (fromInstances(target, "").isPresent()) {
       return new Verdict.Open(
           new OpenReason.Unsupported(
               "it is infeasible in the instances that %s makes, but other files may make others"
@@ -129,7 +151,7 @@ final class ModuleVerdicts {
     }
     return Stream.of(
             Stream.of(target.function()),
-            instances.stream().sorted(),
+            instances(target.function()).stream(),
             module.helpers.callers(target.function()).stream())
         .flatMap(each -> each)
         .flatMap(function -> verdict(function, target).stream())

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
@@ -17,18 +18,29 @@ import org.jspecify.annotations.NullMarked;
  * @param untested what no other module can test either
  * @param requests for each value of {@code --instantiate} that names its functions, why tests can
  *     call none of them; empty if they can
+ * @param leftInstances by the key of a header's template, the keys of the instances that the module
+ *     makes and does not test
  */
 @NullMarked
 public record ModuleScope(
     List<String> read,
     Map<String, Untested> unclaimed,
     List<Untested> untested,
-    Map<String, String> requests) {
+    Map<String, String> requests,
+    Map<String, List<String>> leftInstances) {
   public ModuleScope(List<String> read, Map<String, Untested> unclaimed, List<Untested> untested) {
-    this(read, unclaimed, untested, Map.of());
+    this(read, unclaimed, untested, Map.of(), Map.of());
   }
 
   public static final String FILE_NAME = "scope.json";
+
+  /**
+   * The key of a header's function. Overloads and specialisations share a name. C and C++ modules
+   * must get the same key.
+   */
+  public static String key(Path file, SourceSpan where, String qualifiedName) {
+    return "%s:%d:%d:%s".formatted(file, where.line(), where.column(), qualifiedName);
+  }
 
   public static Optional<ModuleScope> read(Path folder) {
     return RecordJson.read(folder.resolve(FILE_NAME), ModuleScope.class);

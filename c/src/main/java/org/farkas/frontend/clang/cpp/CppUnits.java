@@ -1,11 +1,14 @@
 package org.farkas.frontend.clang.cpp;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,8 +27,11 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
+import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.InstanceIdentity;
 import org.farkas.frontend.clang.cpp.declared.TemplateArguments;
 import org.farkas.frontend.clang.cpp.declared.TemplateInstances;
 import org.farkas.frontend.clang.cpp.plan.AnyStatePlan;
@@ -133,6 +139,8 @@ final class CppUnits {
               .orElse("nothing instantiates this template; name an instance with --instantiate");
     } else if (!isUnit(cursor, file)) {
       obstacle = NOT_PUBLIC;
+    } else if (!hasObject(cursor, file)) {
+      obstacle = EntryPlan.UNNAMED_CLASS;
     }
     CppFunction function =
         new CppFunction(
@@ -154,8 +162,23 @@ final class CppUnits {
     return CppNames.isPublic(function) || HiddenMembers.mayCall(function, file);
   }
 
+  /** Whether tests can name the class of a member, or get an object of it without a name. */
+  private static boolean hasObject(CXCursor function, CppFile file) {
+    CXCursor scope = clang_getCursorSemanticParent(function);
+    return !CppNames.isClass(scope.kind())
+        || CppClasses.isUsers(CppTypes.of(scope))
+        || EntryPlan.source(function, file).isPresent();
+  }
+
   private static String obstacle(TemplateInstances.Instance instance, CppFile file) {
-    if (!TemplateInstances.isNameable(instance.function())) {
+    // A method may get such arguments from its object.
+    boolean method =
+        instance.function().kind() == CXCursor_CXXMethod
+            || instance.function().kind() == CXCursor_ConversionFunction;
+    if (!TemplateInstances.isNameable(instance.function())
+        && !(method
+            && hasObject(instance.function(), file)
+            && !TemplateArguments.areTakenBy(instance.function()))) {
       return "tests cannot name the arguments of this template";
     }
     return isUnit(instance.function(), file) ? TOO_MANY : NOT_PUBLIC;
@@ -186,7 +209,10 @@ final class CppUnits {
                     template,
                     CppNames.qualified(definition),
                     choice.all() && certain,
-                    instance.request())));
+                    instance.request(),
+                    instance.made() || !instance.request().isEmpty()
+                        ? InstanceIdentity.of(cursor)
+                        : "")));
     return new Unplanned(
         info(
             file.declarations().instanceName(cursor),

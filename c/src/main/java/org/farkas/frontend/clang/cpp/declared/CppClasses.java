@@ -161,6 +161,17 @@ public final class CppClasses {
         .toList();
   }
 
+  /** Like {@link #methods}, but also with those that a template's instance has not used yet. */
+  public List<AstNode> publicMethods(CXType type) {
+    return publicHierarchy(type).stream()
+        .flatMap(each -> own(each, CXCursor_CXXMethod).stream())
+        .filter(each -> CppNames.isPublic(each.cursor()))
+        .filter(each -> clang_getCursorAvailability(each.cursor()) != CXAvailability_NotAvailable)
+        .filter(each -> clang_CXXMethod_isStatic(each.cursor()) == 0)
+        .filter(each -> !TemplateArguments.areTakenBy(each.cursor()))
+        .toList();
+  }
+
   public static boolean isAvailable(AstNode member) {
     return clang_getCursorAvailability(member.cursor()) != CXAvailability_NotAvailable
         && MemberReader.isSafe(member);

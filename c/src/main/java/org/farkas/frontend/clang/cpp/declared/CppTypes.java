@@ -75,7 +75,7 @@ public final class CppTypes {
   }
 
   /** Whether code at file scope can name a type, with all its template arguments. */
-  static boolean isSpellable(CXType type) {
+  public static boolean isSpellable(CXType type) {
     return switch (type.kind()) {
       case CXType_Pointer, CXType_LValueReference, CXType_RValueReference ->
           isSpellable(clang_getPointeeType(type));

@@ -24,8 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXPrintingPolicy;
+import org.bytedeco.llvm.clang.CXType;
 import org.jspecify.annotations.NullMarked;
 
 /** Spells the template arguments of an instance of a function template. */
@@ -49,9 +51,7 @@ public final class TemplateArguments {
         || clang_getCursorSpelling(function).getString().matches("operator\\b.*")) {
       return "";
     }
-    // libclang gives the arguments of a method only if its cursor has the kind of a free function.
-    CXCursor free = new CXCursor().put(function);
-    free.kind(CXCursor_FunctionDecl);
+    CXCursor free = asFree(function);
     List<String> spelled = new ArrayList<>();
     for (int i = 0; i < clang_Cursor_getNumTemplateArguments(free); i++) {
       Optional<String> next = argument(free, i);
@@ -61,6 +61,23 @@ public final class TemplateArguments {
       spelled.add(next.get());
     }
     return spelled.isEmpty() ? "" : "<" + String.join(", ", spelled) + ">";
+  }
+
+  /** The types among the template arguments of a function, without those of packs. */
+  static List<CXType> types(CXCursor function) {
+    CXCursor free = asFree(function);
+    return IntStream.range(0, areTakenBy(function) ? clang_Cursor_getNumTemplateArguments(free) : 0)
+        .mapToObj(i -> clang_getCanonicalType(clang_Cursor_getTemplateArgumentType(free, i)))
+        .toList();
+  }
+
+  /**
+   * libclang gives the arguments of a method only if its cursor has the kind of a free function.
+   */
+  private static CXCursor asFree(CXCursor function) {
+    CXCursor free = new CXCursor().put(function);
+    free.kind(CXCursor_FunctionDecl);
+    return free;
   }
 
   private static Optional<String> argument(CXCursor function, int index) {

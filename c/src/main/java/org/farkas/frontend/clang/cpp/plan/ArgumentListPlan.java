@@ -61,13 +61,21 @@ record ArgumentListPlan(
     return supported(
         types.size(),
         i ->
-            range(function, i, place)
+            position(function, i)
+                .map(List::of)
+                .or(() -> range(function, i, place))
                 .or(
                     () ->
                         method
                             ? buffers.range(CppTypes.of(scope), function, i, place)
                             : Optional.empty()),
-        i -> arguments.of(types.get(i), parameterName(function, i), place));
+        i ->
+            position(function, i)
+                .or(() -> arguments.of(types.get(i), parameterName(function, i), place)));
+  }
+
+  private Optional<CppArgument> position(CXCursor function, int index) {
+    return arguments.objects().positions().flatMap(each -> each.of(function, index, ""));
   }
 
   /**

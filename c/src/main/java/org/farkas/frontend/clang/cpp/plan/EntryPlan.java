@@ -1,6 +1,8 @@
 package org.farkas.frontend.clang.cpp.plan;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.cpp.declared.ClassSource;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -27,6 +30,8 @@ import org.jspecify.annotations.NullMarked;
 /** Chooses the parameters, calls and results of the {@link CppEntry} of one function. */
 @NullMarked
 public final class EntryPlan {
+  public static final String UNNAMED_CLASS = "its class is private or unnamed";
+
   private final CppFile file;
   private final CXCursor function;
   private final EntrySignature signature;
@@ -86,7 +91,9 @@ public final class EntryPlan {
     }
     CXType owner = CppTypes.of(scope);
     if (!CppClasses.isUsers(owner)) {
-      return refused("its class is private or unnamed");
+      return source(function, file)
+          .flatMap(this::ofUnnamedClass)
+          .or(() -> obstacle.isEmpty() ? refused(UNNAMED_CLASS) : Optional.empty());
     }
     ObjectPlan objects = arguments.objects();
     if (function.kind() == CXCursor_Constructor) {
@@ -116,6 +123,36 @@ public final class EntryPlan {
                 CppNames.isPublic(function)
                     ? Optional.of(objects.method(owner, function, receiver.get(), own))
                     : hidden(Stream.concat(receiver.stream(), own.stream()).toList()));
+  }
+
+  /** Where tests get the object of a public method whose class they cannot name. */
+  public static Optional<ClassSource> source(CXCursor method, CppFile file) {
+    boolean callable =
+        (method.kind() == CXCursor_CXXMethod || method.kind() == CXCursor_ConversionFunction)
+            && CppNames.isPublic(method)
+            && clang_CXXMethod_isStatic(method) == 0
+            && !file.options().firstEdition();
+    return callable
+        ? ClassSource.of(
+            CppTypes.of(clang_getCursorSemanticParent(method)), file.classes(), file.types())
+        : Optional.empty();
+  }
+
+  private Optional<CppCall> ofUnnamedClass(ClassSource source) {
+    Optional<CppArgument.Instance> object = arguments.objects().receiver(source, unit);
+    boolean overloaded = file.declarations().overloaded(function);
+    boolean constant = overloaded && clang_CXXMethod_isConst(function) != 0;
+    return object
+        .flatMap(_ -> own(unit))
+        .map(
+            own ->
+                new CppCall(
+                    signature.id(),
+                    CppCall.Form.METHOD,
+                    CppNames.member(function),
+                    Stream.concat(object.stream(), own.stream()).toList(),
+                    overloaded,
+                    constant ? "const " + source.spelling() : ""));
   }
 
   private Optional<CppCall> hidden(List<CppArgument> values) {

@@ -45,6 +45,7 @@ final class HistoryPlan {
   private final EntrySignature signature;
   private final ArgumentPlan arguments;
   private final CXType type;
+  private final PositionPlan positions;
   private final BiFunction<AstNode, List<CppArgument>, CppCall> preparing;
 
   /** By a type and its number among the like parameters of a method, the parameter of a row. */
@@ -60,12 +61,14 @@ final class HistoryPlan {
       EntrySignature signature,
       ArgumentPlan arguments,
       CXType type,
+      CppArgument self,
       BiFunction<AstNode, List<CppArgument>, CppCall> preparing) {
     this.file = file;
     this.classes = file.classes();
     this.signature = signature;
     this.arguments = arguments;
     this.type = type;
+    this.positions = new PositionPlan(file, arguments, type, self);
     this.preparing = preparing;
   }
 
@@ -133,13 +136,16 @@ final class HistoryPlan {
   private Optional<CppCall> repeatable(AstNode method, String name, int variant, Place place) {
     Place inner = inner(method, name + "_call" + variant, place);
     List<CXType> types = CppTypes.parameters(CppTypes.of(method.cursor()));
+    boolean hasRows =
+        types.stream().noneMatch(each -> each.kind() == CXType_Pointer)
+            && types.stream().anyMatch(each -> number(each).isPresent());
     return signature
-        .attempt(
+        .attempt(() -> positions.all(method.cursor(), inner))
+        .or(
             () ->
-                types.stream().anyMatch(each -> each.kind() == CXType_Pointer)
-                        || types.stream().allMatch(each -> number(each).isEmpty())
-                    ? Optional.<List<CppArgument>>empty()
-                    : withRows(method, types, name, place, inner))
+                hasRows
+                    ? signature.attempt(() -> withRows(method, types, name, place, inner))
+                    : Optional.empty())
         .or(() -> arguments.of(type, method, inner))
         .map(values -> preparing.apply(method, values));
   }

@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.declared.ClassSource;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -55,6 +57,7 @@ public final class ObjectPlan {
   private final Set<String> planned = new HashSet<>();
 
   private Optional<Instance> receiver = Optional.empty();
+  private Optional<PositionPlan> positions = Optional.empty();
 
   ObjectPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
     this.file = file;
@@ -87,7 +90,46 @@ public final class ObjectPlan {
                                 ? ""
                                 : DERIVED.formatted(CppNames.unqualified(type))));
     planned.add(CppNames.unqualified(type));
+    positions =
+        receiver
+            .filter(_ -> !file.options().firstEdition())
+            .map(_ -> new PositionPlan(file, arguments, type, new CppArgument.Shared(id)));
     return receiver.map(CppArgument.class::cast);
+  }
+
+  /** The object of a method whose class tests cannot name. */
+  Optional<Instance> receiver(ClassSource source, Place place) {
+    AstNode method = source.method();
+    Place inner = place.usedBy(file.uses().of(method.spelling()));
+    Optional<CppArgument> owner = helper(source.owner(), inner.keeping());
+    positions =
+        owner.map(
+            it ->
+                new PositionPlan(
+                    file, arguments, source.owner(), new CppArgument.Shared(((Instance) it).id())));
+    String type = source.spelling();
+    return owner
+        .flatMap(_ -> arguments.of(source.owner(), method, inner))
+        .map(values -> method(source.owner(), method.cursor(), owner.orElseThrow(), values))
+        .map(
+            call ->
+                new Instance(
+                    signature.id(),
+                    RECEIVER,
+                    type,
+                    new Passing(type + " &", Use.OBJECT, "", false),
+                    signature.selector(RECEIVER),
+                    List.of(
+                        new Recipe(
+                            type, false, new CppArgument.Step(-1, List.of(call)), List.of())),
+                    -1,
+                    CppArgument.OTHER_POSITION,
+                    List.of()));
+  }
+
+  /** Present once the object of a method is planned. */
+  Optional<PositionPlan> positions() {
+    return positions;
   }
 
   private Optional<Recipe> ofDerivedClass(CXType type, int id, Place place) {

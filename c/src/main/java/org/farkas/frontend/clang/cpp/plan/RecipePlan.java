@@ -103,6 +103,7 @@ final class RecipePlan {
                 signature,
                 arguments,
                 type,
+                self,
                 (method, values) -> preparing(type, method.cursor(), self, values))
             .steps(name, place, Set.copyOf(setters.values())));
     preparation.addAll(

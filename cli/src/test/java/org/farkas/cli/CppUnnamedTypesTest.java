@@ -1,0 +1,49 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** Methods whose classes or parameters tests cannot name. */
+class CppUnnamedTypesTest extends ProjectFixture {
+  @Test
+  @InTier(Tier.ALL)
+  void aContainerGivesTestsItsIteratorsAndProxies() throws Exception {
+    file(
+        "unit.cpp",
+        """
+        class Bits {
+          class Ref {
+           public:
+            Ref(unsigned &word, int index) : word_(word), mask_(1u << (index & 7)) {}
+            int value() const { return word_ & mask_ ? 1 : 0; }
+           private:
+            unsigned &word_, mask_;
+          };
+          unsigned word_ = 0;
+         public:
+          Ref at(int index) { return Ref(word_, index); }
+          void fill(unsigned word) { word_ = word; }
+        };
+        class Stack {
+          struct Position { int index; };
+          int size_ = 0;
+         public:
+          Position begin() const { return {0}; }
+          Position end() const { return {size_}; }
+          void push() { ++size_; }
+          void erase(Position first, Position last) {
+            if (first.index != last.index) size_ -= last.index - first.index;
+          }
+        };
+        """);
+
+    assertThat(run(root(), "--framework", "plain")).as(said()).isZero();
+
+    assertThat(text("farkas-out/tests/test_unit.cpp"))
+        .contains(" = the_bits.at(", ".begin(), ", ".end());");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+  }
+}
