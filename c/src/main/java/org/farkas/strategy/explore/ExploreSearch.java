@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -390,13 +389,12 @@ public final class ExploreSearch implements Search {
   }
 
   private static String blockedText(ProofObstacles obstacles, Target target) {
-    Set<String> texts = new TreeSet<>();
-    for (Blocker blocker : obstacles.blocking(target)) {
-      if (blocker.reason().kind() != OpenReason.Kind.BOUND) {
-        texts.add(blocker.text());
-      }
-    }
-    return texts.isEmpty() ? "" : "; on one path: " + String.join(", ", texts);
+    return obstacles.blocking(target).stream()
+        .filter(blocker -> blocker.reason().kind() != OpenReason.Kind.BOUND)
+        .map(Blocker::text)
+        .min(Comparator.naturalOrder())
+        .map(text -> "; on one path: " + text)
+        .orElse("");
   }
 
   @Override

@@ -56,6 +56,7 @@ final class CoverageReader {
     JsonNode project = folder.project();
     List<BoardEvidence> boards = BoardEvidence.in(folder.path());
     List<StoredUnit> units = folder.read(project, boards);
+    JointProofs.addTo(units, project);
     CoverageReader reader =
         new CoverageReader(project, new SourceFiles(units, sourceRoot, folder.path()));
     units.forEach(reader::add);
