@@ -70,7 +70,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
               FormatArguments.after(
                   () -> generate(session, code),
                   settings,
-                  ResultArguments.languages(_ -> Optional.empty()),
+                  ResultArguments.languages(session, true),
                   console,
                   console::print));
     }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import org.farkas.app.c.CResult;
+import org.farkas.app.c.IncludedFiles;
 import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
@@ -46,22 +47,26 @@ final class ResultArguments {
           "file-missing", "there is no folder " + sources.get(), "correct --source-root");
     }
     return new ReportJob(
-        FileArguments.path(folder), sources, languages(certify(session)), session.console());
+        FileArguments.path(folder), sources, languages(session, !noCertify), session.console());
   }
 
-  static ResultLanguage.Choice languages(Function<Path, Optional<CertifyResult>> certify) {
+  /** Certificates are checked only if {@code checked} is set and a report asks for it. */
+  static ResultLanguage.Choice languages(Session session, boolean checked) {
+    Function<Path, Optional<CertifyResult>> certify =
+        checked ? certify(session) : _ -> Optional.empty();
+    IncludedFiles included = new IncludedFiles(session.engines());
     return (language, folder, result) -> {
       CertificateChecks checks = new CertificateChecks(folder, certify);
       return language.equals("java")
           ? new JavaResult(folder, checks)
-          : new CResult(folder, result, checks);
+          : new CResult(folder, result, checks, included);
     };
   }
 
   /** Runs {@code certify} with its defaults on the folder of one result. */
-  private Function<Path, Optional<CertifyResult>> certify(Session session) {
+  private static Function<Path, Optional<CertifyResult>> certify(Session session) {
     return unit -> {
-      if (noCertify || session.budget().cancelled()) {
+      if (session.budget().cancelled()) {
         return Optional.empty();
       }
       CertifyOptions options =

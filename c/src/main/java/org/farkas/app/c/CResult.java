@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.certify.CertificateChecks;
@@ -21,12 +23,15 @@ import org.farkas.job.output.ResultFolders;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.model.RunFault;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.coverage.Proof;
 import org.jspecify.annotations.NullMarked;
 
 /** The stored result of a function or a module of C or C++, for reports. */
 @NullMarked
 public final class CResult implements ResultLanguage {
+  private final Path folder;
+  private final IncludedFiles included;
   private final JsonNode result;
   private final CertificateChecks checks;
 
@@ -40,7 +45,9 @@ public final class CResult implements ResultLanguage {
   private final boolean plainC;
 
   /** Reads the files beside a result. */
-  public CResult(Path folder, JsonNode result, CertificateChecks checks) {
+  public CResult(Path folder, JsonNode result, CertificateChecks checks, IncludedFiles included) {
+    this.folder = folder;
+    this.included = included;
     this.result = result;
     this.checks = checks;
     this.inputsFolder =
@@ -70,6 +77,17 @@ public final class CResult implements ResultLanguage {
         Stream.concat(generatedIn, Stream.of(Path.of(""))).toList(),
         options,
         inputs.path("flags"));
+  }
+
+  @Override
+  public Dependencies dependencies() {
+    Map<String, String> hashes =
+        RecordJson.tree(folder.resolve(ModuleReport.FILE_NAME))
+            .path("inputs")
+            .propertyStream()
+            .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText()));
+    // A module has none while work is left.
+    return hashes.isEmpty() ? included.of(inputsFolder) : new Dependencies(hashes, "");
   }
 
   @Override

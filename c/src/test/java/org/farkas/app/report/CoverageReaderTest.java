@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.c.CResult;
+import org.farkas.app.c.ClangEngine;
+import org.farkas.app.c.IncludedFiles;
 import org.farkas.app.certify.CertificateChecks;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Status;
@@ -37,7 +39,11 @@ class CoverageReaderTest {
   private Coverage read() {
     ResultLanguage.Choice c =
         (_, folder, result) ->
-            new CResult(folder, result, new CertificateChecks(folder, _ -> Optional.empty()));
+            new CResult(
+                folder,
+                result,
+                new CertificateChecks(folder, _ -> Optional.empty()),
+                new IncludedFiles(ClangEngine::open));
     return CoverageReader.read(
         new ResultFolder(out, c), Optional.empty(), new Proofs(out, _ -> false));
   }
@@ -141,7 +147,7 @@ class CoverageReaderTest {
   }
 
   @ParameterizedTest
-  @EnumSource(ReportFormat.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVIDENCE") // it includes the HTML report
   void anItemOfAnUnknownKindIsRendered(ReportFormat format) throws IOException {
     result("f", "newer-kind", "open", ", \"variable\": \"n\", \"defLine\": 1");
     StringBuilder text = new StringBuilder();
@@ -149,7 +155,7 @@ class CoverageReaderTest {
     assertThat(text)
         .contains(
             switch (format) {
-              case HTML -> "newer-kind at line 3 in helper";
+              case HTML, EVIDENCE -> "newer-kind at line 3 in helper";
               case LCOV, LCOV_MCDC -> "BRDA:3,0,0,-";
               case COBERTURA -> "0% (0/1)";
               case SARIF, JUNIT -> "`n` used";

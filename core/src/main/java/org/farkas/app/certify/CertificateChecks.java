@@ -53,6 +53,11 @@ public final class CertificateChecks {
 
   private static Proof.Check check(CertifyResult.Verdict verdict, String target) {
     return switch (verdict) {
+      // The certificates of a unique-cause pair claim its rows.
+      case CertifyResult.Confirmed each
+          when !target.endsWith(".unique-cause")
+              && each.claims().stream().noneMatch(claim -> claim.target().equals(target)) ->
+          Proof.Check.failed("the certificate does not claim this target");
       case CertifyResult.Confirmed each -> Proof.Check.confirmed("confirmed by " + each.solver());
       case CertifyResult.Refused each -> Proof.Check.failed("refused: " + each.why());
       case CertifyResult.NotConfirmed each

@@ -51,7 +51,7 @@ public final class FormatArguments {
                     name.equals(NONE)
                         ? "--format none cannot be combined with other formats"
                         : "there is no format '" + name + "'",
-                    "the formats are html, lcov, lcov-mcdc, cobertura, sarif and junit"));
+                    "the formats are html, lcov, lcov-mcdc, cobertura, sarif, junit and evidence"));
   }
 
   /**

@@ -18,7 +18,8 @@ public enum ReportFormat {
   LCOV_MCDC("coverage-mcdc.info"),
   COBERTURA("cobertura.xml"),
   SARIF("findings.sarif"),
-  JUNIT("junit.xml");
+  JUNIT("junit.xml"),
+  EVIDENCE(EvidenceFolder.NAME + "/" + HtmlReport.INDEX);
 
   private final String file;
 
@@ -44,6 +45,7 @@ public enum ReportFormat {
       case COBERTURA -> files.accept(file, CoberturaReport.of(coverage));
       case SARIF -> files.accept(file, SarifReport.of(coverage));
       case JUNIT -> files.accept(file, JunitReport.of(coverage));
+      case EVIDENCE -> {} // EvidenceFolder writes it, from more than the coverage
     }
   }
 }

@@ -13,7 +13,9 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.report.ci.SarifReport;
 import org.farkas.report.coverage.Coverage;
+import org.farkas.report.coverage.Evidence;
 import org.farkas.report.coverage.LineExplanation;
+import org.farkas.report.coverage.OpenPoints;
 import org.farkas.report.coverage.Printable;
 import org.farkas.report.html.HtmlReport;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +27,9 @@ public final class ReportJob {
 
   /** Holds the fingerprint of the results from which the reports were made. */
   private static final String STAMP = ".farkas-results";
+
+  /** The same for the evidence folder, which is a record and is replaced only on request. */
+  private static final String EVIDENCE_STAMP = ".farkas-evidence";
 
   private final ResultFolder results;
   private final Optional<Path> sourceRoot;
@@ -74,12 +79,29 @@ public final class ReportJob {
     }
     folder.retain(HtmlReport.SOURCES, written);
     folder.store(OutputFile.text(STAMP, fingerprint, false));
+    if (formats.contains(ReportFormat.EVIDENCE)) {
+      writeEvidence(coverage, folder);
+      folder.store(OutputFile.text(EVIDENCE_STAMP, fingerprint, false));
+    } else if (Files.exists(file(ReportFormat.EVIDENCE))
+        && !ResultFolder.text(folder.path().resolve(EVIDENCE_STAMP)).equals(fingerprint)) {
+      user.note(
+          "%s is about earlier results; farkas report --format evidence replaces it"
+              .formatted(folder.path().resolve(EvidenceFolder.NAME)));
+    }
     return formats.stream().map(this::file).toList();
+  }
+
+  private void writeEvidence(Coverage coverage, OutputFolder folder) {
+    EvidenceReader reader = new EvidenceReader(results, sourceRoot);
+    Evidence evidence = reader.read(coverage);
+    EvidenceFolder.write(folder, evidence, reader.copies());
+    OpenPoints.of(evidence).forEach(each -> user.note("evidence: " + Printable.line(each.text())));
   }
 
   /**
    * What {@code generate} does: writes reports for a project, on request, or where older ones would
-   * be outdated. It checks no certificates, and keeps reports whose results are unchanged.
+   * be outdated. It checks certificates only for evidence, and keeps reports whose results are
+   * unchanged.
    */
   public List<Path> update(Set<ReportFormat> asked, boolean allFindings) {
     boolean wanted =
@@ -93,7 +115,9 @@ public final class ReportJob {
             && Files.exists(file(ReportFormat.HTML))
             && ResultFolder.text(results.path().resolve(FOLDER).resolve(STAMP))
                 .equals(results.fingerprint());
-    return current ? List.of(file(ReportFormat.HTML)) : write(asked, allFindings, false);
+    return current
+        ? List.of(file(ReportFormat.HTML))
+        : write(asked, allFindings, asked.contains(ReportFormat.EVIDENCE));
   }
 
   /** What the results say of one line. Only the certificates that it may need are checked. */
@@ -119,7 +143,10 @@ public final class ReportJob {
   private List<ReportFormat> formats(Set<ReportFormat> asked) {
     return Stream.of(ReportFormat.values())
         .filter(
-            each -> each == ReportFormat.HTML || asked.contains(each) || Files.exists(file(each)))
+            each ->
+                each == ReportFormat.HTML
+                    || asked.contains(each)
+                    || (each != ReportFormat.EVIDENCE && Files.exists(file(each))))
         .toList();
   }
 

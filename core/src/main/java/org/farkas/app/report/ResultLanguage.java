@@ -3,6 +3,7 @@ package org.farkas.app.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
@@ -42,6 +43,21 @@ public interface ResultLanguage {
       Optional<String> sourceHash, List<Path> roots, List<String> options, JsonNode flags) {}
 
   Origin origin();
+
+  /**
+   * The headers and other files that were compiled with the tested one.
+   *
+   * @param hashes by file, its SHA-256 when it was tested
+   * @param problem why they are unknown, as a sentence; or empty
+   */
+  record Dependencies(Map<String, String> hashes, String problem) {
+    public static final Dependencies NONE = new Dependencies(Map.of(), "");
+  }
+
+  /** This may have to compile the source. */
+  default Dependencies dependencies() {
+    return Dependencies.NONE;
+  }
 
   /** The option that may cover an open target. It must be one that the result's run accepts. */
   String advice(OpenReason.Kind kind, Remedy remedy);

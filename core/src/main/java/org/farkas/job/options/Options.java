@@ -133,8 +133,8 @@ public final class Options {
   public static final Option<String> FORMAT =
       text("format", "NAME[,NAME...]", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(
-              "Reports to write into OUT/report: html, lcov, lcov-mcdc, cobertura, sarif, junit."
-                  + " Each includes html. Project runs write html unless this is none.");
+              "Reports to write into OUT/report: html, lcov, lcov-mcdc, cobertura, sarif, junit,"
+                  + " evidence. Each includes html. Project runs write html unless this is none.");
   public static final Option<Boolean> ALL_FINDINGS =
       toggle("all-findings", RUN, PROJECT, SAME_RESULTS)
           .help("Also list the less likely faults in the summary, in SARIF and in JUnit XML.");

@@ -33,22 +33,24 @@ public final class HtmlReport {
 
   /** Passes the path and the text of each file to a consumer. */
   public static void render(Coverage coverage, BiConsumer<String, String> files) {
-    Mustache.Compiler compiler =
-        Mustache.compiler()
-            .emptyStringIsFalse(true)
-            .zeroIsFalse(true)
-            .withFormatter(value -> Printable.of(String.valueOf(value)))
-            .withCollector(new SectionCollector())
-            .withLoader(name -> new StringReader(resource(name + ".mustache")));
     for (String name : List.of("report.css", "report.js")) {
       files.accept(name, resource(name));
     }
-    Template source = compiler.compile(resource("source.mustache"));
+    Template source = template("source");
     for (FileCoverage file : coverage.files()) {
       files.accept(page(file), source.execute(SourcePage.of(coverage, file)));
     }
-    files.accept(
-        INDEX, compiler.compile(resource("index.mustache")).execute(ProjectPage.of(coverage)));
+    files.accept(INDEX, template("index").execute(ProjectPage.of(coverage)));
+  }
+
+  static Template template(String name) {
+    return Mustache.compiler()
+        .emptyStringIsFalse(true)
+        .zeroIsFalse(true)
+        .withFormatter(value -> Printable.of(String.valueOf(value)))
+        .withCollector(new SectionCollector())
+        .withLoader(part -> new StringReader(resource(part + ".mustache")))
+        .compile(resource(name + ".mustache"));
   }
 
   /** The path of a file's page. It needs no quoting, whatever the file's name. */

@@ -175,6 +175,7 @@ public final class ProjectJson {
     if (!justification.hash().isEmpty()) {
       json.writeStringField("hash", justification.hash());
       json.writeStringField("reviewedHash", justification.reviewedHash());
+      json.writeBooleanField("statesHash", justification.statesHash());
     }
     json.writeBooleanField("needsReview", justification.needsReview());
   }

@@ -1,0 +1,62 @@
+package org.farkas.app.report;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.farkas.base.ContentHash;
+import org.farkas.job.output.Manifest;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.report.coverage.Evidence;
+import org.farkas.report.html.EvidencePages;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes {@code OUT/report/evidence}; see {@code docs/evidence.md}. */
+@NullMarked
+final class EvidenceFolder {
+  static final String NAME = "evidence";
+
+  private final SortedMap<String, byte[]> files = new TreeMap<>();
+
+  private EvidenceFolder() {}
+
+  /**
+   * Replaces the folder.
+   *
+   * @param copies by their paths, the contents of the output folder's files
+   */
+  static void write(OutputFolder reports, Evidence evidence, Map<String, byte[]> copies) {
+    EvidenceFolder folder = new EvidenceFolder();
+    copies.forEach((path, bytes) -> folder.files.put(EvidencePages.RESULTS + path, bytes));
+    EvidencePages.render(evidence, folder::add);
+    folder.add(
+        "SOURCES.sha256",
+        evidence.sources().stream()
+            .flatMap(each -> each.tested().stream().map(hash -> line(hash, each.name())))
+            .collect(Collectors.joining()));
+    String sums =
+        folder.files.entrySet().stream()
+            .map(each -> line(ContentHash.ofBytes(each.getValue()), each.getKey()))
+            .collect(Collectors.joining());
+    reports.retain(NAME, Set.of());
+    folder.files.forEach(
+        (path, bytes) -> reports.store(new OutputFile(NAME + "/" + path, bytes, false)));
+    // Marks the folder as output, so that a project run does not take the suites for sources.
+    reports.store(OutputFile.text(NAME + "/" + Manifest.FILE_NAME, "{}\n", false));
+    // Written last, so that an incomplete folder has no checksums.
+    reports.store(OutputFile.text(NAME + "/SHA256SUMS", sums, false));
+  }
+
+  private void add(String path, String text) {
+    files.put(path, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A line of {@code sha256sum}, which starts with a backslash if the name has escapes. */
+  private static String line(String hash, String name) {
+    String escaped = name.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
+    return (escaped.equals(name) ? "" : "\\") + hash + "  " + escaped + "\n";
+  }
+}
