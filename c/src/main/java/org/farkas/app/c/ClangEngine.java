@@ -20,6 +20,7 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.config.InputHints;
+import org.farkas.app.delivery.BuildFile;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TestCompArchive;
@@ -501,10 +502,12 @@ public final class ClangEngine implements UnitEngine {
   public Delivered deliver(Delivery delivery) {
     StoredPaths paths = StoredPaths.asGiven(request);
     try {
-      Delivered programs = suite(SuiteOrder.of(delivery, program), delivery.options()).delivered();
+      TriedSuite suite = suite(SuiteOrder.of(delivery, program), delivery.options());
+      Delivered programs = suite.delivered();
       List<OutputFile> files = new ArrayList<>();
       files.add(InputsFile.of(delivery, this, programs.remarks(), paths));
       files.addAll(programs.files());
+      suite.build().map(BuildFile::of).ifPresent(files::add);
       if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
         TestCompArchive.of(programs.files()).ifPresent(files::add);
       }
