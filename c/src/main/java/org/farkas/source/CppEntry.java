@@ -52,13 +52,30 @@ public record CppEntry(
    * @param pattern its expression, in which {@code @} stands for the value
    * @param guard the member with a size, if the part exists only for some sizes; else empty
    * @param index the part exists if that size is greater
+   * @param read the pattern with which an entry reads the part. It calls none of the user's
+   *     functions, because they would count as covered although a test may omit the comparison.
    */
-  public record View(String member, String pattern, String guard, int index) {
+  public record View(String member, String pattern, String guard, int index, String read) {
     /** The pattern of the value itself. */
     public static final String WHOLE = "@";
 
+    public View(String member, String pattern, String guard, int index) {
+      this(member, pattern, guard, index, pattern);
+    }
+
     public String of(String value) {
       return pattern.replace(WHOLE, value);
+    }
+
+    public String readOf(String value) {
+      return read.replace(WHOLE, value);
+    }
+
+    /** Stored hashes contain this text, so it has no {@code read}. */
+    @Override
+    public String toString() {
+      return "View[member=%s, pattern=%s, guard=%s, index=%d]"
+          .formatted(member, pattern, guard, index);
     }
   }
 

@@ -24,6 +24,14 @@ template <class T> struct __farkas_guard {
   }
 };
 
+/* The member of type T, or of the type that T refers to, at an offset in an object. */
+template <class T> struct __farkas_referred { typedef T type; };
+template <class T> struct __farkas_referred<T &> { typedef T type; };
+template <class T, class Object>
+typename __farkas_referred<T>::type &__farkas_field(const Object &object, unsigned long offset) noexcept {
+  return *(typename __farkas_referred<T>::type *)((const char *)__builtin_addressof(object) + offset);
+}
+
 /* Suites define these too. */
 template <typename T> struct farkas_optional {
   bool present;

@@ -1,10 +1,13 @@
 package org.farkas.frontend.clang.cpp.plan;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -36,13 +40,13 @@ final class ResultViews {
       new CType.Int("unsigned int", 32, false, CType.IntKind.OTHER, 4);
 
   /** A part, which exists if the member {@code guard} is empty or greater than {@code index}. */
-  private record Part(String pattern, String guard, int index, int depth) {
+  private record Part(String pattern, String read, String guard, int index, int depth) {
     Part then(String suffix) {
-      return new Part(pattern + suffix, guard, index, depth + 1);
+      return new Part(pattern + suffix, read + suffix, guard, index, depth + 1);
     }
 
     Part inner(String inner, String size, int position) {
-      return new Part(inner.formatted(pattern), size, position, depth + 1);
+      return new Part(inner.formatted(pattern), inner.formatted(read), size, position, depth + 1);
     }
   }
 
@@ -59,7 +63,7 @@ final class ResultViews {
 
   /** A view comes after the one that guards it. */
   List<View> of(CXType type) {
-    add(CppTypes.referred(type), new Part(View.WHOLE, "", 0, 0));
+    add(CppTypes.referred(type), new Part(View.WHOLE, View.WHOLE, "", 0, 0));
     return List.copyOf(views);
   }
 
@@ -69,7 +73,8 @@ final class ResultViews {
             signature.member(part.pattern().replace(View.WHOLE, name), type),
             part.pattern(),
             part.guard(),
-            part.index()));
+            part.index(),
+            part.read()));
     return views.getLast().member();
   }
 
@@ -186,8 +191,42 @@ final class ResultViews {
               || (part.depth() == 0 && !CTypeReader.constant(type)))
           && clang_CXXMethod_isVirtual(method.cursor()) == 0
           && names.add(method.spelling())) {
-        add(CppTypes.referred(result), part.then(".%s()".formatted(method.spelling())));
+        Part call = part.then(".%s()".formatted(method.spelling()));
+        (file.options().firstEdition() ? Optional.of(call.read()) : field(type, method, part, call))
+            .map(read -> new Part(call.pattern(), read, call.guard(), call.index(), call.depth()))
+            .ifPresent(each -> add(CppTypes.referred(result), each));
       }
     }
+  }
+
+  /** An expression for the member that a getter returns unconverted, which may be private. */
+  private Optional<String> field(CXType type, AstNode getter, Part object, Part call) {
+    CppClasses classes = file.classes();
+    AstNode returned = getter.definition().orElseThrow().lastChild().child(0).child(0);
+    String name = Expressions.withoutParentheses(returned).spelling();
+    String result = CppNames.unqualified(CppTypes.referred(CppTypes.result(getter.cursor())));
+    List<CXType> owners =
+        classes.hierarchy(type).stream()
+            .filter(each -> classes.own(each, CXCursor_CXXMethod).contains(getter))
+            .flatMap(each -> classes.hierarchy(each).stream())
+            .toList();
+    for (CXType owner : owners) {
+      for (AstNode field : classes.own(owner, CXCursor_FieldDecl)) {
+        if (field.spelling().equals(name)) {
+          long bits = clang_Cursor_getOffsetOfField(field.cursor());
+          boolean inherited = !CppNames.unqualified(owner).equals(CppNames.unqualified(type));
+          String cast = inherited ? "(const %s &)".formatted(CppNames.unqualified(owner)) : "";
+          return bits >= 0
+                  && clang_Cursor_isBitField(field.cursor()) == 0
+                  && CppNames.unqualified(CppTypes.of(field.cursor())).equals(result)
+                  && (!inherited || CppTypes.isSpellable(owner))
+              ? Optional.of(
+                  "__farkas_field<decltype(%s)>(%s%s, %d)"
+                      .formatted(call.pattern(), cast, object.read(), bits / 8))
+              : Optional.empty();
+        }
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -232,9 +232,9 @@ public final class EntryText {
       if (type instanceof CType.Array array) {
         line(
             "__builtin_memcpy(__farkas_out.%1$s, %2$s.data(), %3$s < %4$d ? %3$s : %4$d);",
-            view.member(), view.of(value), "__farkas_out." + view.guard(), array.count());
+            view.member(), view.readOf(value), "__farkas_out." + view.guard(), array.count());
       } else {
-        line("__farkas_out.%s = (%s)%s;", view.member(), abi(type), view.of(value));
+        line("__farkas_out.%s = (%s)%s;", view.member(), abi(type), view.readOf(value));
       }
     }
   }
