@@ -44,6 +44,9 @@ public record CppStub(
   /** The stub of C that says whether an incomplete stub stands for more than it does. */
   public static final String BEYOND = PREFIX + "other.effects";
 
+  /** Starts the symbol of the function that an incomplete stub stands for. */
+  public static final String REAL = "the real ";
+
   /** A word of a name, in any style. */
   private static final Pattern DEBUGGING =
       Pattern.compile(

@@ -26,7 +26,7 @@ class CppUnknownsTest extends CppFixture {
         try { if (x == 2) throw Shared(); } catch (const A &a) { if (a.a == 0) return 4; }
         if (x == 3) { int both[] = {1, 4}; std::qsort(both, 2, sizeof(int), order); }
         if (x == 4) return started == 5 ? 1 : 0;
-        if (x == 5) return *reinterpret_cast<volatile int *>(0x40000) == 9 ? 1 : 0;
+        if (x == 5) return *reinterpret_cast<volatile int *>(0x4000) == 9 ? 1 : 0;
         return 0;
       }
       int counted() { static int calls; return ++calls == 3 ? 1 : 0; }

@@ -330,7 +330,7 @@ public final class CProject implements Project, AutoCloseable {
           .unclaimed()
           .forEach(
               (key, function) -> {
-                if (accounted.add(key)) {
+                if (isSelected(Path.of(function.file())) && accounted.add(key)) {
                   untested.add(function);
                 }
               });
@@ -348,6 +348,12 @@ public final class CProject implements Project, AutoCloseable {
                     each.toString(), "it defines functions, but no tested file includes it"))
         .forEach(untested::add);
     return untested;
+  }
+
+  /** Whether {@code --include} names a header, or the source file of its name. */
+  private boolean isSelected(Path header) {
+    return filter.takes(header)
+        || headerOwners.contains(ProjectSources.identifier(header.getFileName()));
   }
 
   @Override

@@ -50,6 +50,10 @@ final class CppFaults {
     if (is(UndefinedKind.NULL_DEREFERENCE, UndefinedKind.PROMISED_NOT_NULL) && passesNull()) {
       return Optional.of(Rank.NULL);
     }
+    if (is(UndefinedKind.VARIABLE_ARGUMENT)
+        && unit.qualifiedName().matches("(?i).*(log|print|format).*")) {
+      return Optional.of(Rank.INPUT); // the format is an input, and may not fit the arguments
+    }
     if (entry.unit().arguments().stream().anyMatch(CppFaults::isPosition)) {
       return Optional.of(Rank.INPUT); // the container may be empty
     }

@@ -15,6 +15,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.frontend.clang.cpp.text.EntryText;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
@@ -193,6 +194,7 @@ final class ModuleVerdicts {
     List<Finding> findings =
         all.stream()
             .flatMap(each -> each.findings().stream())
+            .map(this::atUnit)
             .sorted(Comparator.comparing(this::rank))
             .toList();
     List<RequiredPrecondition> preconditions = new ArrayList<>();
@@ -224,6 +226,21 @@ final class ModuleVerdicts {
         Optional.empty(),
         false,
         new Effort(0, 0, 0, 0, 0));
+  }
+
+  /** An entry faults where it reads an invalid result, so the fault belongs to its function. */
+  private Finding atUnit(Finding finding) {
+    if (!finding.where().file().startsWith(EntryText.MARKER)) {
+      return finding;
+    }
+    SourceSpan unit =
+        module
+            .engine
+            .source()
+            .function(SuiteSelection.functionOf(finding.inputs()))
+            .orElseThrow()
+            .where();
+    return new Finding(finding.kind(), unit, finding.message(), finding.inputs(), finding.run());
   }
 
   ModuleReport.Rank rank(Finding finding) {

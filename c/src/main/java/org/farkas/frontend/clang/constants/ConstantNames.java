@@ -12,10 +12,15 @@ import static org.bytedeco.llvm.global.clang.CXUnaryOperator_Minus;
 import static org.bytedeco.llvm.global.clang.CX_CXXPrivate;
 import static org.bytedeco.llvm.global.clang.CX_CXXProtected;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_EnumDecl_isScoped;
 import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
+import static org.bytedeco.llvm.global.clang.clang_getEnumDeclIntegerType;
 import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
 import static org.bytedeco.llvm.global.clang.clang_isConstQualifiedType;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
@@ -28,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -112,7 +118,7 @@ final class ConstantNames {
       return Optional.empty();
     }
     if (node.kind() == CXCursor_DeclRefExpr) {
-      return Optional.of(cpp ? SlotReader.qualified(node.referenced()) : node.spelling());
+      return Optional.of(cpp ? asNumber(node.referenced()) : node.spelling());
     }
     // A macro that expands to 'a + b' without parentheses is no operand.
     boolean operand =
@@ -122,6 +128,17 @@ final class ConstantNames {
             .filter(MACRO.asMatchPredicate())
             .or(() -> original.definingMacro(node).filter(MACRO.asMatchPredicate()))
         : Optional.empty();
+  }
+
+  /** The enumerators of an {@code enum class} do not convert to numbers by themselves. */
+  private static String asNumber(CXCursor constant) {
+    String name = SlotReader.qualified(constant);
+    CXCursor type = clang_getTypeDeclaration(clang_getCanonicalType(clang_getCursorType(constant)));
+    if (clang_EnumDecl_isScoped(type) == 0) {
+      return name;
+    }
+    CXType number = clang_getCanonicalType(clang_getEnumDeclIntegerType(type));
+    return "static_cast<%s>(%s)".formatted(clang_getTypeSpelling(number).getString(), name);
   }
 
   /** Whether it refers to nothing that is local, private or part of a template. */

@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
@@ -31,6 +32,7 @@ import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.DeviceRegisters;
 import org.farkas.frontend.clang.cpp.declared.InstanceIdentity;
 import org.farkas.frontend.clang.cpp.declared.TemplateArguments;
 import org.farkas.frontend.clang.cpp.declared.TemplateInstances;
@@ -43,6 +45,7 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.FixedMemory;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -66,6 +69,7 @@ final class CppUnits {
 
   private final Map<String, FunctionInfo> functions = new LinkedHashMap<>();
   private final List<FunctionInfo> anyStates = new ArrayList<>();
+  private final List<FixedMemory> fixedMemory;
 
   /**
    * Plans the entries.
@@ -83,11 +87,19 @@ final class CppUnits {
     List<Unplanned> own = new ArrayList<>();
     List<Unplanned> instances = new ArrayList<>();
     definitions.forEach(
-        (name, node) -> own.add(describe(name, node, original.whereNamed(node), file, instances)));
+        (name, node) -> {
+          Unplanned each = describe(name, node, original.whereNamed(node), file, instances);
+          own.add(isOfSystemMacro(node, original) ? each.ofSystemHeader() : each);
+        });
+    fixedMemory =
+        file.options().firstEdition()
+            ? List.of()
+            : DeviceRegisters.in(file.declarations(), file.types(), file.stubs().context().text());
     Stream.concat(own.stream(), instances.stream())
         .forEach(each -> functions.put(each.function().name(), each.function()));
     own.stream()
-        .filter(each -> !each.function().helper() && wanted.test(each.function()))
+        .filter(each -> !each.function().helper() && !each.function().fromSystemHeader())
+        .filter(each -> wanted.test(each.function()))
         .forEach(each -> plan(each, file, exceptions));
     instances.removeIf(each -> !wanted.test(each.function()));
     instances.sort(Comparator.comparingInt(Unplanned::rank));
@@ -110,7 +122,37 @@ final class CppUnits {
    *
    * @param rank the instances with the lowest ranks are planned
    */
-  private record Unplanned(FunctionInfo function, CXCursor cursor, int rank) {}
+  private record Unplanned(FunctionInfo function, CXCursor cursor, int rank) {
+    Unplanned ofSystemHeader() {
+      String name = function.name();
+      return new Unplanned(
+          new FunctionInfo(
+              name,
+              name,
+              NO_ENTRY,
+              List.of(),
+              true,
+              true,
+              true,
+              false,
+              false,
+              function.where(),
+              function.cpp()),
+          cursor,
+          rank);
+    }
+  }
+
+  /** Such as the operators of {@code EIGEN_MAKE_ALIGNED_OPERATOR_NEW}. */
+  private static boolean isOfSystemMacro(AstNode function, OriginalText original) {
+    AstNode body = function.lastChild();
+    return body.kind() == CXCursor_CompoundStmt && original.spelledInSystemHeader(body);
+  }
+
+  /** The memory that the file names by address. */
+  List<FixedMemory> fixedMemory() {
+    return fixedMemory;
+  }
 
   List<FunctionInfo> functions() {
     return List.copyOf(functions.values());

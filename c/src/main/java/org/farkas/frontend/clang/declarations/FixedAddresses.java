@@ -1,6 +1,22 @@
 package org.farkas.frontend.clang.declarations;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Add;
+import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXReinterpretCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
+import static org.bytedeco.llvm.global.clang.CXType_Invalid;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -10,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -27,11 +44,22 @@ public final class FixedAddresses {
 
   private static final BigInteger END = BigInteger.ONE.shiftLeft(47);
 
-  private final CTypeReader types;
+  private final Function<CXType, CType> types;
+  private final boolean cpp;
   private final Map<Long, Found> found = new TreeMap<>(Long::compareUnsigned);
 
   public FixedAddresses(CTypeReader types) {
+    this(types::read, false);
+  }
+
+  private FixedAddresses(Function<CXType, CType> types, boolean cpp) {
     this.types = types;
+    this.cpp = cpp;
+  }
+
+  /** In C++, an address may also be a constant variable, or the initial value of a member. */
+  public static FixedAddresses ofCpp(Function<CXType, CType> types) {
+    return new FixedAddresses(types, true);
   }
 
   /**
@@ -49,12 +77,14 @@ public final class FixedAddresses {
    */
   public void add(AstNode node, String name) {
     if (node.kind() == CXCursor_CStyleCastExpr
+        || node.kind() == CXCursor_CXXReinterpretCastExpr
         || (Expressions.implicitCast(node)
             && isVoidPointer(Expressions.withoutParentheses(node)))) {
       conversion(node, name);
-    } else if (node.kind() == CXCursor_DeclRefExpr
-        && node.referenced().kind() == CXCursor_VarDecl
-        && clang_getCursorLinkage(node.referenced()) >= CXLinkage_Internal) {
+    } else if ((cpp && node.kind() == CXCursor_MemberRefExpr)
+        || (node.kind() == CXCursor_DeclRefExpr
+            && node.referenced().kind() == CXCursor_VarDecl
+            && clang_getCursorLinkage(node.referenced()) >= CXLinkage_Internal)) {
       String variable = clang_getCursorSpelling(node.referenced()).getString();
       references.computeIfAbsent(variable, _ -> new LinkedHashSet<>()).add(name);
     }
@@ -81,7 +111,7 @@ public final class FixedAddresses {
         .filter(address -> address >= (device ? 1 : FIRST_PAGE_BYTES))
         .ifPresent(
             address -> {
-              CType type = types.read(pointed(cast.type()));
+              CType type = types.apply(pointed(cast.type()));
               while (type instanceof CType.Array array) {
                 type = array.element();
               }
@@ -108,7 +138,7 @@ public final class FixedAddresses {
   }
 
   /** The address, or the constant part of a sum. */
-  private static Optional<Long> base(AstNode operand) {
+  private Optional<Long> base(AstNode operand) {
     AstNode plain = Expressions.withoutParentheses(operand);
     if (isVoidPointer(plain)) {
       return base(plain.lastChild());
@@ -116,7 +146,7 @@ public final class FixedAddresses {
     if (!Expressions.integer(plain)) {
       return Optional.empty();
     }
-    if (Expressions.constant(plain)) {
+    if (Expressions.constant(plain) || (cpp && plain.exactIntegerValue().isPresent())) {
       return plain
           .exactIntegerValue()
           .filter(value -> value.signum() > 0 && value.compareTo(END) < 0)

@@ -8,7 +8,6 @@ import static org.bytedeco.llvm.global.LLVM.LLVMCountParams;
 import static org.bytedeco.llvm.global.LLVM.LLVMDeleteFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMFunctionType;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetBasicBlockTerminator;
-import static org.bytedeco.llvm.global.LLVM.LLVMGetConstOpcode;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetFirstUse;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetIncomingBlock;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetIncomingValue;
@@ -18,10 +17,8 @@ import static org.bytedeco.llvm.global.LLVM.LLVMGetNumArgOperands;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetParam;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetUndef;
 import static org.bytedeco.llvm.global.LLVM.LLVMGlobalGetValueType;
-import static org.bytedeco.llvm.global.LLVM.LLVMIntToPtr;
 import static org.bytedeco.llvm.global.LLVM.LLVMInternalLinkage;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAConstant;
-import static org.bytedeco.llvm.global.LLVM.LLVMIsAConstantExpr;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAGlobalAlias;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAGlobalValue;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
@@ -62,11 +59,10 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Marks as unsupported what the machine would otherwise get wrong in a C++ program: functions and
- * variables without a definition, and addresses that are numbers.
+ * variables without a definition.
  */
 @NullMarked
 final class Unknowns {
-  private static final String NUMBER = "a pointer that is made from a number";
 
   private final ModuleEditor editor;
 
@@ -180,9 +176,6 @@ final class Unknowns {
     if (!exists(LLVMIsAConstant(value)) || exists(LLVMIsAGlobalValue(value))) {
       return Optional.ofNullable(reasons.get(value));
     }
-    if (exists(LLVMIsAConstantExpr(value)) && LLVMGetConstOpcode(value) == LLVMIntToPtr) {
-      return Optional.of(NUMBER);
-    }
     return reasonOfOperands(value);
   }
 
@@ -192,12 +185,9 @@ final class Unknowns {
 
   private void markUse(LLVMValueRef instruction) {
     if (!is(instruction, LLVMPHI)) {
-      markBefore(
-          instruction,
-          is(instruction, LLVMIntToPtr) ? Optional.of(NUMBER) : reasonOfOperands(instruction));
+      markBefore(instruction, reasonOfOperands(instruction));
       return;
     }
-    // A call through a pointer to a virtual method has such a value on the path that it avoids.
     for (int i = 0; i < LLVMCountIncoming(instruction); i++) {
       markBefore(
           LLVMGetBasicBlockTerminator(LLVMGetIncomingBlock(instruction, i)),
@@ -226,8 +216,10 @@ final class Unknowns {
   /** No declaration may remain: it would become a stub, which needs the types of C. */
   private void remove(LLVMValueRef function, LLVMValueRef callbacks) {
     String reason =
-        "a call of %s, which has neither source nor a model"
-            .formatted(Demangler.readable(name(function)));
+        name(function).startsWith(CppStub.REAL)
+            ? "a call of %s, for which a stub stands in".formatted(name(function))
+            : "a call of %s, which has neither source nor a model"
+                .formatted(Demangler.readable(name(function)));
     for (LLVMValueRef call : callsOf(function)) {
       editor.before(call);
       editor.unsupported(reason);

@@ -36,7 +36,7 @@ public record LinkedSymbols(Set<String> defined, Set<String> needed, Set<String>
     return !needed.isEmpty() && symbols(declaration).stream().anyMatch(needed::contains);
   }
 
-  private static List<String> symbols(AstNode declaration) {
+  static List<String> symbols(AstNode declaration) {
     if (declaration.kind() != CXCursor_Constructor && declaration.kind() != CXCursor_Destructor) {
       return List.of(CppDeclarations.symbol(declaration));
     }

@@ -121,7 +121,7 @@ public final class TemplateInstances {
                         clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) == 0)));
   }
 
-  private static Stream<AstNode> descendants(AstNode node) {
+  static Stream<AstNode> descendants(AstNode node) {
     return Stream.concat(
         Stream.of(node), node.children().stream().flatMap(TemplateInstances::descendants));
   }
@@ -174,6 +174,12 @@ public final class TemplateInstances {
         }
       }
     }
+  }
+
+  /** The bodies that the file instantiates from a definition. */
+  List<AstNode> made(AstNode definition) {
+    int place = unit.fileLocation(definition.location()).offset();
+    return made.getOrDefault(place, List.of()).stream().map(this::node).toList();
   }
 
   /** The instances of a definition. An explicit specialisation is its own instance. */

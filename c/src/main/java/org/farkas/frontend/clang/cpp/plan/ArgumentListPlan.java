@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.declared.ContextPointers;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -71,7 +73,36 @@ record ArgumentListPlan(
                             : Optional.empty()),
         i ->
             position(function, i)
+                .or(() -> signature.attempt(() -> context(function, i, place)))
                 .or(() -> arguments.of(types.get(i), parameterName(function, i), place)));
+  }
+
+  /** An object for a {@code void *} that the function casts to its class. */
+  private Optional<CppArgument> context(CXCursor function, int index, Place place) {
+    if (file.options().firstEdition()) {
+      return Optional.empty();
+    }
+    String name = parameterName(function, index);
+    String declared = CppNames.unqualified(CppTypes.parameters(CppTypes.of(function)).get(index));
+    List<String> forms = new ArrayList<>();
+    if (place.uses().tested().contains("void")) {
+      forms.add("static_cast<%s>(nullptr)".formatted(declared));
+    }
+    return ContextPointers.typeOf(arguments.node(function), index)
+        .flatMap(
+            type -> {
+              boolean constant = CTypeReader.constant(CppTypes.target(type));
+              forms.add(
+                  (constant
+                          ? "const_cast<%s>(static_cast<const void *>($0))"
+                          : "static_cast<%s>($0)")
+                      .formatted(declared));
+              return arguments.of(type, name, place);
+            })
+        .map(
+            it ->
+                arguments.composed(
+                    declared, name + "_form", List.of(it), forms, "a pointer to another type"));
   }
 
   private Optional<CppArgument> position(CXCursor function, int index) {

@@ -70,6 +70,9 @@ public final class ArgumentPlan {
     }
   }
 
+  /** The unqualified name of the function under test. */
+  final String unit;
+
   private final CppFile file;
   private final EntrySignature signature;
   private final ObjectPlan objects;
@@ -80,7 +83,8 @@ public final class ArgumentPlan {
   private final ArgumentListPlan lists;
   private final boolean firstEdition;
 
-  ArgumentPlan(CppFile file, EntrySignature signature) {
+  ArgumentPlan(CppFile file, EntrySignature signature, String unit) {
+    this.unit = unit;
     this.file = file;
     this.signature = signature;
     this.objects = new ObjectPlan(file, signature, this);

@@ -59,6 +59,7 @@ final class ConstructionPlan {
 
   private final List<CppCall> calls = new ArrayList<>();
   private boolean fake;
+  private boolean withHooks;
 
   ConstructionPlan(
       CppFile file, EntrySignature signature, ArgumentPlan arguments, CXType type, String owner) {
@@ -73,6 +74,16 @@ final class ConstructionPlan {
 
   /** Empty if tests cannot get an object. */
   Optional<Choices> all(String name, Place place) {
+    if (needsHooks(place)) {
+      fake = true;
+      withHooks = true;
+      addOwn(name, place);
+      if (!calls.isEmpty()) {
+        return choices();
+      }
+      fake = CppClasses.isAbstract(type);
+      withHooks = false;
+    }
     addOwn(name, place);
     if (!file.options().firstEdition()) {
       if (calls.isEmpty() && !fake && canDerive()) {
@@ -103,7 +114,17 @@ final class ConstructionPlan {
   }
 
   private String built() {
-    return fake ? file.stubs().fake(type) : CppNames.unqualified(type);
+    return fake ? file.stubs().fake(type, withHooks) : CppNames.unqualified(type);
+  }
+
+  private boolean needsHooks(Place place) {
+    if (file.options().firstEdition() || !CppClasses.isUsers(type)) {
+      return false;
+    }
+    List<String> hooks = classes.hooks(type).stream().map(AstNode::spelling).toList();
+    return hooks.stream().anyMatch(place.uses().callees()::contains)
+        && !hooks.contains(arguments.unit)
+        && canDerive();
   }
 
   private boolean canDerive() {

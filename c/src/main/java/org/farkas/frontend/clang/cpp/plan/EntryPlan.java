@@ -43,9 +43,9 @@ public final class EntryPlan {
     this.file = file;
     this.function = function;
     this.signature = new EntrySignature(file.declarations().definitions().size());
-    this.arguments = new ArgumentPlan(file, signature);
-    this.unit =
-        ArgumentPlan.Place.ofUnit(file.uses().of(clang_getCursorSpelling(function).getString()));
+    this.arguments =
+        new ArgumentPlan(file, signature, clang_getCursorSpelling(function).getString());
+    this.unit = ArgumentPlan.Place.ofUnit(file.uses().of(arguments.unit));
   }
 
   public EntrySignature signature() {

@@ -212,7 +212,17 @@ final class HistoryPlan {
             .filter(_ -> !file.options().firstEdition())
             .filter(each -> file.uses().mayWriteIndirectly(each.spelling(), place.uses()))
             .toList();
-    return Stream.of(direct, writing(methods, needed), others)
+    List<AstNode> stubbed =
+        classes.methods(type).stream()
+            .filter(_ -> !file.options().firstEdition())
+            .filter(
+                each ->
+                    classes
+                        .memberOfSetter(each)
+                        .filter(it -> place.uses().used().contains(it.spelling()))
+                        .isPresent())
+            .toList();
+    return Stream.of(direct, stubbed, writing(methods, needed), others)
         .flatMap(List::stream)
         .distinct()
         .toList();

@@ -98,6 +98,9 @@ final class RecipePlan {
     }
     initialisation(type, self, name, place).ifPresent(preparation::add);
     preparation.addAll(
+        new HiddenMembers(file, signature, arguments).assignments(type, self, name, place));
+    // Tests expect the history as the last step.
+    preparation.addAll(
         new HistoryPlan(
                 file,
                 signature,
@@ -106,8 +109,6 @@ final class RecipePlan {
                 self,
                 (method, values) -> preparing(type, method.cursor(), self, values))
             .steps(name, place, Set.copyOf(setters.values())));
-    preparation.addAll(
-        new HiddenMembers(file, signature, arguments).assignments(type, self, name, place));
     return Optional.of(
         new Recipe(
             found.get().built(),

@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.cpp.stubs;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
@@ -131,11 +132,14 @@ final class StubConstructor {
         && same(CppTypes.referred(shape.parameters().getFirst()), owner);
   }
 
-  /** A copy does not share raw pointers, which a destructor may delete. */
+  /** A copy shares raw pointers only if the file has no destructor that may delete them. */
   private Optional<String> copied(AstNode field) {
     CXType type = CppTypes.of(field.cursor());
     boolean value =
         CppTypes.isReference(type)
+            || (type.kind() == CXType_Pointer
+                && file.classes().own(owner, CXCursor_Destructor).stream()
+                    .allMatch(it -> it.definition().isEmpty()))
             || CppTypes.text(type).isPresent()
             || CppTypes.template(type).equals("std::shared_ptr")
             || file.types()
@@ -149,7 +153,9 @@ final class StubConstructor {
     if (CppTypes.isReference(type)) {
       return zeros.expression(type, "").orElse("");
     }
-    return type.kind() == CXType_Record ? arguments(type, false) : "";
+    return type.kind() == CXType_Record
+        ? EigenValues.zero(type).orElseGet(() -> arguments(type, false))
+        : "";
   }
 
   /** For the constructor of a base or member; a base gets as many own arguments as fit. */

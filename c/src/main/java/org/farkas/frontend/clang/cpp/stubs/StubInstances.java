@@ -187,7 +187,10 @@ public final class StubInstances {
     return classes.showsState(type, file.usedFields())
         && parameters(type, constructor).stream()
             .map(CppTypes::referred)
-            .allMatch(it -> file.types().number(it).isPresent() || CppTypes.text(it).isPresent());
+            .allMatch(
+                it ->
+                    file.types().number(CppTypes.target(it)).isPresent()
+                        || CppTypes.text(it).isPresent());
   }
 
   private Optional<List<String>> arguments(

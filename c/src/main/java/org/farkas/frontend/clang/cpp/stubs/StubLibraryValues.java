@@ -26,10 +26,12 @@ record StubLibraryValues(
     StubValues values, StubContext file, PlannedValues from, CXType type, String name) {
   private static final int MOST_NUMBERS = 4;
   private static final int MOST_OBJECTS = 2;
+  private static final int MOST_ALTERNATIVES = 8;
   private static final int MOST_ARRAY_ELEMENTS = 16;
   private static final Pattern KNOWN =
       Pattern.compile(
-          "optional|expected|std::(function|pair|tuple|array|vector|deque|list"
+          "optional|expected|(std|boost::system)::error_code|Eigen::(Matrix|Array|Quaternion|Transform)"
+              + "|std::(weak_ptr|variant|function|pair|tuple|array|vector|deque|list"
               + "|(unordered_)?(map|set)|chrono::(duration|time_point))");
 
   /** Whether tests can plan values of a class. */
@@ -40,7 +42,10 @@ record StubLibraryValues(
   }
 
   private static String kind(CXType type) {
-    return CppTypes.template(type).replaceFirst(".*::(optional|expected)$", "$1");
+    String template = CppTypes.template(type);
+    return template.isEmpty()
+        ? CppNames.unqualified(type)
+        : template.replaceFirst(".*::(optional|expected)$", "$1");
   }
 
   /** Statements that return a value; empty for other classes. */
@@ -55,6 +60,16 @@ record StubLibraryValues(
               .nonNull(argument(0), name)
               .map(value -> StubValues.unless(from, name, type) + wrapping(value));
       case "expected" -> expected();
+      case "std::weak_ptr" -> values.kept(type, argument(0), name);
+      case "std::variant" -> variant();
+      case "std::error_code", "boost::system::error_code" -> Optional.of(errorCode());
+      case "Eigen::Matrix", "Eigen::Array", "Eigen::Quaternion", "Eigen::Transform" ->
+          file.types()
+              .number(argument(0))
+              .flatMap(
+                  _ ->
+                      EigenValues.planned(
+                          type, i -> values.expression(argument(0), name + "_" + i).orElse("0")));
       case "std::function" ->
           Optional.of(
               (values.isNullable(type) ? StubValues.unless(from, name, type) : "")
@@ -89,6 +104,27 @@ record StubLibraryValues(
 
   private String wrapping(String arguments) {
     return "return %s(%s);".formatted(own(), arguments);
+  }
+
+  private String errorCode() {
+    String category = own().startsWith("std") ? "std::generic" : "boost::system::system";
+    String value = from.add(name, PlainTypes.SELECTOR, "unsigned char ");
+    return "return %1$s ? %2$s(%1$s, %3$s_category()) : %2$s();".formatted(value, own(), category);
+  }
+
+  private Optional<String> variant() {
+    String index = from.add(name + "_index", PlainTypes.SELECTOR, "unsigned char ");
+    List<String> returns = new ArrayList<>();
+    for (int i = 0;
+        i < Math.min(clang_Type_getNumTemplateArguments(type), MOST_ALTERNATIVES);
+        i++) {
+      String test = returns.isEmpty() ? "" : "if (%s == %d) ".formatted(index, i);
+      String tag = "std::in_place_index<%d>, ".formatted(i);
+      values
+          .nonNull(argument(i), name + "_" + i)
+          .ifPresent(it -> returns.addFirst(test + wrapping(tag + it)));
+    }
+    return Optional.of(String.join(" ", returns)).filter(each -> !each.isEmpty());
   }
 
   private Optional<String> expected() {

@@ -133,7 +133,8 @@ public final class StubPlan {
     StubShape shape = StubShape.of(CppNames.qualified(cursor), function);
     boolean implicit =
         clang_CXXMethod_isVirtual(cursor) != 0
-            || (shape.isFactory() && !file.options().firstEdition());
+            || ((shape.isFactory() || classes.memberOfSetter(function).isPresent())
+                && !file.options().firstEdition());
     if (!library
         && !function.spelling().matches("main|operator (new|delete).*")
         && (isMentioned(function) || implicit)) {
@@ -152,23 +153,35 @@ public final class StubPlan {
    * with stubs. It does not depend on which other fakes there are.
    */
   public String fake(CXType type) {
+    return fake(type, false);
+  }
+
+  /** The same, and the class may also override the {@link CppClasses#hooks}. */
+  public String fake(CXType type, boolean withHooks) {
     String base = CppNames.unqualified(type);
-    String known = fakes.get(base);
+    String key = base + " " + withHooks;
+    String known = fakes.get(key);
     if (known != null) {
       return known;
     }
     String simple = clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString();
     boolean unique = namesakes.getOrDefault(simple, Set.of()).equals(Set.of(base));
     String stem = unique || file.options().firstEdition() ? simple : simple + "_" + hash(base);
-    String name = fresh((CppClasses.isAbstract(type) ? "Fake" : "Testable") + stem);
-    fakes.put(base, name);
+    String name =
+        fresh((withHooks ? "Stubbed" : CppClasses.isAbstract(type) ? "Fake" : "Testable") + stem);
+    fakes.put(key, name);
     FakeText text = new FakeText(base, !classes.constructors(type).isEmpty());
-    for (AstNode method : classes.pureMethods(type)) {
+    List<AstNode> methods = new ArrayList<>(classes.pureMethods(type));
+    if (withHooks) {
+      methods.addAll(classes.hooks(type));
+    }
+    for (AstNode method : methods) {
       CppStub stub = add(StubShape.of(name + "::" + method.spelling(), method), name);
       text.add(stub, StubShape.of(method.spelling(), method));
     }
     declarations.put(name, text.fake(name));
-    text.mock(fresh("Mock" + stem)).ifPresent(mock -> mocks.put(name, mock));
+    text.mock(fresh((withHooks ? "MockStubbed" : "Mock") + stem))
+        .ifPresent(mock -> mocks.put(name, mock));
     return name;
   }
 

@@ -89,7 +89,7 @@ final class StubResults {
       values.needs().addAll(members.needs());
       body = Optional.of(members.assignments(values, planned));
     } else {
-      String outputs = called ? outputs(values, planned) : "";
+      String outputs = setter() + (called ? outputs(values, planned) : "");
       boolean plain = shape.result().kind() == CXType_Void || !simple.spelling().equals("void");
       if (outputs.isEmpty() && (plain || returnsItsObject())) {
         return simple;
@@ -133,9 +133,24 @@ final class StubResults {
     if (result.kind() == CXType_Void || returnsItsObject()) {
       return Optional.of(result.kind() == CXType_Void ? "" : "return *this;");
     }
+    if (CppTypes.template(result).equals("std::shared_ptr") && shape.isGetter()) {
+      return values
+          .kept(result, CppTypes.argument(result, 0), RESULT)
+          .or(() -> values.statements(result, RESULT));
+    }
     return result.kind() == CXType_Pointer && types.read(result).isEmpty()
         ? values.pointer(result, RESULT, FACTORY.matcher(shape.simpleName()).matches())
         : values.statements(result, RESULT);
+  }
+
+  /** The assignment of a setter, if the file can see it. */
+  private String setter() {
+    return shape
+        .declaration()
+        .flatMap(plan.context().classes()::memberOfSetter)
+        .filter(plan.context().seen()::uses)
+        .map(field -> "this->%s = a0; ".formatted(field.spelling()))
+        .orElse("");
   }
 
   /** The statements that write through parameters. Each output is left alone unless planned. */

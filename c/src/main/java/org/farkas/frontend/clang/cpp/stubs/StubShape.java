@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -99,6 +100,13 @@ record StubShape(String name, CXType type, Optional<AstNode> declaration) {
   boolean isFactory() {
     return receiver().isEmpty()
         && owner().filter(each -> StubInstances.pointsTo(result(), each)).isPresent();
+  }
+
+  /** Whether its callers expect the same result from successive calls. */
+  boolean isGetter() {
+    return parameters().isEmpty()
+        && (simpleName().matches("(?i)get.*|instance")
+            || declaration.filter(CppClasses::isConst).isPresent());
   }
 
   /** Whether it is declared so in the preprocessed text. */

@@ -65,7 +65,7 @@ public final class StubText {
       // A function without source or model ends the path, and may call back and throw.
       out.append(
           "void %s_real() __asm__(%s);\n"
-              .formatted(name, EntryText.quoted("the real " + stub.signature())));
+              .formatted(name, EntryText.quoted(CppStub.REAL + stub.signature())));
       body.append(
           "if (__farkas_beyond() == %d) FARKAS_REAL(%s_real)\n".formatted(EntryText.BEYOND, name));
     }

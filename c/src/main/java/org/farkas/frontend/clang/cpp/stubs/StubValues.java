@@ -159,7 +159,7 @@ public final class StubValues {
   private static String zero(CXType type) {
     String name = CppNames.unqualified(type);
     return switch (type.kind()) {
-      case CXType_Record -> name + initialiser(type);
+      case CXType_Record -> EigenValues.zero(type).orElse(name + initialiser(type));
       case CXType_Pointer, CXType_NullPtr -> "static_cast<%s>(nullptr)".formatted(name);
       default -> name.equals("int") ? "0" : "static_cast<%s>(0)".formatted(name);
     };
@@ -170,7 +170,7 @@ public final class StubValues {
     return switch (CppNames.unqualified(type)) {
       case "std::type_index" -> "{typeid(void)}";
       case "std::basic_ostream<char>", "std::basic_istream<char>" -> "{nullptr}";
-      default -> "{}";
+      default -> EigenValues.zero(type).map(" = "::concat).orElse("{}");
     };
   }
 
@@ -186,7 +186,7 @@ public final class StubValues {
             ? "static_cast<%s>(object)".formatted(CppNames.of(type))
             : "object";
     Optional<String> object;
-    if (CppClasses.isUsers(target) && file.types().read(target).isEmpty()) {
+    if (isObject(target)) {
       object = objects.shared(target, name, true);
     } else if (source().isEmpty()
         || (file.types().read(target).filter(StubPlan::isResult).isEmpty()
@@ -218,6 +218,54 @@ public final class StubValues {
         .or(() -> none);
   }
 
+  /**
+   * Statements that return a shared or weak pointer. Later calls return the same object, unless a
+   * test plans a new one. Empty if no object can be built.
+   */
+  Optional<String> kept(CXType type, CXType target, String name) {
+    String owner = "std::shared_ptr<%s>".formatted(CppNames.of(target));
+    boolean nullable = isNullable(type) || CppTypes.template(type).equals("std::weak_ptr");
+    return source()
+        .flatMap(
+            from ->
+                owned(target, name, owner)
+                    .map(
+                        body ->
+                            "static %s kept; if (%s) kept = [&]() -> %1$s { %s }(); return %s(kept);"
+                                .formatted(
+                                    owner,
+                                    nullable
+                                        ? from.flag("has_" + name)
+                                        : "!kept || " + from.flag("new_" + name),
+                                    body,
+                                    CppNames.unqualified(type))));
+  }
+
+  /** Statements that return a new object in a smart pointer. */
+  private Optional<String> owned(CXType target, String name, String owner) {
+    if (isObject(target)) {
+      return objects
+          .allocated(target, name)
+          .map(it -> "%s return %s(object);".formatted(it, owner));
+    }
+    return value(target, name)
+        .map(it -> "return %s(new %s(%s));".formatted(owner, CppNames.unqualified(target), it));
+  }
+
+  private Optional<String> value(CXType target, String name) {
+    boolean known = file.types().read(target).isPresent() || StubLibraryValues.has(target);
+    return known && target.kind() != CXType_ConstantArray
+        ? expression(target, name)
+        : Optional.empty();
+  }
+
+  /** A library's class is the user's if {@code -I} names its folder. */
+  private boolean isObject(CXType type) {
+    return CppClasses.isUsers(type)
+        && file.types().read(type).isEmpty()
+        && !StubLibraryValues.has(type);
+  }
+
   boolean isNullable(CXType type) {
     return alwaysNullable || file.seen().testsForNull(type);
   }
@@ -229,31 +277,22 @@ public final class StubValues {
   }
 
   private Optional<String> pointee(CXType type, String name, boolean owned) {
-    boolean smart = CppTypes.isOwner(type);
-    CXType target = smart ? CppTypes.argument(type, 0) : CppTypes.target(type);
-    String result = smart ? CppNames.unqualified(type) + "(%s)" : "%s";
+    if (CppTypes.isOwner(type)) {
+      return owned(CppTypes.argument(type, 0), name, CppNames.unqualified(type));
+    }
+    CXType target = CppTypes.target(type);
     if (target.kind() == CXType_FunctionProto) {
       return returning("&" + callback(target));
     }
-    if (CppClasses.isUsers(target) && file.types().read(target).isEmpty()) {
-      return smart || owned || file.seen().deletes(target)
-          ? objects
-              .allocated(target, name)
-              .map(it -> it + " return " + result.formatted("object") + ";")
+    if (isObject(target)) {
+      return owned || file.seen().deletes(target)
+          ? objects.allocated(target, name).map(it -> it + " return object;")
           : objects.shared(target, name, false).map(it -> it + " return &object;");
     }
-    boolean known = file.types().read(target).isPresent() || StubLibraryValues.has(target);
-    if (!known || target.kind() == CXType_ConstantArray) {
-      return Optional.empty();
-    }
-    return expression(target, name)
+    return value(target, name)
         .map(
-            value ->
-                smart
-                    ? "return %s(new %s(%s));"
-                        .formatted(CppNames.unqualified(type), CppNames.unqualified(target), value)
-                    : "static %sobject; object = %s; return &object;"
-                        .formatted(declarable(target), value));
+            it ->
+                "static %sobject; object = %s; return &object;".formatted(declarable(target), it));
   }
 
   /** The name of the stub for callbacks of a type. */
@@ -273,7 +312,7 @@ public final class StubValues {
     if (source().isEmpty() || CppTypes.isReference(type) || CTypeReader.constant(type)) {
       return "";
     }
-    if (CppClasses.isUsers(type) && file.types().read(type).isEmpty()) {
+    if (isObject(type)) {
       depth++;
       String members = objects.assignments(type, place + ".", name);
       depth--;
