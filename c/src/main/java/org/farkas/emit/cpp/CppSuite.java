@@ -49,12 +49,20 @@ public record CppSuite(
   /** The files that define what only some suites use. */
   private static final Map<String, String> HELPERS =
       Map.of(
-          "EXPECT_ELEMENTS", "elements.cpp",
-          "EXPECT_THROW_MESSAGE", "message.cpp",
-          "FARKAS_FILL", "fill.cpp",
-          "FarkasPointsTo", "points_to.cpp",
-          "FARKAS_PRIVATE", "private.cpp",
-          "farkas_ignore_leaks", "leaks.cpp");
+          "EXPECT_ELEMENTS",
+          "elements.cpp",
+          "EXPECT_THROW_MESSAGE",
+          "message.cpp",
+          "FARKAS_FILL",
+          "fill.cpp",
+          "FarkasPointsTo",
+          "points_to.cpp",
+          "FARKAS_PRIVATE",
+          "private.cpp",
+          "farkas_registers",
+          "registers.cpp",
+          "farkas_ignore_leaks",
+          "leaks.cpp");
 
   /**
    * What is tested.
@@ -175,6 +183,7 @@ public record CppSuite(
         resource("plain.cpp")
             + resource("fill.cpp")
             + resource("private.cpp")
+            + resource("registers.cpp")
             + resource("recorder.cpp");
     Set<String> used = new HashSet<>();
     tests.forEach(each -> used.addAll(each.doubles()));

@@ -51,11 +51,25 @@ public final class CppObjects {
     this.inputs = inputs;
     this.source = source;
     for (InputObject each : inputs.layout().objects()) {
-      if (each.origin() instanceof InputObject.Global global
+      if (each.origin() instanceof InputObject.Fixed(long address)) {
+        registers(each, address);
+      } else if (each.origin() instanceof InputObject.Global global
           && !ConsoleInput.owns(global.irName())) {
         variable(each);
       }
     }
+  }
+
+  private void registers(InputObject object, long address) {
+    String name = fresh("registers_%x".formatted(address));
+    names.put(object.id(), name);
+    declarations.add(
+        "auto &%s = farkas_registers<%s>(0x%x);"
+            .formatted(name, CppValues.declaration(type(object), ""), address));
+    ObjectValue value = value(object);
+    assignments.addAll(
+        new CppInitialisers(leaf -> initialiser(leaf, value), value, Set.of())
+            .assignments(type(object), leaves(object), true));
   }
 
   /** The statements that build the objects that have been used. */

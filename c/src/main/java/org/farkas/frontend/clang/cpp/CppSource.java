@@ -227,7 +227,7 @@ public final class CppSource {
         new CompilerChoices(Set.of(), Set.of(), names, Set.of(), openEnds, Map.of()),
         WeakDefinitions.NONE,
         PointeeTypes.NONE,
-        List.of(),
+        units.fixedMemory(),
         Set.of(),
         Set.of(),
         units.anyStates(),
