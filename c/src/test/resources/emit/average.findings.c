@@ -18,7 +18,8 @@
 /* The source under test. */
 #include "unit.c"
 
-#if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
+#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
+    && (defined(__unix__) || defined(__APPLE__))
 #define FARKAS_PROCESSES 1
 #else
 #define FARKAS_PROCESSES 0
@@ -37,7 +38,7 @@ extern void *(mmap)(
     void *address, __SIZE_TYPE__ size, int protection, int flags, int file, long offset);
 static int farkas_output = 1; /* where the results go */
 #define farkas_print(...) dprintf(farkas_output, __VA_ARGS__)
-#else
+#elif !defined(FARKAS_FREESTANDING)
 extern int (printf)(const char *format, ...);
 #define farkas_print(...) printf(__VA_ARGS__)
 #endif

@@ -13,12 +13,21 @@
  * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Tests
  * that end it are then skipped, and so are tests that need the initial value of a
  * variable that an earlier test uses. -DFARKAS_ONLY=3 runs only test 3.
+ *
+ * A cross-compiler builds this file for a board: see 'farkas run --help'.
  */
+
+/* Without an operating system, or with -DFARKAS_BOARD=1, the suite runs on a board. */
+#if defined(FARKAS_BOARD) ? FARKAS_BOARD \
+    : !(defined(__unix__) || defined(__linux__) || defined(__APPLE__) || defined(_WIN32))
+#define FARKAS_FREESTANDING
+#endif
 
 /* The source under test. */
 #include "unit.c"
 
-#if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
+#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
+    && (defined(__unix__) || defined(__APPLE__))
 #define FARKAS_PROCESSES 1
 #else
 #define FARKAS_PROCESSES 0
@@ -37,7 +46,7 @@ extern void *(mmap)(
     void *address, __SIZE_TYPE__ size, int protection, int flags, int file, long offset);
 static int farkas_output = 1; /* where the results go */
 #define farkas_print(...) dprintf(farkas_output, __VA_ARGS__)
-#else
+#elif !defined(FARKAS_FREESTANDING)
 extern int (printf)(const char *format, ...);
 #define farkas_print(...) printf(__VA_ARGS__)
 #endif
@@ -46,6 +55,27 @@ extern int (printf)(const char *format, ...);
 #define NULL ((void *)0)
 #endif
 
+/* How a test's call is expected to end, with its exit status or its signal. */
+enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
+
+/* The code of a test that returns, but needs variables that no earlier test has changed. */
+enum { FARKAS_FRESH = 1 };
+
+struct farkas_test {
+    const char *title;
+    void (*run)(void);
+    enum farkas_ending ending;
+    int code;
+};
+
+#ifndef FARKAS_FREESTANDING
+#define FARKAS_TEXT(text) text
+#define FARKAS_ROW(title, test, ending, code) {title, test, ending, code}
+#endif
+
+#ifdef FARKAS_FREESTANDING
+#include "farkas_board.h"
+#else
 static int farkas_differences; /* in the running test */
 static int farkas_index = -1;  /* index of the array element being compared, if in a loop */
 static int farkas_line;        /* line of the current expectation */
@@ -62,10 +92,12 @@ static __attribute__((unused)) void farkas_difference(const char *what)
         farkas_print(" at index %d", farkas_index);
     }
 }
+#endif
 
 #define expect_int(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_int(#actual, (long long)(actual), #expected, (long long)(expected)))
+     farkas_expect_int(FARKAS_TEXT(#actual), (long long)(actual), \
+                       FARKAS_TEXT(#expected), (long long)(expected)))
 
 static void farkas_expect_int(
     const char *what, long long actual, const char *name, long long expected)
@@ -77,7 +109,8 @@ static void farkas_expect_int(
 
 #define expect_pointer(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_pointer(#actual, (const void *)(actual), #expected, (const void *)(expected)))
+     farkas_expect_pointer(FARKAS_TEXT(#actual), (const void *)(actual), \
+                           FARKAS_TEXT(#expected), (const void *)(expected)))
 
 static void farkas_expect_pointer(
     const char *what, const void *actual, const char *name, const void *expected)
@@ -90,7 +123,8 @@ static void farkas_expect_pointer(
 /* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
-     farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
+     farkas_expect_chars(FARKAS_TEXT(#array), (const void *)(array), sizeof(array), \
+                         text, sizeof(text) - 1))
 
 static void farkas_expect_chars(
     const char *what, const void *array, unsigned long size, const char *text, unsigned long length)
@@ -108,19 +142,6 @@ static void farkas_expect_chars(
         }
     }
 }
-
-/* How a test's call is expected to end, with its exit status or its signal. */
-enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
-
-/* The code of a test that returns, but needs variables that no earlier test has changed. */
-enum { FARKAS_FRESH = 1 };
-
-struct farkas_test {
-    const char *title;
-    void (*run)(void);
-    enum farkas_ending ending;
-    int code;
-};
 
 /* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
@@ -173,11 +194,17 @@ static void test_next_field_3(void)
 }
 
 static const struct farkas_test farkas_tests[] = {
-    {"vector 1", test_next_field_1, FARKAS_RETURNS, 0},
-    {"vector 2", test_next_field_2, FARKAS_RETURNS, 0},
-    {"vector 3", test_next_field_3, FARKAS_RETURNS, 0},
+    FARKAS_ROW("vector 1", test_next_field_1, FARKAS_RETURNS, 0),
+    FARKAS_ROW("vector 2", test_next_field_2, FARKAS_RETURNS, 0),
+    FARKAS_ROW("vector 3", test_next_field_3, FARKAS_RETURNS, 0),
 };
 
+#ifdef FARKAS_FREESTANDING
+int main(int argc, char **argv)
+{
+    return farkas_main(farkas_tests, sizeof farkas_tests / sizeof farkas_tests[0], argc, argv);
+}
+#else
 /* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
@@ -267,6 +294,9 @@ static int farkas_run_here(const struct farkas_test *test)
 {
     farkas_reset();
     test->run();
+#ifdef FARKAS_SOURCE_PRINTS
+    farkas_print("\n"); /* the source may have left its last line open */
+#endif
     return farkas_differences == 0 && test->ending == FARKAS_RETURNS;
 }
 
@@ -319,3 +349,4 @@ int main(int argc, char **argv)
     }
     return failed > 0;
 }
+#endif

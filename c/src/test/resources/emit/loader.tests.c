@@ -13,7 +13,15 @@
  * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Tests
  * that end it are then skipped, and so are tests that need the initial value of a
  * variable that an earlier test uses. -DFARKAS_ONLY=3 runs only test 3.
+ *
+ * A cross-compiler builds this file for a board: see 'farkas run --help'.
  */
+
+/* Without an operating system, or with -DFARKAS_BOARD=1, the suite runs on a board. */
+#if defined(FARKAS_BOARD) ? FARKAS_BOARD \
+    : !(defined(__unix__) || defined(__linux__) || defined(__APPLE__) || defined(_WIN32))
+#define FARKAS_FREESTANDING
+#endif
 
 /* The source under test. */
 #define malloc farkas_malloc
@@ -24,7 +32,8 @@
 #undef realloc
 #undef free
 
-#if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
+#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
+    && (defined(__unix__) || defined(__APPLE__))
 #define FARKAS_PROCESSES 1
 #else
 #define FARKAS_PROCESSES 0
@@ -43,7 +52,7 @@ extern void *(mmap)(
     void *address, __SIZE_TYPE__ size, int protection, int flags, int file, long offset);
 static int farkas_output = 1; /* where the results go */
 #define farkas_print(...) dprintf(farkas_output, __VA_ARGS__)
-#else
+#elif !defined(FARKAS_FREESTANDING)
 extern int (printf)(const char *format, ...);
 #define farkas_print(...) printf(__VA_ARGS__)
 #endif
@@ -52,6 +61,27 @@ extern int (printf)(const char *format, ...);
 #define NULL ((void *)0)
 #endif
 
+/* How a test's call is expected to end, with its exit status or its signal. */
+enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
+
+/* The code of a test that returns, but needs variables that no earlier test has changed. */
+enum { FARKAS_FRESH = 1 };
+
+struct farkas_test {
+    const char *title;
+    void (*run)(void);
+    enum farkas_ending ending;
+    int code;
+};
+
+#ifndef FARKAS_FREESTANDING
+#define FARKAS_TEXT(text) text
+#define FARKAS_ROW(title, test, ending, code) {title, test, ending, code}
+#endif
+
+#ifdef FARKAS_FREESTANDING
+#include "farkas_board.h"
+#else
 static int farkas_differences; /* in the running test */
 static int farkas_index = -1;  /* index of the array element being compared, if in a loop */
 static int farkas_line;        /* line of the current expectation */
@@ -68,6 +98,7 @@ static __attribute__((unused)) void farkas_difference(const char *what)
         farkas_print(" at index %d", farkas_index);
     }
 }
+#endif
 
 /* Allocation wrappers. A test lists the allocations that fail, numbered from 0.
  * The test's own objects count as allocated: free() ignores them and realloc() copies them.
@@ -78,18 +109,40 @@ static __attribute__((unused)) void farkas_difference(const char *what)
 extern void *(malloc)(__SIZE_TYPE__ size);
 extern void *(calloc)(__SIZE_TYPE__ count, __SIZE_TYPE__ size);
 extern void *(realloc)(void *old, __SIZE_TYPE__ size);
+extern void (free)(void *block);
+#if !defined(FARKAS_FREESTANDING)
 extern void *(aligned_alloc)(__SIZE_TYPE__ alignment, __SIZE_TYPE__ size);
 extern int (posix_memalign)(void **block, __SIZE_TYPE__ alignment, __SIZE_TYPE__ size);
-extern void (free)(void *block);
+#define farkas_on_heap(block) (block)
+#else
+#ifdef FARKAS_IN_FLASH /* an AVR aligns nothing */
+#define farkas_memalign(alignment, size) ((void)(alignment), malloc(size))
+#else
+extern void *farkas_memalign(__SIZE_TYPE__ alignment, __SIZE_TYPE__ size) __asm__("memalign");
+#endif
+
+static void *farkas_on_heap(void *block)
+{
+    if (block == NULL) {
+        farkas_skip("the board's heap is too small");
+    }
+    return block;
+}
+#endif
 
 static const int *farkas_failing;
 static int farkas_failing_count;
 static int farkas_allocations;
-static struct {
+struct farkas_block {
     char *address;
     __SIZE_TYPE__ size; /* of an object of the test; 0 for a block of the source */
     int freed;
-} farkas_inputs[4096];
+};
+#ifdef FARKAS_FREESTANDING
+static struct farkas_block *farkas_inputs; /* grows on the heap */
+#else
+static struct farkas_block farkas_inputs[4096];
+#endif
 static int farkas_input_count;
 
 #define farkas_fail_allocations(...) \
@@ -104,12 +157,20 @@ static int farkas_input_count;
 
 static __attribute__((unused)) void farkas_add_input(char *address, __SIZE_TYPE__ size)
 {
-    if (farkas_input_count < (int)(sizeof farkas_inputs / sizeof farkas_inputs[0])) {
-        farkas_inputs[farkas_input_count].address = address;
-        farkas_inputs[farkas_input_count].size = size;
-        farkas_inputs[farkas_input_count].freed = 0;
-        farkas_input_count++;
+#ifdef FARKAS_FREESTANDING
+    if (farkas_input_count % 8 == 0) {
+        farkas_inputs = farkas_on_heap(
+            realloc(farkas_inputs, ((__SIZE_TYPE__)farkas_input_count + 8) * sizeof *farkas_inputs));
     }
+#else
+    if (farkas_input_count == (int)(sizeof farkas_inputs / sizeof farkas_inputs[0])) {
+        return;
+    }
+#endif
+    farkas_inputs[farkas_input_count].address = address;
+    farkas_inputs[farkas_input_count].size = size;
+    farkas_inputs[farkas_input_count].freed = 0;
+    farkas_input_count++;
 }
 
 /* The number of bytes from the pointer to the end of its test object; 0 if it is in none. */
@@ -130,7 +191,7 @@ static __attribute__((unused)) __SIZE_TYPE__ farkas_input_size(const void *block
 
 static __attribute__((unused)) void *farkas_allocated(void *block)
 {
-    if (block != NULL) {
+    if (farkas_on_heap(block) != NULL) {
         farkas_add_input(block, 0);
     }
     return block;
@@ -203,7 +264,7 @@ __attribute__((noinline)) void *farkas_realloc(void *old, __SIZE_TYPE__ size)
     if (input == 0) {
         void *volatile kept = old; /* gcc warns of any use of old after realloc() */
 
-        fresh = realloc(old, size);
+        fresh = farkas_on_heap(realloc(old, size));
         farkas_allocated(fresh != NULL ? fresh : kept);
         return fresh;
     }
@@ -224,7 +285,8 @@ __attribute__((noinline)) void farkas_free(void *block)
 
 #define expect_int(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_int(#actual, (long long)(actual), #expected, (long long)(expected)))
+     farkas_expect_int(FARKAS_TEXT(#actual), (long long)(actual), \
+                       FARKAS_TEXT(#expected), (long long)(expected)))
 
 static void farkas_expect_int(
     const char *what, long long actual, const char *name, long long expected)
@@ -236,7 +298,8 @@ static void farkas_expect_int(
 
 #define expect_pointer(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_pointer(#actual, (const void *)(actual), #expected, (const void *)(expected)))
+     farkas_expect_pointer(FARKAS_TEXT(#actual), (const void *)(actual), \
+                           FARKAS_TEXT(#expected), (const void *)(expected)))
 
 static void farkas_expect_pointer(
     const char *what, const void *actual, const char *name, const void *expected)
@@ -247,7 +310,7 @@ static void farkas_expect_pointer(
 }
 
 #define expect_not_null(actual) \
-    (farkas_line = __LINE__, farkas_expect_not_null(#actual, (const void *)(actual)))
+    (farkas_line = __LINE__, farkas_expect_not_null(FARKAS_TEXT(#actual), (const void *)(actual)))
 
 static void farkas_expect_not_null(const char *what, const void *actual)
 {
@@ -259,7 +322,8 @@ static void farkas_expect_not_null(const char *what, const void *actual)
 /* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
-     farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
+     farkas_expect_chars(FARKAS_TEXT(#array), (const void *)(array), sizeof(array), \
+                         text, sizeof(text) - 1))
 
 static void farkas_expect_chars(
     const char *what, const void *array, unsigned long size, const char *text, unsigned long length)
@@ -277,19 +341,6 @@ static void farkas_expect_chars(
         }
     }
 }
-
-/* How a test's call is expected to end, with its exit status or its signal. */
-enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
-
-/* The code of a test that returns, but needs variables that no earlier test has changed. */
-enum { FARKAS_FRESH = 1 };
-
-struct farkas_test {
-    const char *title;
-    void (*run)(void);
-    enum farkas_ending ending;
-    int code;
-};
 
 #define malloc farkas_malloc
 #define realloc farkas_realloc
@@ -365,15 +416,21 @@ static void test_load_4(void)
 }
 
 static const struct farkas_test farkas_tests[] = {
-    {"vector 1", test_load_1, FARKAS_RETURNS, 0},
-    {"vector 2", test_load_2, FARKAS_RETURNS, 0},
-    {"vector 3", test_load_3, FARKAS_EXITS, 3},
-    {"vector 4", test_load_4, FARKAS_IS_KILLED, 6},
+    FARKAS_ROW("vector 1", test_load_1, FARKAS_RETURNS, 0),
+    FARKAS_ROW("vector 2", test_load_2, FARKAS_RETURNS, 0),
+    FARKAS_ROW("vector 3", test_load_3, FARKAS_EXITS, 3),
+    FARKAS_ROW("vector 4", test_load_4, FARKAS_IS_KILLED, 6),
 };
 #undef malloc
 #undef realloc
 #undef free
 
+#ifdef FARKAS_FREESTANDING
+int main(int argc, char **argv)
+{
+    return farkas_main(farkas_tests, sizeof farkas_tests / sizeof farkas_tests[0], argc, argv);
+}
+#else
 /* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
@@ -463,6 +520,9 @@ static int farkas_run_here(const struct farkas_test *test)
 {
     farkas_reset();
     test->run();
+#ifdef FARKAS_SOURCE_PRINTS
+    farkas_print("\n"); /* the source may have left its last line open */
+#endif
     return farkas_differences == 0 && test->ending == FARKAS_RETURNS;
 }
 
@@ -515,3 +575,4 @@ int main(int argc, char **argv)
     }
     return failed > 0;
 }
+#endif

@@ -18,7 +18,8 @@
 /* The source under test. */
 #include "unit.c"
 
-#if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
+#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
+    && (defined(__unix__) || defined(__APPLE__))
 #define FARKAS_PROCESSES 1
 #else
 #define FARKAS_PROCESSES 0
@@ -51,6 +52,8 @@ static int farkas_index = -1; /* index of the array element being compared, if i
 static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
 
+#define FARKAS_TEXT(text) text
+
 /* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
 {
@@ -77,7 +80,8 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
 
 #define expect_int(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_int(#actual, (long long)(actual), #expected, (long long)(expected)))
+     farkas_expect_int(FARKAS_TEXT(#actual), (long long)(actual), \
+                       FARKAS_TEXT(#expected), (long long)(expected)))
 
 static void farkas_expect_int(
     const char *what, long long actual, const char *name, long long expected)
@@ -89,7 +93,8 @@ static void farkas_expect_int(
 
 #define expect_unsigned(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_unsigned(#actual, (unsigned long long)(actual), (unsigned long long)(expected)))
+     farkas_expect_unsigned(FARKAS_TEXT(#actual), (unsigned long long)(actual), \
+                            (unsigned long long)(expected)))
 
 static void farkas_expect_unsigned(
     const char *what, unsigned long long actual, unsigned long long expected)
@@ -101,7 +106,7 @@ static void farkas_expect_unsigned(
 
 #define expect_double(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_double(#actual, (double)(actual), (double)(expected)))
+     farkas_expect_double(FARKAS_TEXT(#actual), (double)(actual), (double)(expected)))
 
 /* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)
@@ -122,7 +127,8 @@ static __attribute__((unused)) void farkas_expect_double(
 
 #define expect_pointer(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_pointer(#actual, (const void *)(actual), #expected, (const void *)(expected)))
+     farkas_expect_pointer(FARKAS_TEXT(#actual), (const void *)(actual), \
+                           FARKAS_TEXT(#expected), (const void *)(expected)))
 
 static void farkas_expect_pointer(
     const char *what, const void *actual, const char *name, const void *expected)
@@ -135,7 +141,8 @@ static void farkas_expect_pointer(
 /* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
-     farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
+     farkas_expect_chars(FARKAS_TEXT(#array), (const void *)(array), sizeof(array), \
+                         text, sizeof(text) - 1))
 
 static void farkas_expect_chars(
     const char *what, const void *array, unsigned long size, const char *text, unsigned long length)

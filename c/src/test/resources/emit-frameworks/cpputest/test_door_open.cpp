@@ -17,7 +17,8 @@ TEST_GROUP_C_WRAPPER(door_open)
     TEST_GROUP_C_TEARDOWN_WRAPPER(door_open)
 };
 
-#if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
+#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
+    && (defined(__unix__) || defined(__APPLE__))
 #define FARKAS_PROCESSES 1
 #else
 #define FARKAS_PROCESSES 0

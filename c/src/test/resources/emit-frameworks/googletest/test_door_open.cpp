@@ -35,7 +35,8 @@ protected:
     void TearDown() override { test_door_open_tear_down(); }
 };
 
-#if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
+#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
+    && (defined(__unix__) || defined(__APPLE__))
 #define FARKAS_PROCESSES 1
 #else
 #define FARKAS_PROCESSES 0

@@ -21,7 +21,8 @@
 /* The source under test. */
 #include "unit.c"
 
-#if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
+#if !defined(FARKAS_ONE_PROCESS) && !defined(FARKAS_FREESTANDING) \
+    && (defined(__unix__) || defined(__APPLE__))
 #define FARKAS_PROCESSES 1
 #else
 #define FARKAS_PROCESSES 0
@@ -49,6 +50,8 @@ extern void *(mmap)(
 static int farkas_index = -1; /* index of the array element being compared, if in a loop */
 static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
+
+#define FARKAS_TEXT(text) text
 
 /* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
@@ -94,7 +97,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
 
 #define expect_double(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_double(#actual, (double)(actual), (double)(expected)))
+     farkas_expect_double(FARKAS_TEXT(#actual), (double)(actual), (double)(expected)))
 
 /* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)
@@ -120,7 +123,8 @@ static __attribute__((unused)) void farkas_expect_double(
 /* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
-     farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
+     farkas_expect_chars(FARKAS_TEXT(#array), (const void *)(array), sizeof(array), \
+                         text, sizeof(text) - 1))
 
 static void farkas_expect_chars(
     const char *what, const void *array, unsigned long size, const char *text, unsigned long length)

@@ -43,6 +43,6 @@ final class FindingsStyle implements SuiteStyle {
 
   @Override
   public String afterTests(SuiteTests suite) {
-    return ProgramUsage.runner("run_findings.c");
+    return ProgramUsage.findingsRunner();
   }
 }

@@ -1,13 +1,32 @@
 package org.farkas.emit;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
 
 /** A program of its own that prints TAP and exits with 0 if all tests pass. */
 public final class PlainStyle implements SuiteStyle {
+  /** For a run-time that defines {@code farkas_main}. */
+  static final String MAIN =
+      OwnNames.markAll(
+          """
+          int main(int argc, char **argv)
+          {
+              return farkas_main(farkas_tests, sizeof farkas_tests / sizeof farkas_tests[0], argc, argv);
+          }
+          """);
+
+  private static final String HOSTED_MAIN =
+      """
+      int main(int argc, char **argv)
+      {
+          int count = (int)(sizeof farkas_tests / sizeof farkas_tests[0]);\
+      """;
+
   @Override
   public String fileName(SuiteTests suite) {
     return suite.name() + ".c";
@@ -15,17 +34,43 @@ public final class PlainStyle implements SuiteStyle {
 
   @Override
   public List<String> usage(SuiteTests suite) {
-    return ProgramUsage.of(suite);
+    List<String> lines = new ArrayList<>(ProgramUsage.of(suite));
+    lines.add("");
+    lines.add("A cross-compiler builds this file for a board: see 'farkas run --help'.");
+    return lines;
   }
 
   @Override
   public String beforeExpectations(SuiteTests suite) {
-    return ProgramUsage.platform(suite) + "\n" + Helper.read("differences.c");
+    String board =
+        suite.request().ofModule()
+            ? BoardRuntime.text()
+            : "#include \"" + BoardRuntime.HEADER + "\"\n";
+    return ProgramUsage.facts(suite) + suite.processes(ProgramUsage.LIBRARY) + runtime(board);
+  }
+
+  /** What the expectations need, with this text for the run-time of boards. */
+  static String runtime(String board) {
+    return String.join(
+        "\n",
+        Helper.read("platform.c"),
+        Helper.read("test_type.c"),
+        BoardRuntime.either(board, Helper.read("differences.c")));
+  }
+
+  @Override
+  public String included() {
+    return BoardRuntime.text();
+  }
+
+  @Override
+  public boolean runsOnBoards() {
+    return true;
   }
 
   @Override
   public String beforeTests(SuiteTests suite) {
-    return Helper.read("test_type.c");
+    return "";
   }
 
   @Override
@@ -39,8 +84,10 @@ public final class PlainStyle implements SuiteStyle {
     boolean named = suite.request().ofModule();
     if (named) {
       out.line(
-          OwnNames.markAll("#define FARKAS_TEST_THAT(test, end, code) {#test, test, end, code}"));
-      out.line(OwnNames.markAll("#define FARKAS_TEST(test) {#test, test, FARKAS_RETURNS, 0}"));
+          OwnNames.markAll(
+              "#define FARKAS_TEST_THAT(test, end, code) FARKAS_ROW(#test, test, end, code)"));
+      out.line(
+          OwnNames.markAll("#define FARKAS_TEST(test) FARKAS_ROW(#test, test, FARKAS_RETURNS, 0)"));
     }
     out.open(OwnNames.markAll("static const struct farkas_test farkas_tests[] = {"));
     Set<SuiteTests.Entry> stale = suite.stale();
@@ -48,7 +95,9 @@ public final class PlainStyle implements SuiteStyle {
       String ending =
           stale.contains(each) ? OwnNames.markAll("FARKAS_RETURNS, FARKAS_FRESH") : each.ending();
       if (!named) {
-        out.line("{%s, %s, %s},".formatted(each.quotedTitle(), each.function(), ending));
+        out.line(
+            OwnNames.mark("FARKAS_ROW(%s, %s, %s),")
+                .formatted(each.quotedTitle(), each.function(), ending));
       } else if (ending.equals(OwnNames.markAll("FARKAS_RETURNS, 0"))) {
         out.line(OwnNames.mark("FARKAS_TEST(") + each.function() + "),");
       } else {
@@ -60,6 +109,7 @@ public final class PlainStyle implements SuiteStyle {
 
   @Override
   public String afterTests(SuiteTests suite) {
-    return ProgramUsage.runner("run.c");
+    return BoardRuntime.either(
+        MAIN, ProgramUsage.testRunner(ProgramUsage.prints(suite), HOSTED_MAIN));
   }
 }

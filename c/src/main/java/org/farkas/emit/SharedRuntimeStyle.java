@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.syntax.CodeText;
@@ -75,20 +76,20 @@ public final class SharedRuntimeStyle implements SuiteStyle {
     CodeText out = new CodeText();
     out.line(
         "/* Expectations and the test runner for the suites in this folder, written by Farkas. */");
+    out.raw(Helper.read("processes.c")).blank();
+    out.raw(PlainStyle.runtime(BoardRuntime.text())).blank();
     out.line("#pragma GCC diagnostic push");
     out.line("#pragma GCC diagnostic ignored \"-Wunused-function\"").blank();
-    out.raw(Helper.read("processes.c")).blank().raw(Helper.read("platform.c")).blank();
-    out.raw(Helper.read("differences.c")).blank();
     SHARED.forEach(each -> out.raw(each.text()).blank());
-    out.raw(Helper.read("test_type.c")).blank();
+    out.line("#ifndef " + BoardRuntime.FREESTANDING);
     out.line(OwnNames.markAll("static void farkas_reset(void);")).blank();
     out.raw(
-        ProgramUsage.runner(
-            "run.c",
+        ProgramUsage.testRunner(
+            true,
             "static int farkas_main(const struct farkas_test *farkas_tests, int count, int argc,"
                 + " char **argv)\n"
                 + "{"));
-    return out.blank().line("#pragma GCC diagnostic pop").toString();
+    return out.line("#endif").blank().line("#pragma GCC diagnostic pop").toString();
   }
 
   @Override
@@ -108,7 +109,8 @@ public final class SharedRuntimeStyle implements SuiteStyle {
 
   @Override
   public String beforeExpectations(SuiteTests suite) {
-    return ProgramUsage.oneProcess(suite)
+    return ProgramUsage.facts(suite)
+        + ProgramUsage.oneProcess(suite)
         + (sharesWrappers ? "#define " + WANTS_WRAPPERS + "\n" : "")
         + "#include \""
         + HEADER
@@ -140,12 +142,11 @@ public final class SharedRuntimeStyle implements SuiteStyle {
 
   @Override
   public String afterTests(SuiteTests suite) {
-    return OwnNames.markAll(
-        """
-        int main(int argc, char **argv)
-        {
-            return farkas_main(farkas_tests, sizeof farkas_tests / sizeof farkas_tests[0], argc, argv);
-        }
-        """);
+    return PlainStyle.MAIN;
+  }
+
+  @Override
+  public boolean runsOnBoards() {
+    return true;
   }
 }

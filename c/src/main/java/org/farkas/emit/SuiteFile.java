@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.emit.board.BoardRuntime;
+import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.body.SharedSetUp;
 import org.farkas.emit.body.SourceInclude;
 import org.farkas.emit.body.TestBody;
@@ -200,6 +202,9 @@ public final class SuiteFile {
     if (!types.isEmpty()) {
       out.raw(types).blank();
     }
+    if (style.runsOnBoards()) {
+      out.raw(BoardRuntime.missingErrors(request));
+    }
     out.raw(request.workarounds().undefinitions());
     out.raw(InputCalls.forwarders(stubs));
     out.raw(replaced.definitions());
@@ -210,7 +215,11 @@ public final class SuiteFile {
     CodeText whole = new CodeText();
     SuiteHeader.write(this, suite, style, whole);
     whole.blank();
-    whole.raw(SourceInclude.of(request, style.included() + behind)).blank();
+    if (style.runsOnBoards()) {
+      whole.raw(BoardRuntime.mode()).blank();
+    }
+    Optional<String> redirected = DeviceMemory.inclusion(request).filter(_ -> style.runsOnBoards());
+    whole.raw(SourceInclude.of(request, style.included() + behind, redirected)).blank();
     return whole.raw(behind).toString();
   }
 

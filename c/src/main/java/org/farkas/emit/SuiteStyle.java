@@ -18,7 +18,7 @@ public interface SuiteStyle {
 
   /**
    * C text behind the source, before the {@code expect_...}: it defines {@code farkas_differs(what,
-   * format, ...)}, {@code farkas_line} and {@code farkas_index}.
+   * format, ...)}, {@code farkas_line}, {@code farkas_index} and {@code FARKAS_TEXT(literal)}.
    */
   String beforeExpectations(SuiteTests suite);
 
@@ -64,6 +64,11 @@ public interface SuiteStyle {
   /** The text of a header of ours that the C file includes after the source. */
   default String included() {
     return "";
+  }
+
+  /** Whether the suite also builds for a board. */
+  default boolean runsOnBoards() {
+    return false;
   }
 
   /** Files that stand beside the C file. */

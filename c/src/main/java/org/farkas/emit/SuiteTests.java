@@ -129,7 +129,7 @@ public record SuiteTests(
   }
 
   /** Whether the source, or the suite in its place, defines a function of the library. */
-  private boolean definesOneOf(Set<String> library) {
+  boolean definesOneOf(Set<String> library) {
     return request.source().functions().stream()
         .filter(f -> f.defined() || request.stubs().contains(f.name()))
         .anyMatch(f -> !f.fromSystemHeader() && library.contains(f.name()));

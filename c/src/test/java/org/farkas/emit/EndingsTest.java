@@ -55,9 +55,9 @@ class EndingsTest {
       String text = trial.passes("act", vectors(trial, 0, 1, 2, 3, 4, 5, 6));
 
       assertThat(text)
-          .contains("FARKAS_EXITS, 3}")
-          .contains("FARKAS_IS_KILLED, 6}")
-          .contains("FARKAS_EXITS, 0}");
+          .contains("FARKAS_EXITS, 3)")
+          .contains("FARKAS_IS_KILLED, 6)")
+          .contains("FARKAS_EXITS, 0)");
     }
   }
 

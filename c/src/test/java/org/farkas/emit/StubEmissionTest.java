@@ -182,8 +182,8 @@ class StubEmissionTest {
 
       assertThat(text)
           .contains("/* Stub for fatal(): it never returns, so it ends the test. */")
-          .contains("FARKAS_RETURNS, 0}")
-          .contains("FARKAS_EXITS, 0}");
+          .contains("FARKAS_RETURNS, 0)")
+          .contains("FARKAS_EXITS, 0)");
       EmittedFile file =
           new StyledEmitter(new PlainStyle())
               .emit(trial.request("divide", trial.tests(vectors)))

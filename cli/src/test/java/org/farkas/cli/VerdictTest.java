@@ -198,7 +198,7 @@ class VerdictTest extends CommandLineFixture {
     JsonNode result = result("aligned");
     assertThat(result.get("findings")).isEmpty();
     assertThat(Files.readString(folder.resolve("out/leave/tests/test_leave.c")))
-        .contains("FARKAS_EXITS, 7}");
+        .contains("FARKAS_EXITS, 7)");
   }
 
   @Test

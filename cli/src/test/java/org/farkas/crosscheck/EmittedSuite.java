@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 record EmittedSuite(Path file, String command, List<String> tests, Path source) {
   private static final Pattern COMMAND = Pattern.compile("^ \\*     (gcc .*)$", Pattern.MULTILINE);
   private static final Pattern ROW =
-      Pattern.compile("^    \\{\".*\", (\\w+)(?:, FARKAS_\\w+, \\d+)?\\},$", Pattern.MULTILINE);
+      Pattern.compile(
+          "^    (?:\\{|FARKAS_ROW\\()\".*\", (\\w+)(?:, FARKAS_\\w+, \\d+)?[})],$",
+          Pattern.MULTILINE);
   private static final Pattern INCLUDE = Pattern.compile("^#include \"(.*)\"$", Pattern.MULTILINE);
 
   /**

@@ -2,11 +2,16 @@ package org.farkas.app.delivery;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.source.Language;
@@ -20,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
  * @param pkgConfig the package of the test framework; empty if it has none
  * @param unity the folder of Unity's sources, if the suite needs them and they were found; else
  *     empty
+ * @param redirected empty or one; see {@link #forBoard}
  */
 @NullMarked
 public record SuiteBuild(
@@ -30,7 +36,35 @@ public record SuiteBuild(
     List<String> libraries,
     String pkgConfig,
     boolean needsUnity,
-    String unity) {
+    String unity,
+    List<Redirected> redirected) {
+  /** The flags that only this machine's compilers need or know. */
+  private static final Pattern OF_HOST =
+      Pattern.compile(
+          "-m.*|-pthread|-latomic|-f(no-)?(pic|PIC|pie|PIE|plt|stack-clash-protection)"
+              + "|-fcf-protection.*");
+
+  private static final Pattern TARGET_MACRO = Pattern.compile("-D(__(?:ARM|riscv|AVR)\\w*)(=.*)?");
+
+  /**
+   * What differs on a board if the suite has device registers.
+   *
+   * @param others the parts after the first
+   */
+  public record Redirected(List<String> flags, List<Part> others) {}
+
+  /** A build that is the same on boards. */
+  public SuiteBuild(
+      String program,
+      boolean needsClang,
+      List<String> flags,
+      List<Part> parts,
+      List<String> libraries,
+      String pkgConfig,
+      boolean needsUnity,
+      String unity) {
+    this(program, needsClang, flags, parts, libraries, pkgConfig, needsUnity, unity, List.of());
+  }
 
   /** A file to compile, with the flags that only it gets. */
   public record Part(String source, List<String> flags) {
@@ -45,10 +79,13 @@ public record SuiteBuild(
    * @param files of the suite, without the program that shows findings
    */
   public static SuiteBuild of(
-      EmissionRequest request, List<String> files, Optional<TestFramework> framework, Path folder) {
+      TestDelivery.Result suite,
+      List<String> files,
+      Optional<TestFramework> framework,
+      Path folder) {
+    EmissionRequest request = suite.request();
     Stream<Part> own = files.stream().map(file -> new Part(file, List.of()));
-    Stream<Part> others =
-        request.others().stream().map(other -> new Part(other.path(), other.renamings()));
+    Stream<Part> others = partsOf(request.others()).stream();
     boolean unity = framework.filter(each -> each.packageName().isEmpty()).isPresent();
     return new SuiteBuild(
         "test_" + request.unit(),
@@ -58,7 +95,56 @@ public record SuiteBuild(
         request.compilers().libraries(),
         framework.flatMap(TestFramework::packageName).orElse(""),
         unity,
-        unity ? unityFolder(request.compilerFlags(), folder) : "");
+        unity ? unityFolder(request.compilerFlags(), folder) : "",
+        suite.redirected().stream().toList());
+  }
+
+  static List<Part> partsOf(List<OtherFile> others) {
+    return others.stream().map(other -> new Part(other.path(), other.renamings())).toList();
+  }
+
+  /**
+   * The build of a plain C suite with a cross-compiler, without the flags that choose the board.
+   * Its libraries are all the arguments for the linker.
+   */
+  public SuiteBuild forBoard() {
+    Redirected own =
+        redirected.isEmpty()
+            ? new Redirected(flags, parts.subList(1, parts.size()))
+            : redirected.getFirst();
+    return new SuiteBuild(
+        program,
+        needsClang,
+        forBoard(redefining(own.flags()), List.of("-ffunction-sections", "-fdata-sections")),
+        Stream.concat(Stream.of(parts.getFirst()), own.others().stream()).toList(),
+        forBoard(libraries, List.of("-Wl,--gc-sections")),
+        pkgConfig,
+        needsUnity,
+        unity);
+  }
+
+  /**
+   * The target's macros stay, so that the source is the same on every board. Each is undefined
+   * first, because a cross-compiler warns if it has its own value.
+   */
+  private static List<String> redefining(List<String> flags) {
+    List<String> result = new ArrayList<>();
+    for (String flag : flags) {
+      Matcher macro = TARGET_MACRO.matcher(flag);
+      if (macro.matches() && !flags.contains("-U" + macro.group(1))) {
+        result.add("-U" + macro.group(1));
+      }
+      result.add(flag);
+    }
+    return result;
+  }
+
+  private static List<String> forBoard(List<String> words, List<String> added) {
+    return Stream.concat(
+            words.stream()
+                .filter(word -> !OF_HOST.matcher(word).matches() && !added.contains(word)),
+            added.stream())
+        .toList();
   }
 
   /** The build of the suite of a C++ file. */
@@ -99,10 +185,11 @@ public record SuiteBuild(
 
   /** The checksums of the files that the suite compiles copies of, if there are any. */
   public Optional<String> checksums() {
-    String folder = HostCopies.folderOf(program.substring("test_".length()));
-    return flags.contains("-I" + folder)
-        ? Optional.of(folder + "/" + HostCopies.CHECKSUMS)
-        : Optional.empty();
+    String unit = program.substring("test_".length());
+    return Stream.of(HostCopies.folderOf(unit), DeviceMemory.folderOf(unit))
+        .filter(folder -> flags.contains("-I" + folder))
+        .map(folder -> folder + "/" + HostCopies.CHECKSUMS)
+        .findFirst();
   }
 
   public List<String> widthFlags() {

@@ -34,15 +34,29 @@ record SuiteSources(HostCopies copies, Path tests, Path folder) {
   SuiteSources writtenTo(Path scratch) {
     try {
       Path place = Files.createTempDirectory(scratch, "copies").toRealPath();
-      for (Map.Entry<String, String> each : copies.files(place, tests).entrySet()) {
-        Path file = place.resolve(each.getKey());
-        Files.createDirectories(file.resolveSibling(""));
-        Files.writeString(file, each.getValue(), StandardCharsets.ISO_8859_1);
-      }
+      write(place, copies.files(place, tests), scratch);
       return new SuiteSources(copies, tests, place);
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);
     }
+  }
+
+  /** Writes texts with one byte per char into a folder within the scratch folder. */
+  static void write(Path place, Map<String, String> texts, Path scratch) {
+    try {
+      for (Map.Entry<String, String> each : texts.entrySet()) {
+        Path file = place.resolve(each.getKey());
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, each.getValue(), StandardCharsets.ISO_8859_1);
+      }
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
+  }
+
+  /** The copies by their names within the folder. */
+  Map<String, String> texts() {
+    return copies.files(tests.resolve(folder), tests);
   }
 
   /** The file to compile for one of the user's, as it reads from the suite's folder. */
@@ -54,9 +68,10 @@ record SuiteSources(HostCopies copies, Path tests, Path folder) {
     return copies.flags(flags, folder, tests);
   }
 
-  List<OutputFile> files() {
+  /** The files for these texts of the folder, and their checksums. */
+  List<OutputFile> files(Map<String, String> texts) {
     List<OutputFile> files = new ArrayList<>();
-    copies.files(tests.resolve(folder), tests).entrySet().stream()
+    texts.entrySet().stream()
         .map(
             each ->
                 new OutputFile(
@@ -66,19 +81,20 @@ record SuiteSources(HostCopies copies, Path tests, Path folder) {
         .forEach(files::add);
     if (!files.isEmpty()) {
       files.add(
-          OutputFile.text("tests/" + folder.resolve(HostCopies.CHECKSUMS), checksums(), false));
+          OutputFile.text(
+              "tests/" + folder.resolve(HostCopies.CHECKSUMS), checksums(texts), false));
     }
     return files;
   }
 
   /** For {@code sha256sum --check}, which then notices that a copy is out of date. */
-  private String checksums() {
+  private String checksums(Map<String, String> texts) {
     Stream<String> originals =
         copies.copies().keySet().stream()
             .map(file -> StoredSuite.hashOf(file) + "  " + tests.relativize(file));
     // sha256sum refuses an empty list.
     Stream<String> headers =
-        copies.headers().entrySet().stream()
+        texts.entrySet().stream()
             .map(
                 each ->
                     ContentHash.ofBytes(each.getValue().getBytes(StandardCharsets.ISO_8859_1))

@@ -13,6 +13,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.FlagPaths;
+import org.farkas.emit.board.BoardRuntime;
+import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
@@ -73,8 +75,10 @@ public final class TestDelivery {
    * A suite that was tried.
    *
    * @param request from which its files were written
+   * @param redirected how a board builds it, if it has device registers
    */
-  public record Result(Delivered delivered, EmissionRequest request) {}
+  public record Result(
+      Delivered delivered, EmissionRequest request, Optional<SuiteBuild.Redirected> redirected) {}
 
   /**
    * The files, under {@code tests/}, each tried with the compilers at hand. A test that does not
@@ -166,10 +170,27 @@ public final class TestDelivery {
       }
     }
     if (!files.isEmpty()) {
-      files.addAll(sources.files());
+      files.addAll(sources.files(sources.texts()));
+    }
+    EmissionRequest request = trials.request();
+    Optional<SuiteBuild.Redirected> redirected = Optional.empty();
+    for (EmittedFile file : regular.suite().orElse(List.of())) {
+      BoardRuntime.headerOf(file.content(), request)
+          .ifPresent(
+              text -> files.add(OutputFile.text("tests/" + BoardRuntime.HEADER, text, false)));
+      if (file.content().contains("/" + DeviceMemory.SOURCE + "\"\n")) {
+        List<EmissionTest> kept = tests.matching(test -> test.finding().isEmpty());
+        RedirectedSuite.Result board =
+            new RedirectedSuite(program, request.of(kept, Set.of()), folder, flags(order))
+                .tried(file, tried, (copies, headers) -> otherFiles(copies, renamed, headers));
+        files.addAll(board.files());
+        redirected =
+            Optional.of(
+                new SuiteBuild.Redirected(board.flags(), SuiteBuild.partsOf(board.others())));
+      }
     }
     return new Result(
-        new Delivered(files, tests.remarks(order.plan()), regular.problem()), trials.request());
+        new Delivered(files, tests.remarks(order.plan()), regular.problem()), request, redirected);
   }
 
   /** Functions that others see, but that need not be defined for them (C11 6.7.4p7). */

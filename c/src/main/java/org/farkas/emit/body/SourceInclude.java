@@ -1,6 +1,7 @@
 package org.farkas.emit.body;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -58,8 +59,9 @@ public final class SourceInclude {
    * The lines that include the source.
    *
    * @param behind what follows them
+   * @param instead an {@code #if} and the lines that then include another version of the source
    */
-  public static String of(EmissionRequest request, String behind) {
+  public static String of(EmissionRequest request, String behind, Optional<String> instead) {
     String path = request.includePath();
     if (path.indexOf('"') >= 0 || path.indexOf('\n') >= 0 || path.isEmpty()) {
       throw DiagnosticException.user(
@@ -83,8 +85,10 @@ public final class SourceInclude {
     }
     ReplacedFunctions replaced = ReplacedFunctions.of(request).without(request.source().imports());
     out.raw(replaced.definitions());
+    instead.ifPresent(lines -> out.raw(lines).line("#else"));
     request.firstHeaders().forEach(header -> out.line("#include \"" + header + "\""));
     out.line("#include \"" + path + "\"");
+    instead.ifPresent(_ -> out.line("#endif"));
     out.raw(replaced.undefinitions());
     if (program) {
       out.line("#undef main");

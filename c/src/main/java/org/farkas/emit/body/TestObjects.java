@@ -105,7 +105,7 @@ final class TestObjects {
     String pointer =
         Declarators.declare(object.elementType(), array ? "(*)[" + object.count() + "]" : "*")
             .orElseThrow(() -> new IllegalStateException("the front end names its type"));
-    String name = "(*(%s)0x%x)".formatted(pointer, fixed.address());
+    String name = "(*(%s)%s)".formatted(pointer, Addresses.device(fixed.address()));
     return new Place(name, object.elementType(), object.count(), array);
   }
 

@@ -13,6 +13,7 @@ public enum Helper {
   STREAM("farkas_stream.c", "farkas_stream("),
   FILE("farkas_file.c", "farkas_file(", "farkas_reads("),
   READS("farkas_reads.c", "farkas_reads("),
+  DEVICE("farkas_device.c", "FARKAS_DEVICE("),
   MAP("farkas_map.c", "farkas_map("),
   STANDARD_INPUT("farkas_input.c", "farkas_standard_input("),
   ENVIRONMENT("farkas_environment.c", "farkas_environment("),

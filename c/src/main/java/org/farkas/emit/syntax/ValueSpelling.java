@@ -3,6 +3,8 @@ package org.farkas.emit.syntax;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.farkas.exec.stubs.ErrorNames;
 import org.farkas.source.CType;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.source.constants.SlotNames;
@@ -16,12 +18,19 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param slot that of the object; its members have their own
  * @param element the object's type, or that of its elements
+ * @param errors the numbers that come from a value which a stub of the test gives {@code errno}
  */
 @NullMarked
-public record ValueSpelling(NamedConstants constants, ValueSlot slot, CType element) {
+public record ValueSpelling(
+    NamedConstants constants, ValueSlot slot, CType element, Set<Long> errors) {
   /** Spells values by their types alone. */
   public static final ValueSpelling PLAIN =
       new ValueSpelling(NamedConstants.NONE, ValueSlot.NONE, new CType.Void());
+
+  /** For a test whose stubs set no errors. */
+  public ValueSpelling(NamedConstants constants, ValueSlot slot, CType element) {
+    this(constants, slot, element, Set.of());
+  }
 
   /** The scalar at a place of the object; see {@link Literals#scalar}. */
   public String scalar(CType type, ObjectValue value, long bitOffset, int bitWidth) {
@@ -56,11 +65,35 @@ public record ValueSpelling(NamedConstants constants, ValueSlot slot, CType elem
             && CharacterText.readable(number.intValue());
     return names
         .spell(number)
+        .or(() -> bitWidth == Integer.SIZE && !names.has(number) ? error(number) : Optional.empty())
         .or(
             () ->
                 Optional.of(number.intValue())
                     .filter(_ -> character)
                     .map(CharacterText::character));
+  }
+
+  /**
+   * The name of an error that reaches a slot through arithmetic, as in {@code return -errno}. Its
+   * number would be wrong with another C library.
+   */
+  private Optional<String> error(BigInteger number) {
+    long magnitude = number.abs().longValue();
+    if (!ErrorNames.varies(magnitude)) {
+      return Optional.empty();
+    }
+    String sign = number.signum() < 0 ? "-" : "";
+    if (errors.contains(number.longValue())) {
+      return Optional.of(sign + ErrorNames.of(magnitude));
+    }
+    return number.signum() < 0
+        ? constants
+            .namesOf(number.abs())
+            .filter(ErrorNames::isName)
+            .sorted()
+            .findFirst()
+            .map(sign::concat)
+        : Optional.empty();
   }
 
   /** Whether the source treats the integers at a place of the object as characters. */
@@ -70,7 +103,7 @@ public record ValueSpelling(NamedConstants constants, ValueSlot slot, CType elem
 
   /** The spelling for an array within the object, or for what a pointer within it points to. */
   public ValueSpelling ofPart(CType leaf, long bitOffset) {
-    return new ValueSpelling(constants, slotAt(slot, element, bitOffset, leaf), leaf);
+    return new ValueSpelling(constants, slotAt(slot, element, bitOffset, leaf), leaf, errors);
   }
 
   /** The slot of a member. */

@@ -5,9 +5,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.farkas.emit.syntax.Declarators;
+import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.RunTimeLengths;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.PointerTarget;
@@ -55,6 +57,8 @@ public final class Addresses {
       case PointerTarget.Variable variable ->
           variablePlace(variable.irName())
               .map(place -> within(place, variable.offsetBytes(), wanted));
+      case PointerTarget.Raw raw when isDevice(raw.address()) ->
+          Optional.of(cast(wanted) + device(unsigned(raw.address())));
       case PointerTarget.Raw raw ->
           Optional.of(
               cast(wanted)
@@ -66,6 +70,25 @@ public final class Addresses {
       case PointerTarget.Elsewhere _, PointerTarget.Beyond _, PointerTarget.Number _ ->
           Optional.empty();
     };
+  }
+
+  /** The address of a device register, as the operand of a cast. */
+  public static String device(long address) {
+    return OwnNames.mark("FARKAS_DEVICE(0x%x)".formatted(address));
+  }
+
+  private boolean isDevice(long address) {
+    return source.language() == Language.C
+        && source.fixedMemory().stream()
+            .anyMatch(
+                memory ->
+                    memory.mappable()
+                        && unsigned(address) >= memory.address()
+                        && unsigned(address) <= memory.address() + memory.type().sizeBytes());
+  }
+
+  private long unsigned(long address) {
+    return source.pointerBytes() == Long.BYTES ? address : address & 0xffff_ffffL;
   }
 
   /** The place of a variable at file scope, if the file has one of that IR name. */

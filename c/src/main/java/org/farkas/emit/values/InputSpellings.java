@@ -1,16 +1,21 @@
 package org.farkas.emit.values;
 
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.Preparation;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.StubCall;
 import org.jspecify.annotations.NullMarked;
 
 /** How the source spells the values of one test: its inputs, results and stub arguments. */
@@ -19,18 +24,36 @@ public record InputSpellings(SourceModel source, NamedConstants constants, Input
   /** Of an input object, before and after the call. */
   public ValueSpelling of(int id) {
     InputObject object = inputs.object(id);
-    return new ValueSpelling(constants, slotOf(object), object.contents().element());
+    return new ValueSpelling(constants, slotOf(object), object.contents().element(), errors(false));
   }
 
   /** Of what a function returns. */
   public ValueSpelling ofResult(FunctionInfo function) {
     return new ValueSpelling(
-        constants, ValueSlot.result(function.spelling()), function.type().result());
+        constants, ValueSlot.result(function.spelling()), function.type().result(), errors(true));
   }
 
   /** Of what the source passes to the function of an IR name. */
   public ValueSpelling ofArgument(String function, int index, CType type) {
-    return new ValueSpelling(constants, ValueSlot.argument(spelled(function), index), type);
+    return new ValueSpelling(
+        constants, ValueSlot.argument(spelled(function), index), type, errors(true));
+  }
+
+  /** The values that the stubs of a test give {@code errno}. */
+  public static Set<Long> stubErrors(InputVector inputs) {
+    return inputs.stubCalls().stream()
+        .flatMap(call -> Stream.ofNullable(call.outputs().get(StubCall.ERRNO)))
+        .map(id -> inputs.values().get(id).bits(0, Integer.SIZE))
+        .collect(Collectors.toSet());
+  }
+
+  /** An input may equal an error by accident, but hardly its negative. */
+  private Set<Long> errors(boolean alsoPositive) {
+    return source.language() == Language.CPP
+        ? Set.of()
+        : stubErrors(inputs).stream()
+            .flatMap(error -> alsoPositive ? Stream.of(error, -error) : Stream.of(-error))
+            .collect(Collectors.toSet());
   }
 
   private ValueSlot slotOf(InputObject object) {

@@ -32,6 +32,16 @@ public final class ErrorNames {
 
   private ErrorNames() {}
 
+  /** Whether C libraries give the error with this value different values. */
+  public static boolean varies(long value) {
+    return value > NAMES.indexOf("ERANGE") + 1 && of(value).startsWith("E");
+  }
+
+  /** Whether a macro is one of the errors. */
+  public static boolean isName(String macro) {
+    return NAMES.contains(macro) || macro.equals("ENOTSUP");
+  }
+
   /** The macro for a value, or its digits. */
   public static String of(long value) {
     String name = value > 0 && value <= LAST ? NAMES.get((int) value - 1) : "-";

@@ -1,5 +1,6 @@
 package org.farkas.source.constants;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -80,6 +81,16 @@ public final class NamedConstants {
     return reduced.computeIfAbsent(
         Stream.concat(hidden.stream(), names.stream().filter(unwanted)).collect(Collectors.toSet()),
         all -> new NamedConstants(uses, sources, sinks, all));
+  }
+
+  /** The names of the constants with a value, whatever their slots. */
+  public Stream<String> namesOf(BigInteger value) {
+    return uses.values().stream()
+        .flatMap(Set::stream)
+        .filter(use -> value.equals(use.negated() ? use.value().negate() : use.value()))
+        .map(ConstantUse::name)
+        .filter(names::contains)
+        .distinct();
   }
 
   /** The names for the values of a slot. */

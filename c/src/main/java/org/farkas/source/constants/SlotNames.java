@@ -54,6 +54,11 @@ public final class SlotNames {
         .or(() -> besideLimit(value));
   }
 
+  /** Whether the source uses a constant of this value with the slot. */
+  public boolean has(BigInteger value) {
+    return byDistance.stream().anyMatch(uses -> uses.containsKey(value));
+  }
+
   /** Whether the source stores characters in the slot, or compares it with some. */
   public boolean holdsCharacters() {
     return has(Role.CHARACTER);
@@ -91,7 +96,7 @@ public final class SlotNames {
 
   /** Neighbours of tiny limits read better as numbers, and those of huge ones may overflow. */
   private Optional<String> besideLimit(BigInteger value) {
-    if (byDistance.stream().anyMatch(uses -> uses.containsKey(value))) {
+    if (has(value)) {
       return Optional.empty();
     }
     return nearest(

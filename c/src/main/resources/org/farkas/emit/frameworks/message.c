@@ -2,6 +2,8 @@ static int farkas_index = -1; /* index of the array element being compared, if i
 static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
 
+#define FARKAS_TEXT(text) text
+
 /* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
 {

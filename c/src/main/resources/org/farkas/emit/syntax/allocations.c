@@ -7,18 +7,40 @@
 extern void *(malloc)(__SIZE_TYPE__ size);
 extern void *(calloc)(__SIZE_TYPE__ count, __SIZE_TYPE__ size);
 extern void *(realloc)(void *old, __SIZE_TYPE__ size);
+extern void (free)(void *block);
+#if !defined(FARKAS_FREESTANDING)
 extern void *(aligned_alloc)(__SIZE_TYPE__ alignment, __SIZE_TYPE__ size);
 extern int (posix_memalign)(void **block, __SIZE_TYPE__ alignment, __SIZE_TYPE__ size);
-extern void (free)(void *block);
+#define farkas_on_heap(block) (block)
+#else
+#ifdef FARKAS_IN_FLASH /* an AVR aligns nothing */
+#define farkas_memalign(alignment, size) ((void)(alignment), malloc(size))
+#else
+extern void *farkas_memalign(__SIZE_TYPE__ alignment, __SIZE_TYPE__ size) __asm__("memalign");
+#endif
+
+static void *farkas_on_heap(void *block)
+{
+    if (block == NULL) {
+        farkas_skip("the board's heap is too small");
+    }
+    return block;
+}
+#endif
 
 static const int *farkas_failing;
 static int farkas_failing_count;
 static int farkas_allocations;
-static struct {
+struct farkas_block {
     char *address;
     __SIZE_TYPE__ size; /* of an object of the test; 0 for a block of the source */
     int freed;
-} farkas_inputs[4096];
+};
+#ifdef FARKAS_FREESTANDING
+static struct farkas_block *farkas_inputs; /* grows on the heap */
+#else
+static struct farkas_block farkas_inputs[4096];
+#endif
 static int farkas_input_count;
 
 #define farkas_fail_allocations(...) \
@@ -33,12 +55,20 @@ static int farkas_input_count;
 
 static __attribute__((unused)) void farkas_add_input(char *address, __SIZE_TYPE__ size)
 {
-    if (farkas_input_count < (int)(sizeof farkas_inputs / sizeof farkas_inputs[0])) {
-        farkas_inputs[farkas_input_count].address = address;
-        farkas_inputs[farkas_input_count].size = size;
-        farkas_inputs[farkas_input_count].freed = 0;
-        farkas_input_count++;
+#ifdef FARKAS_FREESTANDING
+    if (farkas_input_count % 8 == 0) {
+        farkas_inputs = farkas_on_heap(
+            realloc(farkas_inputs, ((__SIZE_TYPE__)farkas_input_count + 8) * sizeof *farkas_inputs));
     }
+#else
+    if (farkas_input_count == (int)(sizeof farkas_inputs / sizeof farkas_inputs[0])) {
+        return;
+    }
+#endif
+    farkas_inputs[farkas_input_count].address = address;
+    farkas_inputs[farkas_input_count].size = size;
+    farkas_inputs[farkas_input_count].freed = 0;
+    farkas_input_count++;
 }
 
 /* The number of bytes from the pointer to the end of its test object; 0 if it is in none. */
@@ -59,7 +89,7 @@ static __attribute__((unused)) __SIZE_TYPE__ farkas_input_size(const void *block
 
 static __attribute__((unused)) void *farkas_allocated(void *block)
 {
-    if (block != NULL) {
+    if (farkas_on_heap(block) != NULL) {
         farkas_add_input(block, 0);
     }
     return block;

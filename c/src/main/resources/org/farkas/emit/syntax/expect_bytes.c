@@ -1,5 +1,6 @@
 #define expect_bytes(address, size, bytes) \
-    (farkas_line = __LINE__, farkas_expect_bytes(#address, (const void *)(address), size, bytes))
+    (farkas_line = __LINE__, \
+     farkas_expect_bytes(FARKAS_TEXT(#address), (const void *)(address), size, bytes))
 
 static void farkas_expect_bytes(
     const char *what, const void *address, unsigned long size, const char *bytes)

@@ -9,7 +9,8 @@
         } \
         farkas_line = __LINE__; \
         if (farkas_left == 0) { \
-            farkas_differs(#stub, ": expected a call with %s", #arguments); \
+            farkas_differs(FARKAS_TEXT(#stub), ": expected a call with %s", \
+                           FARKAS_TEXT(#arguments)); \
         } \
     } while (0)
 #define farkas_with(name, value) (farkas_call->name == (__typeof__(farkas_call->name))(value))

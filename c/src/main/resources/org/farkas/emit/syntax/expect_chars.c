@@ -1,7 +1,8 @@
 /* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
-     farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
+     farkas_expect_chars(FARKAS_TEXT(#array), (const void *)(array), sizeof(array), \
+                         text, sizeof(text) - 1))
 
 static void farkas_expect_chars(
     const char *what, const void *array, unsigned long size, const char *text, unsigned long length)

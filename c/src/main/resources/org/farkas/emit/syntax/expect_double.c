@@ -1,6 +1,6 @@
 #define expect_double(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_double(#actual, (double)(actual), (double)(expected)))
+     farkas_expect_double(FARKAS_TEXT(#actual), (double)(actual), (double)(expected)))
 
 /* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)

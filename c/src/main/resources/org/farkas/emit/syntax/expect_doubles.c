@@ -1,8 +1,8 @@
 /* Checks that two arrays of float or double are equal. */
 #define expect_doubles(actual, expected, size) \
     (farkas_line = __LINE__, \
-     farkas_expect_doubles(#actual, (const void *)(actual), (const void *)(expected), \
-                           sizeof(expected) / (size), size))
+     farkas_expect_doubles(FARKAS_TEXT(#actual), (const void *)(actual), \
+                          (const void *)(expected), sizeof(expected) / (size), size))
 
 static void farkas_expect_doubles(
     const char *what, const void *actual, const void *expected, unsigned long count,

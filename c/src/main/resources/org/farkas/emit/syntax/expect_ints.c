@@ -1,11 +1,12 @@
 /* Checks that two integer arrays are equal. */
 #define expect_ints(actual, expected, size) \
     (farkas_line = __LINE__, \
-     farkas_expect_ints(#actual, (const void *)(actual), (const void *)(expected), \
+     farkas_expect_ints(FARKAS_TEXT(#actual), (const void *)(actual), (const void *)(expected), \
                         sizeof(expected) / (size), size))
 #define expect_array(actual, type, ...) \
     (farkas_line = __LINE__, \
-     farkas_expect_ints(#actual, (const void *)(actual), (const void *)(type)__VA_ARGS__, \
+     farkas_expect_ints(FARKAS_TEXT(#actual), (const void *)(actual), \
+                        (const void *)(type)__VA_ARGS__, \
                         sizeof(type) / sizeof((actual)[0]), sizeof((actual)[0])))
 
 static void farkas_expect_ints(

@@ -1,6 +1,7 @@
 #define expect_long_double(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_long_double(#actual, (long double)(actual), (long double)(expected)))
+     farkas_expect_long_double(FARKAS_TEXT(#actual), (long double)(actual), \
+                               (long double)(expected)))
 
 /* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static void farkas_expect_long_double(const char *what, long double actual, long double expected)

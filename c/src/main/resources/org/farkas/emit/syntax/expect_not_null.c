@@ -1,5 +1,5 @@
 #define expect_not_null(actual) \
-    (farkas_line = __LINE__, farkas_expect_not_null(#actual, (const void *)(actual)))
+    (farkas_line = __LINE__, farkas_expect_not_null(FARKAS_TEXT(#actual), (const void *)(actual)))
 
 static void farkas_expect_not_null(const char *what, const void *actual)
 {

@@ -1,7 +1,8 @@
 /* Checks that a pointer is not NULL. If it is, the test ends, since the next checks follow it. */
 #define expect_object(pointer) \
     do { \
-        if (farkas_line = __LINE__, !farkas_expect_object(#pointer, (const void *)(pointer))) { \
+        if (farkas_line = __LINE__, \
+            !farkas_expect_object(FARKAS_TEXT(#pointer), (const void *)(pointer))) { \
             return; \
         } \
     } while (0)

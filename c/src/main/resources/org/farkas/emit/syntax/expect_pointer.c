@@ -1,6 +1,7 @@
 #define expect_pointer(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_pointer(#actual, (const void *)(actual), #expected, (const void *)(expected)))
+     farkas_expect_pointer(FARKAS_TEXT(#actual), (const void *)(actual), \
+                           FARKAS_TEXT(#expected), (const void *)(expected)))
 
 static void farkas_expect_pointer(
     const char *what, const void *actual, const char *name, const void *expected)

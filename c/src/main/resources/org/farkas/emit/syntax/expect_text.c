@@ -1,5 +1,6 @@
 #define expect_text(actual, text) \
-    (farkas_line = __LINE__, farkas_expect_text(#actual, (const char *)(actual), #text, text))
+    (farkas_line = __LINE__, \
+     farkas_expect_text(FARKAS_TEXT(#actual), (const char *)(actual), FARKAS_TEXT(#text), text))
 
 static void farkas_expect_text(
     const char *what, const char *actual, const char *name, const char *text)

@@ -1,5 +1,5 @@
 #define expect_true(condition) \
-    (farkas_line = __LINE__, farkas_expect_true(#condition, !!(condition)))
+    (farkas_line = __LINE__, farkas_expect_true(FARKAS_TEXT(#condition), !!(condition)))
 
 static void farkas_expect_true(const char *what, int holds)
 {

@@ -1,6 +1,7 @@
 #define expect_unsigned(actual, expected) \
     (farkas_line = __LINE__, \
-     farkas_expect_unsigned(#actual, (unsigned long long)(actual), (unsigned long long)(expected)))
+     farkas_expect_unsigned(FARKAS_TEXT(#actual), (unsigned long long)(actual), \
+                            (unsigned long long)(expected)))
 
 static void farkas_expect_unsigned(
     const char *what, unsigned long long actual, unsigned long long expected)

@@ -3,6 +3,8 @@ static __attribute__((noreturn)) void farkas_end(void)
 {
 #if FARKAS_PROCESSES
     exit(0);
+#elif defined(FARKAS_FREESTANDING)
+    farkas_end_test(FARKAS_EXITS, 0);
 #endif
     __builtin_trap();
 }

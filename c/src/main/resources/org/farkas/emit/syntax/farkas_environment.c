@@ -1,12 +1,23 @@
 /* The environment that getenv() shows to the source under test, separate from the real one. */
+#ifdef FARKAS_FREESTANDING
+#define FARKAS_VARIABLES 8
+#else
+#define FARKAS_VARIABLES 64
+#endif
+
 static struct {
     const char *name;
     char *value;
-} farkas_environment_entries[64];
+} farkas_environment_entries[FARKAS_VARIABLES];
 static int farkas_environment_count;
 
 static void farkas_environment(const char *name, char *value)
 {
+#ifdef FARKAS_FREESTANDING
+    if (farkas_environment_count == FARKAS_VARIABLES) {
+        farkas_skip("it sets too many environment variables");
+    }
+#endif
     farkas_environment_entries[farkas_environment_count].name = name;
     farkas_environment_entries[farkas_environment_count].value = value;
     farkas_environment_count++;

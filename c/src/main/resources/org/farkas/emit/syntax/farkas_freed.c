@@ -1,5 +1,6 @@
 /* Checks that the source has freed an object of the test once. */
-#define expect_freed(object) (farkas_line = __LINE__, farkas_expect_freed(#object, &(object)))
+#define expect_freed(object) \
+    (farkas_line = __LINE__, farkas_expect_freed(FARKAS_TEXT(#object), &(object)))
 
 static __attribute__((unused)) void farkas_expect_freed(
     const char *what, const volatile void *object)

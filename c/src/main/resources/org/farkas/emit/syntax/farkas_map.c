@@ -1,3 +1,8 @@
+#if defined(FARKAS_DEVICES_H)
+#define farkas_map(address, size) ((void)0) /* the registers are ordinary memory already */
+#elif defined(FARKAS_FREESTANDING)
+#define farkas_map(address, size) farkas_skip("its device registers cannot be redirected")
+#else
 /* Maps memory at the address of the device registers (POSIX mmap with Linux flags). */
 extern void *(mmap)(void *where, __SIZE_TYPE__ size, int protection, int flags, int file, long at);
 extern int (puts)(const char *text);
@@ -27,3 +32,4 @@ static void farkas_map(unsigned long address, unsigned long size)
         mapped[count++] = page;
     }
 }
+#endif

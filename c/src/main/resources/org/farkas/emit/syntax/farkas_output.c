@@ -1,6 +1,8 @@
 /* farkas_capture_output() sends standard output into a pipe, and expect_output() reads it.
- * The output is checked only on Linux. */
-#if defined(__linux__)
+ * Of the operating systems, only Linux has its output checked. */
+#if defined(FARKAS_FREESTANDING)
+/* The run-time for boards has both. */
+#elif defined(__linux__)
 extern int farkas_pipe(int ends[2]) __asm__("pipe");
 extern int farkas_dup(int file) __asm__("dup");
 extern int farkas_dup2(int file, int other) __asm__("dup2");

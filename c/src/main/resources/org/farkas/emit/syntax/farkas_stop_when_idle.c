@@ -1,3 +1,11 @@
+#ifdef FARKAS_FREESTANDING
+static void farkas_timer(long microseconds)
+{
+    if (!farkas_set_timer((unsigned)(microseconds / 1000), farkas_stop) && microseconds > 0) {
+        farkas_skip("it ends in an idle loop, and the board has no timer");
+    }
+}
+#else
 extern void (*farkas_signal(int number, void (*handler)(int)))(int) __asm__("signal");
 extern int farkas_sigrelse(int number) __asm__("sigrelse");
 extern int farkas_setitimer(int timer, const long *value, long *before) __asm__("setitimer");
@@ -17,6 +25,7 @@ static void farkas_timer(long microseconds)
     farkas_signal(26 /* SIGVTALRM */, farkas_on_timer);
     farkas_setitimer(1 /* ITIMER_VIRTUAL */, value, 0);
 }
+#endif
 
 /* Runs a block that ends up in an empty loop, for so many milliseconds of processor time. */
 #define FARKAS_UNTIL_IDLE(milliseconds) \

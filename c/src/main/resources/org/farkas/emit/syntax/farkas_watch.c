@@ -4,9 +4,27 @@
  * Padding is given as the size of an element, then offset and length of each gap, then two zeros.
  */
 #define farkas_watch(object) farkas_watch_padded(object, (const unsigned *)0)
-#define farkas_watch_padded(object, padding) \
-    farkas_add_watch(#object, &(object), sizeof(object), padding, \
+#define farkas_watch_bytes(object, name, padding) \
+    farkas_add_watch(FARKAS_TEXT(name), &(object), sizeof(object), padding, \
                      __builtin_alloca(sizeof(struct farkas_watched) + 2 * sizeof(object)))
+#if defined(FARKAS_FREESTANDING) && __GNUC__ >= 11
+/* The board may pad a type differently, so its compiler is asked. */
+#define farkas_watch_padded(object, padding) \
+    do { \
+        struct { __typeof__(object) all; } farkas_mask; \
+\
+        (void)(padding); \
+        farkas_watch_bytes(object, #object, (const unsigned *)0); \
+        __builtin_memset((void *)&farkas_mask, 0xff, sizeof farkas_mask); \
+        __builtin_clear_padding(&farkas_mask); \
+        farkas_ignore_zeros((const unsigned char *)&farkas_mask); \
+    } while (0)
+#elif defined(FARKAS_IN_FLASH) /* an AVR pads nothing */
+#define farkas_watch_padded(object, padding) \
+    ((void)(padding), farkas_watch_bytes(object, #object, (const unsigned *)0))
+#else
+#define farkas_watch_padded(object, padding) farkas_watch_bytes(object, #object, padding)
+#endif
 #define farkas_ignore(part) farkas_ignore_bytes(&(part), sizeof(part))
 #define farkas_changed(part) (farkas_ignore(part), (part))
 #define farkas_changed_bytes(array) (*(farkas_ignore(array), &(array)))
@@ -46,6 +64,17 @@ static __attribute__((unused)) void farkas_add_watch(
     }
     farkas_watch_list = watched;
 }
+
+#ifdef FARKAS_FREESTANDING
+static void farkas_ignore_zeros(const unsigned char *mask)
+{
+    unsigned long i;
+
+    for (i = 0; i < farkas_watch_list->size; i++) {
+        farkas_watch_list->ignored[i] = mask[i] == 0;
+    }
+}
+#endif
 
 static __attribute__((unused)) void farkas_ignore_bytes(const volatile void *part, unsigned long size)
 {

@@ -11,7 +11,7 @@ extern void *(mmap)(
     void *address, __SIZE_TYPE__ size, int protection, int flags, int file, long offset);
 static int farkas_output = 1; /* where the results go */
 #define farkas_print(...) dprintf(farkas_output, __VA_ARGS__)
-#else
+#elif !defined(FARKAS_FREESTANDING)
 extern int (printf)(const char *format, ...);
 #define farkas_print(...) printf(__VA_ARGS__)
 #endif

@@ -9,12 +9,12 @@
 #endif
 
 #if FARKAS_PROCESSES
-${progress}
+${progress}${relay}
 /* Runs one test in a child process. Returns whether it passed. */
 static int farkas_run(const struct farkas_test *test)
 {
     int status = 0;
-    int child = farkas_share_progress() ? fork() : -1;
+    int child = farkas_share_progress() ? ${fork}() : -1;
     int signal;
     int ended;
 
@@ -60,6 +60,9 @@ static int farkas_run_here(const struct farkas_test *test)
 {
     farkas_reset();
     test->run();
+#ifdef FARKAS_SOURCE_PRINTS
+    farkas_print("\n"); /* the source may have left its last line open */
+#endif
     return farkas_differences == 0 && test->ending == FARKAS_RETURNS;
 }
 

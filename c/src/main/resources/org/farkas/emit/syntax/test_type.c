@@ -10,3 +10,8 @@ struct farkas_test {
     enum farkas_ending ending;
     int code;
 };
+
+#ifndef FARKAS_FREESTANDING
+#define FARKAS_TEXT(text) text
+#define FARKAS_ROW(title, test, ending, code) {title, test, ending, code}
+#endif

@@ -62,7 +62,8 @@ public record HostCopies(
     texts.forEach(
         (file, text) -> {
           if (headerFolder.filter(file::startsWith).isPresent()) {
-            headers.put(headerFolder.get().relativize(file).toString(), text);
+            String name = headerFolder.get().relativize(file).toString();
+            headers.put(name, HostHeaders.delivered(name, text));
           } else if (rewritten.contains(file)) {
             copies.put(file, text);
           }

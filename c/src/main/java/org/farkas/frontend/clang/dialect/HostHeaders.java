@@ -53,6 +53,14 @@ final class HostHeaders {
     return texts;
   }
 
+  /** A header as suites get it: on a board, it gives way to newlib's own. */
+  static String delivered(String name, String text) {
+    return name.matches("(sys|machine)/.*|reent.h|newlib.h|_ansi.h")
+        ? "#if !defined(__unix__) && __has_include_next(<%1$s>)\n#include_next <%1$s>\n#else\n%2$s#endif\n"
+            .formatted(name, text)
+        : text;
+  }
+
   static boolean has(String header) {
     return TEXTS.containsKey(header);
   }

@@ -114,9 +114,14 @@ final class TokenEdits {
 
   /** The parenthesis that closes the one at an index; -1 if there is none. */
   int closing(int open) {
+    return closing(open, "(", ")");
+  }
+
+  /** The same for any pair of brackets. */
+  int closing(int open, String opener, String closer) {
     int depth = 0;
-    for (int i = open; at(open).equals("(") && i < size(); i++) {
-      depth += at(i).equals("(") ? 1 : at(i).equals(")") ? -1 : 0;
+    for (int i = open; at(open).equals(opener) && i < size(); i++) {
+      depth += at(i).equals(opener) ? 1 : at(i).equals(closer) ? -1 : 0;
       if (depth == 0) {
         return together(open, i) ? i : -1;
       }

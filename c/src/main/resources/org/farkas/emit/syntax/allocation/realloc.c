@@ -17,7 +17,7 @@ __attribute__((noinline)) void *farkas_realloc(void *old, __SIZE_TYPE__ size)
     if (input == 0) {
         void *volatile kept = old; /* gcc warns of any use of old after realloc() */
 
-        fresh = realloc(old, size);
+        fresh = farkas_on_heap(realloc(old, size));
         farkas_allocated(fresh != NULL ? fresh : kept);
         return fresh;
     }

@@ -1,0 +1,2 @@
+/** What plain C suites need to run on a board: the run-time, and memory for device registers. */
+package org.farkas.emit.board;
