@@ -65,6 +65,7 @@ final class Cli {
     CommandLine program = new CommandLine(new FarkasCommand());
     program.addSubcommand(new GenerateCommand(session));
     program.addSubcommand(new MeasureCommand(session));
+    program.addSubcommand(new RunCommand(session));
     program.addSubcommand(new ListCommand(session));
     program.addSubcommand(new ReportCommand(session));
     program.addSubcommand(new ExplainCommand(session));
@@ -102,6 +103,7 @@ final class Cli {
         case MeasureCommand measure -> measure.call();
         case ReportCommand report ->
             OutputLock.holding(FileArguments.path(report.results.folder), report::call);
+        case RunCommand run -> OutputLock.holding(FileArguments.path(run.folder), run::call);
         case ExplainCommand explain -> explain.call();
         case ListCommand list -> list.call();
         case ReplayCommand replay -> replay.call();

@@ -31,7 +31,7 @@ final class FarkasCommand implements Callable<ExitStatus> {
     throw DiagnosticException.user(
         "no-command",
         "no command given",
-        "use generate, measure, report, explain, list, replay, certify or doctor; see farkas"
+        "use generate, measure, run, report, explain, list, replay, certify or doctor; see farkas"
             + " --help");
   }
 }

@@ -1,5 +1,7 @@
 package org.farkas.app.board;
 
+import java.util.Optional;
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.app.delivery.SuiteBuild;
@@ -7,7 +9,7 @@ import org.farkas.report.BoardRun;
 import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
 
-/** Builds and runs plain C suites on one board, or on this machine. */
+/** Builds and runs plain C suites on one board. */
 @NullMarked
 public interface ProgramRunner {
   /**
@@ -17,7 +19,7 @@ public interface ProgramRunner {
    */
   record TestRun(TestOutcome outcome, List<String> records) {}
 
-  /** The name of the board, or {@link BoardRun#HOST}. */
+  /** The name of the board. */
   String name();
 
   BoardRun.Compiler compiler();
@@ -29,4 +31,10 @@ public interface ProgramRunner {
    * @param build its first part is the suite
    */
   List<TestRun> run(Path folder, SuiteBuild build);
+
+  /** The same for the tests with these numbers. */
+  List<TestRun> run(Path folder, SuiteBuild build, Set<Integer> only);
+
+  /** The suite after the board's preprocessor, with its macro definitions, in ISO 8859-1. */
+  Optional<String> preprocess(Path folder, SuiteBuild build);
 }

@@ -1,5 +1,6 @@
 package org.farkas.app.config;
 
+import static org.farkas.app.config.ConfigurationFile.BOARDS;
 import static org.farkas.app.config.ConfigurationFile.DATABASE;
 import static org.farkas.app.config.ConfigurationFile.FILES;
 import static org.farkas.app.config.ConfigurationFile.FLAGS;
@@ -34,6 +35,7 @@ final class ConfigurationCheck {
 
   void check(YamlNode.Mapping top) {
     check(top, Level.PROJECT);
+    configuration.boards(); // checks their keys and values
     top.mapping(FILES)
         .ifPresent(
             files ->
@@ -75,7 +77,7 @@ final class ConfigurationCheck {
   static List<String> keys(Level level) {
     List<String> keys = new ArrayList<>(ConfigurationFile.names(level));
     if (level == Level.PROJECT) {
-      keys.addAll(List.of(FLAGS, FILES, DATABASE, JUSTIFY));
+      keys.addAll(List.of(FLAGS, FILES, DATABASE, JUSTIFY, BOARDS));
     } else if (level == Level.FILE) {
       keys.addAll(List.of(FLAGS, FUNCTIONS));
     }

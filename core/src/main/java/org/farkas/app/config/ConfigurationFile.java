@@ -1,5 +1,6 @@
 package org.farkas.app.config;
 
+import org.farkas.job.board.Board;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ public final class ConfigurationFile {
   static final String FLAGS = "flags";
   static final String DATABASE = "compile-commands";
   static final String JUSTIFY = "justify";
+  static final String BOARDS = "boards";
 
   private final Path file;
   private final YamlNode.Mapping top;
@@ -85,6 +87,11 @@ public final class ConfigurationFile {
     return Optional.ofNullable(top.members().get(JUSTIFY))
         .map(Justifications::read)
         .orElse(List.of());
+  }
+
+  /** The user's own boards. */
+  public List<Board> boards() {
+    return top.mapping(BOARDS).map(all -> BoardEntries.read(all, folder())).orElse(List.of());
   }
 
   /** What functions of a source file have of their own, by their names. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * output. Both are shell commands with placeholders; see {@code docs/boards.md}.
  *
  * @param folder where the commands run
- * @param compiler the program whose version is recorded
+ * @param compiler the program whose version is recorded; empty if it is not known
  * @param targetFlags the flags of {@code farkas generate} that select its data model
  * @param flashBytes the largest image; 0 leaves the limit to the linker, as for {@code ramBytes}
  * @param timeoutMillis the time limit for one test
@@ -29,5 +29,10 @@ public record Board(
     boolean builtIn) {
   public Board {
     targetFlags = List.copyOf(targetFlags);
+  }
+
+  public Board withTimeoutMillis(long millis) {
+    return new Board(
+        name, build, run, folder, compiler, targetFlags, flashBytes, ramBytes, millis, builtIn);
   }
 }

@@ -1,5 +1,11 @@
 package org.farkas.app.jvm;
 
+import org.farkas.jvm.suite.Javac;
+import java.util.ArrayList;
+import java.util.TreeMap;
+import java.util.Map;
+import org.farkas.report.TestOutcome;
+import org.farkas.report.TestOutcome.Status;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -37,9 +43,39 @@ public final class ClassReplay implements AutoCloseable {
     this.allowUncontained = allowUncontained;
   }
 
-  /** Runs the suite in one class's folder. */
-  public Result run(Path folder) {
-    StoredClass stored = StoredClass.read(folder);
+  /**
+   * Runs the suite in one class's folder, without the tests of findings.
+   *
+   * @throws DiagnosticException if the suite does not compile
+   */
+  public List<TestOutcome> outcomes(Path folder) {
+    Map<String, String> sources = new TreeMap<>(StoredClass.tests(folder));
+    sources.keySet().removeIf(path -> path.endsWith(Suite.FINDINGS_SUFFIX + ".java"));
+    Suite suite = subject(StoredClass.read(folder), folder).run(sources);
+    if (!suite.problems().isEmpty()) {
+      Javac.Problem first = suite.problems().getFirst();
+      throw DiagnosticException.user(
+          "compile-error", "%s:%d: %s".formatted(first.path(), first.line(), first.message()), "");
+    }
+    List<TestOutcome> outcomes = new ArrayList<>();
+    for (Suite.Test test : suite.tests()) {
+      int number = outcomes.size() + 1;
+      if (test.disabled()) {
+        outcomes.add(TestOutcome.of(number, test.method(), Status.SKIPPED, "it is disabled"));
+      } else if (test.failed()) {
+        outcomes.add(TestOutcome.of(number, test.method(), Status.DIFFERENT, test.failure()));
+      } else {
+        outcomes.add(TestOutcome.of(number, test.method(), Status.PASSED, ""));
+      }
+    }
+    return outcomes;
+  }
+
+  private static Criterion criterion(StoredClass stored) {
+    return JavaOptions.coverage(JavaOptions.criterion(stored.criterion()).orElseThrow());
+  }
+
+  private OpenClass subject(StoredClass stored, Path folder) {
     JavaCode current = open(stored.input(folder));
     JavaCode.Entry entry =
         current.classes().stream()
@@ -51,10 +87,15 @@ public final class ClassReplay implements AutoCloseable {
                         "class-not-found",
                         "the class %s no longer exists".formatted(stored.className()),
                         "delete " + folder));
-    Criterion criterion =
-        JavaOptions.coverage(JavaOptions.criterion(stored.criterion()).orElseThrow());
-    OpenClass subject =
-        OpenClass.of(current, entry, criterion, JUnit.named(stored.framework()), allowUncontained);
+    return OpenClass.of(
+        current, entry, criterion(stored), JUnit.named(stored.framework()), allowUncontained);
+  }
+
+  /** Runs the suite in one class's folder. */
+  public Result run(Path folder) {
+    StoredClass stored = StoredClass.read(folder);
+    Criterion criterion = criterion(stored);
+    OpenClass subject = subject(stored, folder);
     Suite suite = subject.run(StoredClass.tests(folder));
     Ledger ledger = Ledger.of(subject.model(), criterion, subject.functions());
     for (int i = 0; i < suite.tests().size(); i++) {

@@ -1,0 +1,194 @@
+package org.farkas.app.board;
+
+import org.farkas.app.delivery.SuiteBuild;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.util.Collection;
+import org.farkas.base.ProjectFiles;
+import java.util.Map;
+import org.farkas.job.board.Board;
+import java.util.regex.Pattern;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.base.Budget;
+import org.farkas.job.board.CommandTemplate;
+import java.nio.file.Path;
+import org.farkas.app.FlagPaths;
+import java.util.regex.Matcher;
+import java.util.List;
+import java.nio.file.Files;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the build command of a board. */
+@NullMarked
+final class ImageBuilder {
+  private static final int NOT_FOUND = 127;
+  private static final Pattern MISSING_PROGRAM =
+      Pattern.compile("([^\\s:]+): (?:(?:command )?not found|No such file or directory)$");
+  private static final Pattern TOO_LARGE =
+      Pattern.compile("will not fit|overflowed by|not within region|relocation truncated");
+  private static final Pattern OF_LINKER = Pattern.compile("undefined (reference|symbol)");
+
+  private final Board board;
+  private final Path scratch;
+  private final Budget budget;
+
+  /** Why there is no image. */
+  record Failure(Kind kind, String cause) {
+    enum Kind {
+      COMPILER,
+      LINKER,
+      TOO_LARGE
+    }
+  }
+
+  /** Writes the start-up files of a built-in board into the scratch folder. */
+  ImageBuilder(Board board, Path scratch, Budget budget) {
+    this.board = board;
+    this.scratch = scratch;
+    this.budget = budget;
+    if (board.builtIn()) {
+      BuiltInBoard.of(board).files().forEach(this::write);
+    }
+  }
+
+  /** Where the board's commands run. */
+  Path workingFolder() {
+    return board.builtIn() ? scratch : board.folder();
+  }
+
+  /** The result of the last build. */
+  Path image() {
+    return scratch.resolve("suite.elf");
+  }
+
+  /** Builds an image with further flags, and checks its size. */
+  Optional<Failure> build(Path folder, SuiteBuild suite, List<String> flags) {
+    BuildStep step = compile(folder, suite, flags);
+    if (!step.succeeded()) {
+      String output = String.join("\n", step.output());
+      Failure.Kind other =
+          OF_LINKER.matcher(output).find() ? Failure.Kind.LINKER : Failure.Kind.COMPILER;
+      return Optional.of(
+          new Failure(
+              TOO_LARGE.matcher(output).find() ? Failure.Kind.TOO_LARGE : other, step.cause()));
+    }
+    try {
+      return ImageSize.of(Files.readAllBytes(image()))
+          .excess(board)
+          .map(excess -> new Failure(Failure.Kind.TOO_LARGE, excess));
+    } catch (IOException _) {
+      return Optional.of(
+          new Failure(Failure.Kind.COMPILER, "the build command did not write {image}"));
+    }
+  }
+
+  /** The first part of a suite after the preprocessor; empty if the compiler does not keep it. */
+  Optional<String> preprocess(Path folder, SuiteBuild suite) {
+    try {
+      for (Path old : preprocessed()) {
+        Files.delete(old);
+      }
+      compile(folder, suite, List.of("-save-temps=obj", "-dD", "-DFARKAS_ONLY=1"));
+      List<Path> files = preprocessed();
+      return files.isEmpty()
+          ? Optional.empty()
+          : Optional.of(Files.readString(files.getFirst(), StandardCharsets.ISO_8859_1));
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
+  }
+
+  private List<Path> preprocessed() {
+    return ProjectFiles.below(scratch, "part0.i");
+  }
+
+  /**
+   * One command compiles all files. So each is included by a file that holds its own macros and the
+   * headers of {@code -include}, which must not reach the board's start-up code either.
+   */
+  private BuildStep compile(Path folder, SuiteBuild build, List<String> more) {
+    SuiteBuild suite = build.forBoard();
+    Path absolute = folder.toAbsolutePath();
+    List<String> flags = new ArrayList<>(FlagPaths.beneath(suite.flags(), absolute));
+    String headers = takeHeaders(flags);
+    if (board.builtIn()) {
+      flags.addAll(0, BuiltInBoard.of(board).flagsBefore(flags));
+    }
+    flags.addAll(more);
+    List<String> sources = new ArrayList<>();
+    for (SuiteBuild.Part part : suite.parts()) {
+      List<String> own = new ArrayList<>(FlagPaths.beneath(part.flags(), absolute));
+      String includes = headers + takeHeaders(own) + include(absolute.resolve(part.source()) + "");
+      StringBuilder text = new StringBuilder();
+      for (String flag : own) {
+        if (flag.startsWith("-D")) {
+          String definition = flag.contains("=") ? flag.replaceFirst("=", " ") : flag + " 1";
+          text.append("#define ").append(definition.substring(2)).append('\n');
+        } else {
+          flags.add(flag);
+        }
+      }
+      sources.add(write("part" + sources.size() + ".c", text + includes).toString());
+    }
+    sources.addAll(suite.libraries());
+    return run(flags, sources);
+  }
+
+  /** Removes the {@code -include} flags, and returns the directives that replace them. */
+  private static String takeHeaders(List<String> flags) {
+    StringBuilder directives = new StringBuilder();
+    for (int at = flags.indexOf("-include");
+        at >= 0 && at + 1 < flags.size();
+        at = flags.indexOf("-include")) {
+      flags.remove(at);
+      directives.append(include(flags.remove(at)));
+    }
+    return directives.toString();
+  }
+
+  private static String include(String path) {
+    return (path.contains("\"") ? "#include <%s>\n" : "#include \"%s\"\n").formatted(path);
+  }
+
+  /** Builds a program that is one file with this text. */
+  BuildStep compile(String text, List<String> flags) {
+    return run(flags, List.of(write("probe.c", text).toString()));
+  }
+
+  private BuildStep run(List<String> flags, List<String> sources) {
+    try {
+      Files.deleteIfExists(image());
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
+    List<String> command =
+        new CommandTemplate(board.build())
+            .filled(
+                Map.of("image", image().toString()), Map.of("flags", flags, "sources", sources));
+    BuildStep step = BuildStep.run(command, workingFolder(), budget);
+    requirePrograms(board, step.exitCode(), step.output());
+    return step;
+  }
+
+  /** Ends the run if the shell has not found a program of one of the board's commands. */
+  static void requirePrograms(Board board, int exitCode, Collection<String> output) {
+    for (String line : exitCode == NOT_FOUND ? output : List.<String>of()) {
+      Matcher missing = MISSING_PROGRAM.matcher(line);
+      if (missing.find()) {
+        throw Boards.missingProgram("the board " + board.name(), missing.group(1));
+      }
+    }
+  }
+
+  private Path write(String name, String text) {
+    try {
+      Path file = scratch.resolve(name);
+      Files.createDirectories(file.resolveSibling(""));
+      return Files.writeString(file, text);
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package org.farkas.app.board;
+
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.List;
+import java.util.ArrayList;
+import org.farkas.report.TestOutcome;
+import org.jspecify.annotations.NullMarked;
+
+/** What a suite says about one test before its verdict. */
+@NullMarked
+public final class TestLog {
+  private static final int KEPT_MESSAGES = 100;
+  private static final Pattern DIFFERENCE = Pattern.compile("(.*?): expected (.*), got (.*)");
+
+  private final List<TestOutcome.Difference> differences = new ArrayList<>();
+  private final List<String> messages = new ArrayList<>();
+
+  public void add(String message) {
+    if (message.isBlank() || differences.size() + messages.size() >= KEPT_MESSAGES) {
+      return;
+    }
+    Matcher values = DIFFERENCE.matcher(message.strip());
+    if (values.matches()) {
+      differences.add(new TestOutcome.Difference(values.group(1), values.group(2), values.group(3)));
+    } else {
+      messages.add(message.strip());
+    }
+  }
+
+  /** Whether a message contains this text. */
+  public boolean mentions(String text) {
+    return messages.stream().anyMatch(message -> message.contains(text));
+  }
+
+  /** The outcome of the test; {@code cause} is added to the messages unless it is empty. */
+  public TestOutcome outcome(int number, String title, TestOutcome.Status status, String cause) {
+    if (status == TestOutcome.Status.PASSED) {
+      return TestOutcome.of(number, title, status, "");
+    }
+    String all = (String.join("\n", messages) + "\n" + cause).strip();
+    boolean explained = !all.isEmpty() || !differences.isEmpty();
+    return new TestOutcome(number, title, status, explained ? all : "it failed", differences);
+  }
+}

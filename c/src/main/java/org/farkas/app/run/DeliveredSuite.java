@@ -1,0 +1,59 @@
+package org.farkas.app.run;
+
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import org.farkas.report.json.ResultJson;
+import java.util.regex.Pattern;
+import org.farkas.base.json.RecordJson;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.farkas.job.output.ResultFolders;
+import java.util.List;
+import java.util.Comparator;
+import java.nio.file.Files;
+import org.farkas.base.ProjectFiles;
+import org.farkas.report.json.ProjectJson;
+import com.fasterxml.jackson.databind.JsonNode;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A suite in an output folder of any layout and language. The paths are relative to that folder.
+ *
+ * @param folder holds the results that it was made from
+ * @param file the test file
+ */
+@NullMarked
+public record DeliveredSuite(String folder, String file) {
+  private static final Pattern NAME =
+      Pattern.compile("test_.*\\.(c|cpp)|.*(?<!Findings)Test\\.java");
+
+  public boolean isJava() {
+    return file.endsWith(".java");
+  }
+
+  /** The suites of a project, and those of functions and classes that have their own folders. */
+  public static List<DeliveredSuite> in(Path out) {
+    SortedMap<String, DeliveredSuite> suites = new TreeMap<>();
+    for (JsonNode module : RecordJson.tree(out.resolve(ProjectJson.FILE_NAME)).path("files")) {
+      String file = module.path("suite").asText("");
+      String name = file.replaceAll("^.*/test_|\\.\\w+$", "");
+      String folder =
+          file.endsWith(".java") ? file.replaceFirst("/.*", "") : ResultFolders.MODULES + "/" + name;
+      if (!file.isEmpty()) {
+        suites.put(folder, new DeliveredSuite(folder, file));
+      }
+    }
+    for (Path unit : Stream.concat(Stream.of(out), ResultFolders.in(out).stream()).toList()) {
+      if (Files.exists(unit.resolve(ResultJson.FILE_NAME))) {
+        String folder = unit.equals(out) ? "." : out.relativize(unit).toString();
+        ProjectFiles.below(unit.resolve("tests"), "").stream()
+            .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
+            .map(file -> out.relativize(file).toString())
+            .min(Comparator.comparing(String::length))
+            .ifPresent(file -> suites.putIfAbsent(folder, new DeliveredSuite(folder, file)));
+      }
+    }
+    return List.copyOf(suites.values());
+  }
+}

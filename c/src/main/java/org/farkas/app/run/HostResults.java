@@ -1,0 +1,94 @@
+package org.farkas.app.run;
+
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.Set;
+import java.util.List;
+import java.util.HashSet;
+import java.util.ArrayList;
+import org.farkas.report.TestOutcome;
+import org.farkas.app.board.TestLog;
+import org.farkas.report.TestOutcome.Status;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the results of a test program on this machine. */
+@NullMarked
+final class HostResults {
+  private final ResultSyntax syntax;
+  private final List<String> names;
+  private final List<TestOutcome> outcomes = new ArrayList<>();
+  private final Set<String> judged = new HashSet<>();
+  private TestLog log = new TestLog();
+  private boolean failing;
+
+  /** Expects the tests with these names, though the program may give them other titles. */
+  HostResults(ResultSyntax syntax, List<String> names) {
+    this.syntax = syntax;
+    this.names = names;
+  }
+
+  /** Returns whether the line ends a test. */
+  boolean accept(String line) {
+    failing |= syntax.failure(line);
+    if (verdict(syntax.skipped, line, Status.SKIPPED)
+        || verdict(syntax.failed, line, Status.DIFFERENT)
+        || verdict(syntax.passed, line, failing ? Status.DIFFERENT : Status.PASSED)) {
+      return true;
+    }
+    Matcher message = syntax.message.matcher(line);
+    if (message.matches()) {
+      log.add(message.group(1));
+    }
+    return false;
+  }
+
+  private boolean verdict(Pattern pattern, String line, Status status) {
+    Matcher verdict = pattern.matcher(line);
+    if (!verdict.matches()) {
+      return false;
+    }
+    String title = verdict.group("title");
+    // GoogleTest and cmocka repeat the failed tests in a summary.
+    if (syntax == ResultSyntax.BRACKETS && (title.matches("\\d+ test.*") || !judged.add(title))) {
+      return false;
+    }
+    if (verdict.namedGroups().containsKey("cause")) {
+      log.add(verdict.group("cause"));
+    }
+    add(title, status == Status.DIFFERENT ? kindOfFailure() : status, "");
+    return true;
+  }
+
+  private Status kindOfFailure() {
+    if (log.mentions("timed out") || log.mentions("timeout expired")) {
+      return Status.TIMEOUT;
+    }
+    return log.mentions("by signal") || log.mentions("Received signal")
+        ? Status.FAULT
+        : Status.DIFFERENT;
+  }
+
+  private void add(String title, Status status, String cause) {
+    outcomes.add(log.outcome(outcomes.size() + 1, title, status, cause));
+    log = new TestLog();
+    failing = false;
+  }
+
+  /**
+   * The outcomes of all tests after the program has ended.
+   *
+   * @param clean whether it exited with status 0
+   * @param status is for the test that was running, if one was
+   */
+  List<TestOutcome> finish(boolean clean, Status status, String ending) {
+    if (outcomes.size() < names.size()) {
+      add(names.get(outcomes.size()), status, ending);
+    } else if (!clean && outcomes.stream().allMatch(TestOutcome::passed)) {
+      add(outcomes.removeLast().title(), status, ending + " after its last test");
+    }
+    while (outcomes.size() < names.size()) {
+      add(names.get(outcomes.size()), Status.NOT_RUN, ending + " before this test");
+    }
+    return outcomes;
+  }
+}

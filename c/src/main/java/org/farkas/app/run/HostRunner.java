@@ -1,0 +1,153 @@
+package org.farkas.app.run;
+
+import org.farkas.report.BoardRun;
+import org.farkas.app.delivery.SuiteBuild;
+import java.util.Optional;
+import java.util.ArrayList;
+import org.farkas.base.Executables;
+import org.farkas.app.board.Boards;
+import java.util.stream.Stream;
+import org.farkas.app.board.RunningCommand;
+import java.util.Map;
+import org.farkas.base.Budget;
+import org.farkas.report.TestOutcome;
+import org.farkas.app.board.BuildStep;
+import java.nio.file.Path;
+import org.farkas.app.board.BoardDriver;
+import java.util.List;
+import java.nio.file.Files;
+import org.farkas.report.TestOutcome.Status;
+import org.jspecify.annotations.NullMarked;
+
+/** Builds and runs C and C++ suites on this machine, as their Makefile does. */
+@NullMarked
+final class HostRunner {
+  private static final long DEFAULT_TIMEOUT_MILLIS = 60_000;
+
+  /** Most suites end a test that hangs themselves; this is their time to do so. */
+  private static final long MARGIN_MILLIS = 5_000;
+
+  private static final Map<String, String> DEBIAN_PACKAGES =
+      Map.of("cmocka", "libcmocka-dev", "check", "check", "cpputest", "libcpputest-dev");
+
+  private final Path scratch;
+  private final long timeoutMillis;
+  private final Budget budget;
+  private String usedCompiler = "";
+
+  HostRunner(Path scratch, Optional<Long> timeoutMillis, Budget budget) {
+    this.scratch = scratch;
+    this.timeoutMillis = timeoutMillis.orElse(DEFAULT_TIMEOUT_MILLIS);
+    this.budget = budget;
+  }
+
+  /** The compiler of the last suite. */
+  BoardRun.Compiler compiler() {
+    return Boards.compiler(usedCompiler, Path.of(""));
+  }
+
+  List<TestOutcome> run(Path folder, SuiteBuild build) {
+    List<String> names = TestListing.in(folder, build);
+    Path program = scratch.resolve("suite");
+    Optional<String> failure = build(folder, build, program);
+    if (failure.isPresent()) {
+      return TestListing.all(names, Status.NOT_BUILT, failure.get());
+    }
+    ResultSyntax syntax = ResultSyntax.of(build);
+    HostResults results = new HostResults(syntax, names);
+    List<String> command = new ArrayList<>(List.of(program.toString()));
+    command.addAll(syntax.arguments());
+    try (RunningCommand running =
+        new RunningCommand(command, scratch, ResultSyntax.environment(), budget)) {
+      long deadline = RunningCommand.deadline(timeoutMillis + MARGIN_MILLIS);
+      RunningCommand.Event event = running.next(deadline);
+      for (; event instanceof RunningCommand.Line line; event = running.next(deadline)) {
+        if ((!line.error() || syntax == ResultSyntax.BRACKETS) && results.accept(line.text())) {
+          deadline = RunningCommand.deadline(timeoutMillis + MARGIN_MILLIS);
+        }
+      }
+      if (event == RunningCommand.Stop.ENDED) {
+        int status = running.exitCode();
+        return results.finish(status == 0, Status.FAULT, "the program exited with status " + status);
+      }
+      return event == RunningCommand.Stop.TIMEOUT
+          ? results.finish(false, Status.TIMEOUT, "the program was stopped at the time limit")
+          : results.finish(false, Status.NOT_RUN, BoardDriver.INTERRUPTED);
+    }
+  }
+
+  /** Returns why there is no program. */
+  private Optional<String> build(Path folder, SuiteBuild build, Path program) {
+    List<String> headers = new ArrayList<>();
+    List<String> libraries = new ArrayList<>();
+    if (build.needsUnity()) {
+      String unity = variable("UNITY", build.unity().isEmpty() ? "unity" : build.unity());
+      if (!Files.exists(folder.resolve(unity).resolve("unity.c"))) {
+        return Optional.of("Unity is missing: set UNITY to the absolute path of its src folder");
+      }
+      headers.add("-I" + unity);
+      libraries.addAll(List.of("-I" + unity, unity + "/unity.c"));
+    } else if (!build.pkgConfig().isEmpty()
+        && !(pkgConfig(build, "--cflags", headers) && pkgConfig(build, "--libs", libraries))) {
+      return Optional.of(
+          "pkg-config does not find %s; on Debian: apt install pkg-config %s"
+              .formatted(
+                  build.pkgConfig(), DEBIAN_PACKAGES.getOrDefault(build.pkgConfig(), "libgtest-dev")));
+    }
+    List<String> link = compiler(build, build.cpp());
+    link.addAll(build.widthFlags());
+    for (SuiteBuild.Part part : build.parts()) {
+      String object = scratch.resolve(link.size() + ".o").toString();
+      List<String> command = compiler(build, part.cpp());
+      command.addAll(build.flagsOf(part));
+      command.addAll(headers);
+      command.add("-DFARKAS_SECONDS=" + Math.ceilDiv(timeoutMillis, 1000));
+      command.addAll(List.of("-c", part.source(), "-o", object));
+      BuildStep compiled = BuildStep.run(command, folder, budget);
+      if (!compiled.succeeded()) {
+        return Optional.of(compiled.cause());
+      }
+      link.add(object);
+    }
+    link.addAll(libraries);
+    link.addAll(build.libraries());
+    link.addAll(List.of("-o", program.toString()));
+    return Optional.of(BuildStep.run(link, folder, budget))
+        .filter(linked -> !linked.succeeded())
+        .map(BuildStep::cause);
+  }
+
+  private boolean pkgConfig(SuiteBuild build, String option, List<String> words) {
+    if (Executables.find("pkg-config").isEmpty()) {
+      return false;
+    }
+    List<String> command = new ArrayList<>(List.of("pkg-config", option));
+    command.addAll(split(build.pkgConfig()));
+    BuildStep step = BuildStep.run(command, scratch, budget);
+    words.addAll(split(String.join(" ", step.output())));
+    return step.succeeded();
+  }
+
+  /** The start of a command, from the variables that the Makefile reads. */
+  private List<String> compiler(SuiteBuild build, boolean cpp) {
+    String usual = cpp ? variable("CXX", "g++") : variable("CC", "gcc");
+    List<String> words = new ArrayList<>(split(build.needsClang() ? variable("CLANG", "clang") : usual));
+    usedCompiler = words.getFirst();
+    if (!usedCompiler.contains("/") && Executables.find(usedCompiler).isEmpty()) {
+      throw Boards.missingProgram("the suite " + build.program(), usedCompiler);
+    }
+    if (cpp && build.needsClang()) {
+      words.add("--driver-mode=g++");
+    }
+    return words;
+  }
+
+  private static String variable(String name, String otherwise) {
+    String value = System.getenv().getOrDefault(name, "");
+    return value.isBlank() ? otherwise : value;
+  }
+
+  private static List<String> split(String text) {
+    return Stream.of(text.split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
+  }
+}

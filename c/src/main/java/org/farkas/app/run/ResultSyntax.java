@@ -1,0 +1,83 @@
+package org.farkas.app.run;
+
+import java.util.regex.Pattern;
+import org.farkas.app.delivery.SuiteBuild;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** How the test programs of this machine print results. */
+@NullMarked
+enum ResultSyntax {
+  TAP(
+      "# (.*)",
+      "ok \\d+ - (?<title>.*?) # SKIP (?<cause>.*)",
+      "ok \\d+ - (?<title>.*)",
+      "not ok \\d+ - (?<title>.*)"),
+  /** Check's TAP has the file, the test case, the function and a message. */
+  CHECK(
+      "(?!)(.*)",
+      "SKIP (?<title>.*): (?<cause>.*)",
+      ".*?\\bok \\d+ - [^:]*:(?<title>.*):\\w+: Passed",
+      ".*?not ok \\d+ - [^:]*:(?<title>.*?):test_\\w+: (?<cause>.*)"),
+  /** GoogleTest and cmocka. */
+  BRACKETS(
+      "(?:\\[ +(?:ERROR|LINE) +] --- |(?!\\[))(.*)",
+      ".*\\[  SKIPPED ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
+      ".*\\[       OK ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
+      ".*\\[  FAILED  ] (?<title>.*?)(?: \\(\\d+ ms\\))?"),
+  UNITY(
+      "(?!)(.*)",
+      ".*?:\\d+:(?<title>test_\\w+):IGNORE:? ?(?<cause>.*)",
+      ".*?:\\d+:(?<title>test_\\w+):PASS.*",
+      ".*?:\\d+:(?<title>test_\\w+):FAIL:? ?(?<cause>.*)"),
+  /** With {@code -oteamcity}, CppUTest ends a failed test like any other; see {@link #failure}. */
+  CPPUTEST(
+      "##teamcity\\[testFailed .*details='(.*)']",
+      "(?!)",
+      ".*##teamcity\\[testFinished name='(?<title>.*?)'.*",
+      "(?!)");
+
+  final Pattern message;
+  final Pattern skipped;
+  final Pattern passed;
+  final Pattern failed;
+
+  ResultSyntax(String message, String skipped, String passed, String failed) {
+    this.message = Pattern.compile(message);
+    this.skipped = Pattern.compile(skipped);
+    this.passed = Pattern.compile(passed);
+    this.failed = Pattern.compile(failed);
+  }
+
+  static ResultSyntax of(SuiteBuild build) {
+    if (build.needsUnity()) {
+      return UNITY;
+    }
+    return switch (build.pkgConfig()) {
+      case "" -> build.libraries().contains("-lgtest") ? BRACKETS : TAP;
+      case "check" -> CHECK;
+      case "cpputest" -> CPPUTEST;
+      default -> BRACKETS;
+    };
+  }
+
+  List<String> arguments() {
+    return this == CPPUTEST ? List.of("-oteamcity") : List.of();
+  }
+
+  /** The variables that choose this syntax, and make every test run once. */
+  static Map<String, String> environment() {
+    return Map.of(
+        "CK_TAP_LOG_FILE_NAME", "-",
+        "CMOCKA_MESSAGE_OUTPUT", "stdout",
+        "GTEST_BRIEF", "0",
+        "GTEST_COLOR", "no",
+        "GTEST_REPEAT", "1");
+  }
+
+  /** Whether a line says that the running test has failed, before the line that ends it. */
+  boolean failure(String line) {
+    return this == CPPUTEST && line.contains("##teamcity[testFailed ");
+  }
+}

@@ -1,0 +1,172 @@
+package org.farkas.app.run;
+
+import org.farkas.report.BoardRun;
+import org.farkas.app.delivery.SuiteBuild;
+import java.util.Optional;
+import java.util.ArrayList;
+import org.farkas.base.DiagnosticException;
+import org.farkas.job.UserInterface;
+import java.util.function.Function;
+import java.util.Map;
+import org.farkas.job.board.Board;
+import org.farkas.job.Version;
+import org.farkas.base.ContentHash;
+import java.util.HashMap;
+import org.farkas.base.Budget;
+import java.util.function.Consumer;
+import org.farkas.report.TestOutcome;
+import org.farkas.job.board.StoredRuns;
+import java.nio.file.Path;
+import org.farkas.app.board.BoardDriver;
+import java.util.List;
+import org.farkas.base.Category;
+import java.nio.file.Files;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.board.ProgramRunner.TestRun;
+import org.farkas.report.TestOutcome.Status;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the suites of an output folder on a board or on this machine, and stores the results. */
+@NullMarked
+public final class RunJob {
+  private final Path out;
+  private final Optional<Board> board;
+  private final UserInterface user;
+  private final Budget budget;
+
+  /**
+   * What the command line adds.
+   *
+   * @param timeoutMillis the time limit for one test on this machine; a board has its own
+   * @param java runs the suite in the folder of a Java class
+   * @param done gets each suite when it has run
+   */
+  public record Hooks(
+      Optional<Long> timeoutMillis,
+      Function<Path, List<TestOutcome>> java,
+      Consumer<BoardRun.Suite> done) {}
+
+  /** Without a board, the suites run on this machine. */
+  public RunJob(Path out, Optional<Board> board, UserInterface user, Budget budget) {
+    this.out = out;
+    this.board = board;
+    this.user = user;
+    this.budget = budget;
+  }
+
+  /** Runs the C and C++ suites. */
+  public BoardRun run() {
+    return run(new Hooks(Optional.empty(), _ -> List.of(), _ -> {}));
+  }
+
+  /**
+   * Runs all suites.
+   *
+   * @throws DiagnosticException if there are none, or a compiler or emulator is missing
+   */
+  public BoardRun run(Hooks hooks) {
+    List<DeliveredSuite> suites = DeliveredSuite.in(out);
+    if (suites.isEmpty()) {
+      throw DiagnosticException.user(
+          "no-suites",
+          Files.isDirectory(out) ? out + " holds no test suites" : "there is no folder " + out,
+          "name the output folder of farkas generate");
+    }
+    try (ScratchFolder scratch = ScratchFolder.create()) {
+      Optional<BoardDriver> driver = board.map(it -> new BoardDriver(it, scratch.path(), budget));
+      HostRunner host = new HostRunner(scratch.path(), hooks.timeoutMillis(), budget);
+      List<BoardRun.Suite> results = new ArrayList<>();
+      for (DeliveredSuite suite : suites) {
+        user.status(suite.file(), "running " + suite.file());
+        BoardRun.Suite result =
+            StoredSuite.of(out, suite)
+                .map(stored -> run(suite, stored, driver, host))
+                .orElseGet(() -> withoutBuild(suite, hooks));
+        user.finished(suite.file());
+        results.add(result);
+        if (!budget.cancelled()) {
+          result.notes().forEach(user::note);
+          hooks.done().accept(result);
+        }
+      }
+      BoardRun run =
+          new BoardRun(
+              BoardRun.FORMAT,
+              Version.text(),
+              board.map(Board::name).orElse(BoardRun.HOST),
+              driver.map(BoardDriver::compiler).orElseGet(host::compiler),
+              board.map(Board::build).orElse(""),
+              board.map(Board::run).orElse(""),
+              budget.cancelled(),
+              results);
+      StoredRuns.write(out, run);
+      return run;
+    }
+  }
+
+  private BoardRun.Suite run(
+      DeliveredSuite suite, StoredSuite stored, Optional<BoardDriver> driver, HostRunner host) {
+    SuiteBuild build = stored.build();
+    SuiteBuild variant = driver.isPresent() ? build.forBoard() : build;
+    Map<String, String> hashes = new HashMap<>(SourceHashes.of(out, stored.tests(), build));
+    hashes.putAll(SourceHashes.of(out, stored.tests(), variant));
+    List<String> names = TestListing.in(stored.tests(), build);
+    Optional<String> changed = stored.changedOriginal(variant);
+    List<String> notes = List.of();
+    List<TestOutcome> tests;
+    if (budget.cancelled()) {
+      tests = TestListing.all(names, Status.NOT_RUN, BoardDriver.INTERRUPTED);
+    } else if (!Files.isRegularFile(out.resolve(suite.file()))) {
+      tests = TestListing.all(names, Status.NOT_BUILT, "the file is missing; generate it again");
+    } else if (changed.isPresent()) {
+      String cause = "the suite compiles an old copy of %s; run farkas generate again";
+      tests = TestListing.all(names, Status.NOT_BUILT, cause.formatted(changed.get()));
+    } else if (driver.isEmpty()) {
+      tests = host.run(stored.tests(), build);
+    } else if (BoardDriver.titles(stored.tests(), build).orElse(List.of()).isEmpty()) {
+      tests = TestListing.all(names, Status.SKIPPED, notForBoards(build));
+    } else {
+      notes = driver.get().dataModelNotes(build);
+      tests = driver.get().run(stored.tests(), build).stream().map(TestRun::outcome).toList();
+    }
+    return new BoardRun.Suite(suite.folder(), suite.file(), hashes, notes, tests);
+  }
+
+  private static String notForBoards(SuiteBuild build) {
+    if (build.parts().stream().allMatch(SuiteBuild.Part::cpp)) {
+      return "boards run only plain C suites, and this is C++";
+    }
+    return build.needsUnity() || !build.pkgConfig().isEmpty()
+        ? "boards run only plain C suites; generate with --framework plain"
+        : "the suite is from an older Farkas, or its table of tests was edited; generate it again";
+  }
+
+  /** A Java suite, or one whose build is not known. */
+  private BoardRun.Suite withoutBuild(DeliveredSuite suite, Hooks hooks) {
+    Path file = out.resolve(suite.file());
+    List<String> names = TestListing.in(List.of(file));
+    List<TestOutcome> tests;
+    if (!suite.isJava()) {
+      String cause = "its build was not stored, as by an older Farkas; run farkas generate again";
+      tests = TestListing.all(names, Status.NOT_BUILT, cause);
+    } else if (board.isPresent()) {
+      tests = TestListing.all(names, Status.SKIPPED, "boards run only plain C suites, and this is Java");
+    } else if (budget.cancelled()) {
+      tests = TestListing.all(names, Status.NOT_RUN, BoardDriver.INTERRUPTED);
+    } else {
+      try {
+        tests = hooks.java().apply(out.resolve(suite.folder()));
+        if (tests.isEmpty()) {
+          tests = TestListing.all(names, Status.NOT_RUN, "the suite has no tests that can run");
+        }
+      } catch (DiagnosticException e) {
+        if (e.diagnostic().category() != Category.USER) {
+          throw e;
+        }
+        tests = TestListing.all(names, Status.NOT_BUILT, e.diagnostic().toString());
+      }
+    }
+    Map<String, String> hashes = Map.of(suite.file(), ContentHash.ofFile(file));
+    return new BoardRun.Suite(suite.folder(), suite.file(), hashes, List.of(), tests);
+  }
+}

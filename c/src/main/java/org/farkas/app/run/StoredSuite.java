@@ -1,0 +1,49 @@
+package org.farkas.app.run;
+
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.farkas.app.delivery.BuildFile;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.ContentHash;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.List;
+import org.farkas.app.project.store.ModuleState;
+import org.farkas.base.ProjectFiles;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A C or C++ suite in an output folder, with its build.
+ *
+ * @param results the folder of its module or function
+ * @param tests the folder to which the paths of the build are relative
+ */
+@NullMarked
+public record StoredSuite(Path results, Path tests, SuiteBuild build) {
+  private static final Pattern CHECKSUM = Pattern.compile("([0-9a-f]{64})  (.+)");
+
+  /** The suites whose build is known. */
+  public static List<StoredSuite> in(Path out) {
+    return DeliveredSuite.in(out).stream().flatMap(suite -> of(out, suite).stream()).toList();
+  }
+
+  static Optional<StoredSuite> of(Path out, DeliveredSuite suite) {
+    Path folder = ProjectFiles.real(out);
+    Path results = folder.resolve(suite.folder()).normalize();
+    return BuildFile.read(results)
+        .or(() -> ModuleState.read(results).flatMap(state -> state.build().stream().findFirst()))
+        .filter(build -> !suite.isJava() && !build.parts().isEmpty())
+        .map(build -> new StoredSuite(results, folder.resolve(suite.file()).resolveSibling(""), build));
+  }
+
+  /** A source file that has changed since the copy that this build of the suite compiles. */
+  Optional<String> changedOriginal(SuiteBuild variant) {
+    return variant.checksums().stream()
+        .flatMap(file -> SourceHashes.text(tests.resolve(file)).lines())
+        .map(CHECKSUM::matcher)
+        .filter(Matcher::matches)
+        .filter(line -> !ContentHash.ofFile(tests.resolve(line.group(2))).equals(line.group(1)))
+        .map(line -> line.group(2))
+        .findFirst();
+  }
+}

@@ -1,0 +1,104 @@
+package org.farkas.cli;
+
+import org.farkas.report.BoardRun;
+import org.farkas.job.options.Options;
+import java.util.Optional;
+import org.farkas.app.board.Boards;
+import org.farkas.base.DiagnosticException;
+import org.farkas.job.options.Settings;
+import org.farkas.job.board.Board;
+import java.util.concurrent.Callable;
+import org.farkas.job.ExitStatus;
+import org.farkas.app.jvm.ClassReplay;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.report.console.RunText;
+import org.farkas.job.board.StoredRuns;
+import java.nio.file.Path;
+import org.farkas.app.run.RunJob;
+import java.util.List;
+import org.farkas.app.config.ConfigurationFile;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Command;
+import org.jspecify.annotations.NullMarked;
+
+/** {@code farkas run}. */
+@Command(
+    name = "run",
+    description =
+        "Builds and runs the generated suites on this machine or on a board, and exits with 0 only"
+            + " if every test ran and passed.",
+    customSynopsis = "farkas run [OPTION]... [OUT]",
+    sortOptions = false,
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionText.class)
+@NullMarked
+final class RunCommand implements Callable<ExitStatus> {
+  private final Session session;
+
+  @Parameters(
+      paramLabel = "OUT",
+      defaultValue = "farkas-out",
+      description = "The folder that generate wrote (default: farkas-out).")
+  String folder = "";
+
+  @Option(
+      names = "--board",
+      paramLabel = "NAME",
+      description =
+          "Run plain C suites on a board: cortex-m3, riscv32, avr, or one under 'boards:' in"
+              + " farkas.yaml.")
+  Optional<String> boardName = Optional.empty();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = Durations.class,
+      description =
+          "Time limit for one C or C++ test (default: 60s on this machine, 10s on a built-in board,"
+              + " the 'timeout' of your own).")
+  Optional<Long> timeoutMillis = Optional.empty();
+
+  @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.CONFIG, Options.ALLOW_UNCONTAINED));
+
+  RunCommand(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public ExitStatus call() {
+    if (!session.clangFlags().isEmpty()) {
+      throw DiagnosticException.user(
+          "bad-option",
+          "run takes no compiler flags",
+          "give them to farkas generate, or put them in the build command of a board");
+    }
+    Path out = FileArguments.path(folder);
+    Settings given = OptionSpecs.given(options);
+    Optional<Board> board =
+        boardName
+            .map(name -> Boards.named(name, configuration(given, out)))
+            .map(it -> timeoutMillis.map(it::withTimeoutMillis).orElse(it));
+    TerminalConsole console = session.console();
+    BoardRun run;
+    try (ClassReplay java = new ClassReplay(given.get(Options.ALLOW_UNCONTAINED), console::note)) {
+      run =
+          new RunJob(out, board, console, session.budget())
+              .run(
+                  new RunJob.Hooks(
+                      timeoutMillis, java::outcomes, suite -> console.print(RunText.of(suite))));
+    }
+    console.print("\n" + RunText.summary(run));
+    ExitStatus status = run.passed() ? ExitStatus.DECIDED : ExitStatus.OPEN;
+    console.print("All results: " + out.resolve(StoredRuns.path(run.board())) + "\n");
+    return session.budget().cancelled() ? ExitStatus.INTERRUPTED : status;
+  }
+
+  /** The file of the working folder, or else the nearest one above the output folder. */
+  private static Optional<ConfigurationFile> configuration(Settings given, Path out) {
+    return RunConfiguration.find(given, Path.of("."), Optional.empty())
+        .or(() -> RunConfiguration.find(given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty()));
+  }
+}
