@@ -78,6 +78,11 @@ public final class Field implements Callable<Integer> {
       description = "with --existing: a folder with the runs without it; missing ones are added")
   @Nullable Path baseline;
 
+  @Option(
+      names = "--board",
+      description = "cortex-m3, riscv32 or avr: run the suites of the embedded C code bases there")
+  @Nullable String board;
+
   @Option(names = "--keep", description = "a folder in which the suites and logs stay")
   @Nullable Path keep;
 
@@ -123,6 +128,10 @@ public final class Field implements Callable<Integer> {
           "--fixes needs the work set of C, without --own-tests, --time-ratio and --choose");
     }
     checkExisting(selected);
+    if (board != null && (fixes || existing || ownTests || timeRatio || choose)) {
+      throw new IOException(
+          "--board does not go with --fixes, --existing, --own-tests, --time-ratio and --choose");
+    }
     List<String> options = new ArrayList<>();
     if (strengthen != null) {
       options.add("--strengthen=" + strengthen);
@@ -141,6 +150,12 @@ public final class Field implements Callable<Integer> {
     try {
       if (fixes) {
         measureFixes(selected, generator, results);
+      } else if (board != null) {
+        BoardMeasure onBoard = new BoardMeasure(board, generator, System.out, blind());
+        for (CodeBase base : selected) {
+          onBoard.measure(base, project(base), folderFor(base, results));
+        }
+        onBoard.finish();
       } else if (choose) {
         for (CodeBase base : selected.stream().filter(each -> each.files().isEmpty()).toList()) {
           List<String> files = measure.choose(base, project(base), folderFor(base, scratch));
@@ -221,6 +236,7 @@ public final class Field implements Callable<Integer> {
   private boolean selects(CodeBase base) {
     return base.language().equals(language)
         && base.set().equals(set)
+        && (board == null || base.embedded())
         && (only.isEmpty() || only.stream().anyMatch(base.repository()::contains));
   }
 

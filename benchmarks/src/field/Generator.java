@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.farkas.job.board.Board;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs {@code farkas generate}, and optionally compares its time with {@code --strengthen off}. */
@@ -63,6 +64,16 @@ public final class Generator {
     return run("measure", folder, limit, arguments, List.of(), out, "measure.txt");
   }
 
+  /** Runs {@code farkas generate} for a board's target, and then the suites on the board. */
+  Command onBoard(Board board, Path folder, Duration limit, List<String> arguments, Path out)
+      throws IOException {
+    List<String> words = new ArrayList<>(List.of(launcher + "", "generate", "--out=" + out));
+    Stream.of(arguments, options, List.of("--"), board.targetFlags()).forEach(words::addAll);
+    logged(folder, limit, words, out.resolveSibling("generate.txt"));
+    List<String> run = List.of(launcher + "", "run", out + "", "--board=" + board.name());
+    return logged(folder, limit, run, out.resolveSibling("run.txt"));
+  }
+
   private Command run(
       String command,
       Path folder,
@@ -76,8 +87,13 @@ public final class Generator {
         Stream.of(List.of(launcher + "", command), arguments, more, List.of("--out=" + out))
             .flatMap(List::stream)
             .toList();
+    return logged(folder, limit, words, out.resolveSibling(log));
+  }
+
+  private static Command logged(Path folder, Duration limit, List<String> words, Path log)
+      throws IOException {
     Command run = Command.run(folder, limit, words);
-    Files.writeString(out.resolveSibling(log), String.join(" ", words) + "\n" + run.output());
+    Files.writeString(log, String.join(" ", words) + "\n" + run.output());
     return run;
   }
 

@@ -1,28 +1,28 @@
 package org.farkas.cli;
 
-import org.farkas.report.BoardRun;
-import org.farkas.job.options.Options;
-import java.util.Optional;
-import org.farkas.app.board.Boards;
-import org.farkas.base.DiagnosticException;
-import org.farkas.job.options.Settings;
-import org.farkas.job.board.Board;
-import java.util.concurrent.Callable;
-import org.farkas.job.ExitStatus;
-import org.farkas.app.jvm.ClassReplay;
-import org.farkas.app.config.RunConfiguration;
-import org.farkas.report.console.RunText;
-import org.farkas.job.board.StoredRuns;
 import java.nio.file.Path;
-import org.farkas.app.run.RunJob;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.farkas.app.board.Boards;
 import org.farkas.app.config.ConfigurationFile;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Command;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.app.jvm.ClassReplay;
+import org.farkas.app.run.RunJob;
+import org.farkas.base.DiagnosticException;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.board.Board;
+import org.farkas.job.board.StoredRuns;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
+import org.farkas.report.BoardRun;
+import org.farkas.report.console.RunText;
 import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code farkas run}. */
 @Command(
@@ -99,6 +99,9 @@ final class RunCommand implements Callable<ExitStatus> {
   /** The file of the working folder, or else the nearest one above the output folder. */
   private static Optional<ConfigurationFile> configuration(Settings given, Path out) {
     return RunConfiguration.find(given, Path.of("."), Optional.empty())
-        .or(() -> RunConfiguration.find(given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty()));
+        .or(
+            () ->
+                RunConfiguration.find(
+                    given, out.resolveSibling(ConfigurationFile.NAME), Optional.empty()));
   }
 }

@@ -46,7 +46,7 @@ class FieldBenchmarkTest {
     String entry =
         """
         {"repository": "acme/same", "commit": "%s", "language": "c", "set": "%s",
-         "sources": ["."], "files": ["same.c"]}
+         "embedded": true, "sources": ["."], "files": ["same.c"]}
         """;
     Files.writeString(
         folder.resolve("field.json"),
@@ -57,6 +57,15 @@ class FieldBenchmarkTest {
   void aSuiteIsMeasuredWithoutFarkas() throws Exception {
     assertThat(field("work", CHECKOUT.resolve("farkas")))
         .contains("| acme/same | 5 of 5 | 3 of 4 | 3 of 3 | 3 of 3 | 1 of 1 |");
+  }
+
+  @Test
+  void testsOnABoardAreCountedAndALostRunIsZero() throws Exception {
+    assertThat(field("work", CHECKOUT.resolve("farkas"), "--board=cortex-m3"))
+        .containsPattern("acme/same . 1 of 1 . (\\d+) . \\1 \\(100.0 %\\) . 0 . 0 . 0 . 4 of 4 ");
+    assertThat(field("blind", Path.of("/bin/false"), "--board=cortex-m3"))
+        .contains("| sum | 0 of 1 | 0 |", ": 0.0 % passed")
+        .doesNotContain("acme");
   }
 
   @Test

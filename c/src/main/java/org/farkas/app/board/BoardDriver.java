@@ -1,27 +1,27 @@
 package org.farkas.app.board;
 
-import org.farkas.report.BoardRun;
-import org.farkas.app.delivery.SuiteBuild;
-import java.util.Optional;
-import java.util.ArrayList;
-import org.farkas.base.DiagnosticException;
-import java.util.function.IntPredicate;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
-import java.util.Set;
-import org.farkas.base.Diagnostic;
-import java.util.Map;
-import org.farkas.job.board.Board;
-import org.farkas.replay.build.NativeBuild;
-import org.farkas.base.Budget;
-import org.farkas.report.TestOutcome;
-import org.farkas.job.board.CommandTemplate;
-import java.nio.file.Path;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import org.farkas.emit.board.TestTable;
-import org.farkas.report.TestOutcome.Status;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import org.farkas.app.board.ImageBuilder.Failure;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.Budget;
+import org.farkas.base.Diagnostic;
+import org.farkas.base.DiagnosticException;
+import org.farkas.emit.board.TestTable;
+import org.farkas.job.board.Board;
+import org.farkas.job.board.CommandTemplate;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.report.BoardRun;
+import org.farkas.report.TestOutcome;
+import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs plain C suites on a board, in as many images and boots as they need. */

@@ -1,24 +1,24 @@
 package org.farkas.app.board;
 
-import org.farkas.report.BoardRun;
-import java.util.Optional;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.farkas.base.Executables;
-import org.farkas.base.DiagnosticException;
-import org.farkas.replay.EnvironmentCheck;
-import java.util.stream.Stream;
-import java.util.SequencedMap;
-import org.farkas.base.Diagnostic;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.Map;
-import org.farkas.job.board.Board;
-import org.farkas.base.ToolRun;
-import java.nio.file.Path;
 import java.util.List;
-import org.farkas.base.Category;
-import org.farkas.app.config.ConfigurationFile;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
+import org.farkas.app.config.ConfigurationFile;
+import org.farkas.base.Category;
+import org.farkas.base.Diagnostic;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.Executables;
+import org.farkas.base.ToolRun;
+import org.farkas.job.board.Board;
+import org.farkas.replay.EnvironmentCheck;
+import org.farkas.report.BoardRun;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds boards by name, and checks that their tools are installed. */

@@ -1,19 +1,19 @@
 package org.farkas.app.board;
 
-import java.util.Deque;
-import org.farkas.base.DebugLog;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.ArrayDeque;
-import org.farkas.job.board.Board;
-import java.util.regex.Pattern;
 import java.math.BigDecimal;
-import java.util.regex.Matcher;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.farkas.report.TestOutcome.Status;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.farkas.app.board.ProgramRunner.TestRun;
+import org.farkas.base.DebugLog;
+import org.farkas.job.board.Board;
+import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a board's run command. It ends after the last test, a fault or a hang, or when a test
@@ -35,8 +35,7 @@ final class Boot {
       Pattern.compile("(not )?ok (\\d{1,5})(?: - .*?)?(?: # SKIP (.*))?", Pattern.DOTALL);
 
   /** The records of the suite's run-time; others are from code that was added to it. */
-  private static final Pattern MESSAGE =
-      Pattern.compile("# ((?!trace\\b).*)", Pattern.DOTALL);
+  private static final Pattern MESSAGE = Pattern.compile("# ((?!trace\\b).*)", Pattern.DOTALL);
 
   private final Board board;
   private final List<String> titles;

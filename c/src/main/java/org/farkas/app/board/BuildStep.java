@@ -1,13 +1,13 @@
 package org.farkas.app.board;
 
-import org.farkas.base.DebugLog;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.List;
-import org.farkas.base.Budget;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,10 +1,10 @@
 package org.farkas.app.board;
 
-import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.List;
-import org.farkas.base.Resources;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.farkas.base.Resources;
 import org.farkas.job.board.Board;
 import org.jspecify.annotations.NullMarked;
 

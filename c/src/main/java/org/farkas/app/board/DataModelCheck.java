@@ -1,10 +1,10 @@
 package org.farkas.app.board;
 
-import org.farkas.app.delivery.SuiteBuild;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.ArrayList;
 import java.util.Map;
+import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.job.board.Board;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,7 +40,8 @@ final class DataModelCheck {
             .filter(flag -> flag.matches("-f(no-)?((un)?signed-char|short-enums)"))
             .toList();
     String answer =
-        answers.computeIfAbsent(flags, _ -> String.join("\n", builder.compile(PROBE, flags).output()));
+        answers.computeIfAbsent(
+            flags, _ -> String.join("\n", builder.compile(PROBE, flags).output()));
     boolean narrow = answer.contains("farkas_32_bit_long");
     if (narrow == answer.contains("farkas_64_bit_long")) {
       return List.of();
@@ -50,10 +51,12 @@ final class DataModelCheck {
       differences.add(narrow ? "32-bit long" : "64-bit long");
     }
     // A flag of the suite decides on the board too; without one, this machine's default was used.
-    if (answer.contains("farkas_unsigned_char") && flags.stream().noneMatch(it -> it.endsWith("char"))) {
+    if (answer.contains("farkas_unsigned_char")
+        && flags.stream().noneMatch(it -> it.endsWith("char"))) {
       differences.add("unsigned char");
     }
-    if (answer.contains("farkas_short_enums") && flags.stream().noneMatch(it -> it.endsWith("enums"))) {
+    if (answer.contains("farkas_short_enums")
+        && flags.stream().noneMatch(it -> it.endsWith("enums"))) {
       differences.add("short enums");
     }
     List<String> notes = new ArrayList<>();

@@ -1,23 +1,23 @@
 package org.farkas.app.board;
 
-import org.farkas.app.delivery.SuiteBuild;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
-import java.util.Collection;
-import org.farkas.base.ProjectFiles;
-import java.util.Map;
-import org.farkas.job.board.Board;
-import java.util.regex.Pattern;
-import org.farkas.replay.build.NativeBuild;
-import org.farkas.base.Budget;
-import org.farkas.job.board.CommandTemplate;
-import java.nio.file.Path;
-import org.farkas.app.FlagPaths;
-import java.util.regex.Matcher;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.app.FlagPaths;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.Budget;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.board.Board;
+import org.farkas.job.board.CommandTemplate;
+import org.farkas.replay.build.NativeBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the build command of a board. */

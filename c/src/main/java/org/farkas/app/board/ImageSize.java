@@ -1,8 +1,8 @@
 package org.farkas.app.board;
 
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
-import java.nio.ByteBuffer;
 import org.farkas.job.board.Board;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,7 +58,8 @@ record ImageSize(long flashBytes, long ramBytes) {
 
   private static Optional<String> excess(long bytes, long limit, String memory) {
     return limit > 0 && bytes > limit
-        ? Optional.of("it takes %d bytes of %s, and the limit is %d".formatted(bytes, memory, limit))
+        ? Optional.of(
+            "it takes %d bytes of %s, and the limit is %d".formatted(bytes, memory, limit))
         : Optional.empty();
   }
 }

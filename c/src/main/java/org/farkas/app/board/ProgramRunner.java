@@ -1,9 +1,9 @@
 package org.farkas.app.board;
 
-import java.util.Optional;
-import java.util.Set;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.report.BoardRun;
 import org.farkas.report.TestOutcome;

@@ -1,19 +1,19 @@
 package org.farkas.app.board;
 
-import org.farkas.base.DebugLog;
-import org.farkas.base.DiagnosticException;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.farkas.base.ChildProcess;
-import org.farkas.base.Budget;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.base.ChildProcess;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
 /** A command whose lines are read as they arrive. It need not end by itself. */

@@ -1,15 +1,18 @@
 package org.farkas.app.board;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
 
 /** What a suite says about one test before its verdict. */
 @NullMarked
 public final class TestLog {
+  /** The cause of a failed test that has said nothing. */
+  public static final String NO_CAUSE = "it failed";
+
   private static final int KEPT_MESSAGES = 100;
   private static final Pattern DIFFERENCE = Pattern.compile("(.*?): expected (.*), got (.*)");
 
@@ -22,7 +25,8 @@ public final class TestLog {
     }
     Matcher values = DIFFERENCE.matcher(message.strip());
     if (values.matches()) {
-      differences.add(new TestOutcome.Difference(values.group(1), values.group(2), values.group(3)));
+      differences.add(
+          new TestOutcome.Difference(values.group(1), values.group(2), values.group(3)));
     } else {
       messages.add(message.strip());
     }
@@ -40,6 +44,6 @@ public final class TestLog {
     }
     String all = (String.join("\n", messages) + "\n" + cause).strip();
     boolean explained = !all.isEmpty() || !differences.isEmpty();
-    return new TestOutcome(number, title, status, explained ? all : "it failed", differences);
+    return new TestOutcome(number, title, status, explained ? all : NO_CAUSE, differences);
   }
 }

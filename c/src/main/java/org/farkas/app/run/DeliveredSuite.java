@@ -1,20 +1,19 @@
 package org.farkas.app.run;
 
-import java.util.stream.Stream;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.farkas.report.json.ResultJson;
-import java.util.regex.Pattern;
-import org.farkas.base.json.RecordJson;
+import java.util.Comparator;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.farkas.job.output.ResultFolders;
-import java.util.List;
-import java.util.Comparator;
-import java.nio.file.Files;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
+import org.farkas.job.output.ResultFolders;
 import org.farkas.report.json.ProjectJson;
-import com.fasterxml.jackson.databind.JsonNode;
-
+import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,7 +38,9 @@ public record DeliveredSuite(String folder, String file) {
       String file = module.path("suite").asText("");
       String name = file.replaceAll("^.*/test_|\\.\\w+$", "");
       String folder =
-          file.endsWith(".java") ? file.replaceFirst("/.*", "") : ResultFolders.MODULES + "/" + name;
+          file.endsWith(".java")
+              ? file.replaceFirst("/.*", "")
+              : ResultFolders.MODULES + "/" + name;
       if (!file.isEmpty()) {
         suites.put(folder, new DeliveredSuite(folder, file));
       }

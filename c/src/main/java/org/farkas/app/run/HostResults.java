@@ -1,13 +1,13 @@
 package org.farkas.app.run;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Set;
-import java.util.List;
-import java.util.HashSet;
 import java.util.ArrayList;
-import org.farkas.report.TestOutcome;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.farkas.app.board.TestLog;
+import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,21 +1,21 @@
 package org.farkas.app.run;
 
-import org.farkas.report.BoardRun;
-import org.farkas.app.delivery.SuiteBuild;
-import java.util.Optional;
-import java.util.ArrayList;
-import org.farkas.base.Executables;
-import org.farkas.app.board.Boards;
-import java.util.stream.Stream;
-import org.farkas.app.board.RunningCommand;
-import java.util.Map;
-import org.farkas.base.Budget;
-import org.farkas.report.TestOutcome;
-import org.farkas.app.board.BuildStep;
-import java.nio.file.Path;
-import org.farkas.app.board.BoardDriver;
-import java.util.List;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.farkas.app.board.BoardDriver;
+import org.farkas.app.board.Boards;
+import org.farkas.app.board.BuildStep;
+import org.farkas.app.board.RunningCommand;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.Budget;
+import org.farkas.base.Executables;
+import org.farkas.report.BoardRun;
+import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 
@@ -68,7 +68,8 @@ final class HostRunner {
       }
       if (event == RunningCommand.Stop.ENDED) {
         int status = running.exitCode();
-        return results.finish(status == 0, Status.FAULT, "the program exited with status " + status);
+        return results.finish(
+            status == 0, Status.FAULT, "the program exited with status " + status);
       }
       return event == RunningCommand.Stop.TIMEOUT
           ? results.finish(false, Status.TIMEOUT, "the program was stopped at the time limit")
@@ -92,7 +93,8 @@ final class HostRunner {
       return Optional.of(
           "pkg-config does not find %s; on Debian: apt install pkg-config %s"
               .formatted(
-                  build.pkgConfig(), DEBIAN_PACKAGES.getOrDefault(build.pkgConfig(), "libgtest-dev")));
+                  build.pkgConfig(),
+                  DEBIAN_PACKAGES.getOrDefault(build.pkgConfig(), "libgtest-dev")));
     }
     List<String> link = compiler(build, build.cpp());
     link.addAll(build.widthFlags());
@@ -131,7 +133,8 @@ final class HostRunner {
   /** The start of a command, from the variables that the Makefile reads. */
   private List<String> compiler(SuiteBuild build, boolean cpp) {
     String usual = cpp ? variable("CXX", "g++") : variable("CC", "gcc");
-    List<String> words = new ArrayList<>(split(build.needsClang() ? variable("CLANG", "clang") : usual));
+    List<String> words =
+        new ArrayList<>(split(build.needsClang() ? variable("CLANG", "clang") : usual));
     usedCompiler = words.getFirst();
     if (!usedCompiler.contains("/") && Executables.find(usedCompiler).isEmpty()) {
       throw Boards.missingProgram("the suite " + build.program(), usedCompiler);

@@ -1,9 +1,9 @@
 package org.farkas.app.run;
 
-import java.util.regex.Pattern;
-import org.farkas.app.delivery.SuiteBuild;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.farkas.app.delivery.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** How the test programs of this machine print results. */

@@ -1,28 +1,28 @@
 package org.farkas.app.run;
 
-import org.farkas.report.BoardRun;
-import org.farkas.app.delivery.SuiteBuild;
-import java.util.Optional;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.board.BoardDriver;
+import org.farkas.app.board.ProgramRunner.TestRun;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.Budget;
+import org.farkas.base.Category;
+import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.UserInterface;
-import java.util.function.Function;
-import java.util.Map;
-import org.farkas.job.board.Board;
 import org.farkas.job.Version;
-import org.farkas.base.ContentHash;
-import java.util.HashMap;
-import org.farkas.base.Budget;
-import java.util.function.Consumer;
-import org.farkas.report.TestOutcome;
+import org.farkas.job.board.Board;
 import org.farkas.job.board.StoredRuns;
-import java.nio.file.Path;
-import org.farkas.app.board.BoardDriver;
-import java.util.List;
-import org.farkas.base.Category;
-import java.nio.file.Files;
-import org.farkas.app.ScratchFolder;
-import org.farkas.app.board.ProgramRunner.TestRun;
+import org.farkas.report.BoardRun;
+import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 
@@ -150,7 +150,9 @@ public final class RunJob {
       String cause = "its build was not stored, as by an older Farkas; run farkas generate again";
       tests = TestListing.all(names, Status.NOT_BUILT, cause);
     } else if (board.isPresent()) {
-      tests = TestListing.all(names, Status.SKIPPED, "boards run only plain C suites, and this is Java");
+      tests =
+          TestListing.all(
+              names, Status.SKIPPED, "boards run only plain C suites, and this is Java");
     } else if (budget.cancelled()) {
       tests = TestListing.all(names, Status.NOT_RUN, BoardDriver.INTERRUPTED);
     } else {

@@ -1,22 +1,22 @@
 package org.farkas.app.run;
 
-import org.farkas.app.delivery.SuiteBuild;
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.io.IOException;
-import java.util.Set;
-import org.farkas.base.ProjectFiles;
-import java.util.Map;
-import java.util.regex.Pattern;
-import org.farkas.base.ContentHash;
-import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.ContentHash;
+import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,7 +45,8 @@ final class SourceHashes {
       names.add(part.source());
       String before = "";
       for (String flag : build.flagsOf(part)) {
-        Matcher folder = FOLDER.matcher(before.matches("-(I|iquote|isystem)") ? before + flag : flag);
+        Matcher folder =
+            FOLDER.matcher(before.matches("-(I|iquote|isystem)") ? before + flag : flag);
         Matcher named = NAMED.matcher(flag);
         if (folder.matches()) {
           scan.folders.add(tests.resolve(folder.group(1)));

@@ -1,14 +1,14 @@
 package org.farkas.app.run;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.app.delivery.BuildFile;
 import org.farkas.app.delivery.SuiteBuild;
-import org.farkas.base.ContentHash;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.List;
 import org.farkas.app.project.store.ModuleState;
+import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,7 +33,9 @@ public record StoredSuite(Path results, Path tests, SuiteBuild build) {
     return BuildFile.read(results)
         .or(() -> ModuleState.read(results).flatMap(state -> state.build().stream().findFirst()))
         .filter(build -> !suite.isJava() && !build.parts().isEmpty())
-        .map(build -> new StoredSuite(results, folder.resolve(suite.file()).resolveSibling(""), build));
+        .map(
+            build ->
+                new StoredSuite(results, folder.resolve(suite.file()).resolveSibling(""), build));
   }
 
   /** A source file that has changed since the copy that this build of the suite compiles. */

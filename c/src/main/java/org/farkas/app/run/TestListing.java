@@ -1,12 +1,12 @@
 package org.farkas.app.run;
 
 import java.nio.file.Path;
-import org.farkas.app.delivery.SuiteBuild;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.List;
-import org.farkas.report.TestOutcome;
+import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.emit.board.TestTable;
+import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads the names of a suite's tests from its files, for tests that give no result themselves. */

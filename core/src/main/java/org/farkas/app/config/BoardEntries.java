@@ -1,16 +1,16 @@
 package org.farkas.app.config;
 
-import org.farkas.job.options.Values;
-import org.farkas.report.BoardRun;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
-import java.util.List;
-import java.util.ArrayList;
-import org.farkas.job.board.CommandTemplate;
+import java.util.regex.Pattern;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.board.Board;
+import org.farkas.job.board.CommandTemplate;
+import org.farkas.job.options.Values;
+import org.farkas.report.BoardRun;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads the {@code boards} of a {@code farkas.yaml}. */

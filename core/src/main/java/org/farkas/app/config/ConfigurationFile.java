@@ -1,6 +1,5 @@
 package org.farkas.app.config;
 
-import org.farkas.job.board.Board;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
+import org.farkas.job.board.Board;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;

@@ -1,13 +1,13 @@
 package org.farkas.job.board;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.List;
 import java.util.ArrayList;
-import org.farkas.base.Shell;
-import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.farkas.base.Shell;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,12 +1,12 @@
 package org.farkas.report.console;
 
-import org.farkas.report.BoardRun;
-import org.farkas.report.coverage.Printable;
-import java.util.List;
 import java.util.ArrayList;
-import org.farkas.report.TestOutcome;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.farkas.report.BoardRun;
+import org.farkas.report.TestOutcome;
+import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
 
 /** What {@code farkas run} prints. */
@@ -35,17 +35,21 @@ public final class RunText {
     TestOutcome first = group.getFirst();
     group.stream()
         .limit(SHOWN_TITLES)
-        .map(test -> "%s: test %d, %s".formatted(test.status().label(), test.number(), test.title()))
+        .map(
+            test -> "%s: test %d, %s".formatted(test.status().label(), test.number(), test.title()))
         .forEach(title -> text.append(line("  ", title)));
     if (group.size() > SHOWN_TITLES) {
       text.append("  ... and %d more with this cause\n".formatted(group.size() - SHOWN_TITLES));
     }
     first.differences().stream()
         .limit(SHOWN_DIFFERENCES)
-        .map(each -> "%s: expected %s, got %s".formatted(each.what(), each.expected(), each.actual()))
+        .map(
+            each ->
+                "%s: expected %s, got %s".formatted(each.what(), each.expected(), each.actual()))
         .forEach(difference -> text.append(line("      ", difference)));
     if (first.differences().size() > SHOWN_DIFFERENCES) {
-      text.append("      ... and %d more\n".formatted(first.differences().size() - SHOWN_DIFFERENCES));
+      text.append(
+          "      ... and %d more\n".formatted(first.differences().size() - SHOWN_DIFFERENCES));
     }
     first.cause().lines().forEach(cause -> text.append(line("      ", cause)));
   }
@@ -62,7 +66,8 @@ public final class RunText {
     long passed = tests.stream().filter(TestOutcome::passed).count();
     StringBuilder text =
         new StringBuilder(
-            "%d of %d %s passed".formatted(passed, tests.size(), tests.size() == 1 ? "test" : "tests"));
+            "%d of %d %s passed"
+                .formatted(passed, tests.size(), tests.size() == 1 ? "test" : "tests"));
     for (TestOutcome.Status status : TestOutcome.Status.values()) {
       long count = tests.stream().filter(test -> test.status() == status).count();
       if (count > 0 && status != TestOutcome.Status.PASSED) {
