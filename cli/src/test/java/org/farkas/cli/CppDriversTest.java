@@ -27,6 +27,16 @@ class CppDriversTest extends ProjectFixture {
         int stops() { return receive() == static_cast<uint8_t>(Command::stop) ? 1 : 0; }
         struct Board { virtual bool ready() { return true; } };
         int start(Board &board) { return board.ready() ? 1 : 0; }
+        struct Frame { uint8_t id; union { uint8_t bytes[4]; struct { uint16_t low, high; } words; }; };
+        Frame next();
+        int copies(const Frame &f) { return f.bytes[1] == 7 && next().words.high == 9 ? 1 : 0; }
+        class Machine {
+          int idle(int event) { if (event == 1) state_ = &Machine::busy; return 0; }
+          int busy(int event) { return event; }
+          int (Machine::*state_)(int) = &Machine::idle;
+         public:
+          int step(int event) { return (this->*state_)(event); }
+        };
         class Counter {
           int limit_ = 0;
          public:

@@ -159,12 +159,19 @@ final class ModuleVerdicts {
         .filter(Verdict.Open.class::isInstance)
         .map(Verdict.Open.class::cast)
         .findFirst()
-        .orElse(new Verdict.Open(unsearched(target.function(), untried), SourceSpan.UNKNOWN));
+        .orElseGet(() -> new Verdict.Open(unsearched(target, untried), SourceSpan.UNKNOWN));
   }
 
-  private OpenReason unsearched(String function, Set<String> untried) {
+  private OpenReason unsearched(Target target, Set<String> untried) {
     if (onlyMeasures) {
       return OpenReason.onlyMeasured();
+    }
+    String function = target.function();
+    if (!module.isCallable(function)
+        && module.helpers.callers(function).stream()
+            .anyMatch(it -> proof(it, target).isPresent())) {
+      return new OpenReason.OutOfBudget(
+          "a caller cannot reach it, but no proof for all calls was found");
     }
     return module
         .engine

@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.cpp.declared;
 
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_PtrMemD;
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_PtrMemI;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
@@ -50,6 +52,9 @@ import org.jspecify.annotations.NullMarked;
 public final class MemberUses {
   /** Among the callees, it stands for an access to an array through a pointer. */
   public static final String BUFFER_ACCESS = "[]";
+
+  /** Among the callees, it stands for a call through a pointer to a method. */
+  public static final String MEMBER_POINTER = "->*";
 
   /**
    * What code does.
@@ -118,6 +123,8 @@ public final class MemberUses {
       if (isStatement(node)) {
         discarded.add(node.spelling());
       }
+    } else if (node.binary(CXBinaryOperator_PtrMemI) || node.binary(CXBinaryOperator_PtrMemD)) {
+      current.callees().add(MEMBER_POINTER);
     } else if (accessesBuffer(node)) {
       current.callees().add(BUFFER_ACCESS);
     } else if (node.kind() == CXCursor_MemberRefExpr

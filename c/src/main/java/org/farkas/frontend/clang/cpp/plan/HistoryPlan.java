@@ -25,6 +25,7 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
@@ -222,10 +223,23 @@ final class HistoryPlan {
                         .filter(it -> place.uses().used().contains(it.spelling()))
                         .isPresent())
             .toList();
-    return Stream.of(direct, stubbed, writing(methods, needed), others)
+    // The handlers of a state machine may read and write any member.
+    List<AstNode> dispatching =
+        methods.stream()
+            .filter(_ -> !file.options().firstEdition() && dispatches(place.uses()))
+            .filter(
+                each ->
+                    dispatches(file.uses().of(each.spelling()))
+                        || !file.uses().of(each.spelling()).written().isEmpty())
+            .toList();
+    return Stream.of(direct, stubbed, writing(methods, needed), others, dispatching)
         .flatMap(List::stream)
         .distinct()
         .toList();
+  }
+
+  private static boolean dispatches(MemberUses.Uses uses) {
+    return uses.callees().contains(MemberUses.MEMBER_POINTER);
   }
 
   /** Such an assignment gives no state that a constructor does not give. */

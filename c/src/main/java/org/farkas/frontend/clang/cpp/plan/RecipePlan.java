@@ -29,6 +29,7 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.InnerMember;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Recipe;
@@ -216,6 +217,15 @@ final class RecipePlan {
         calls.subList(first, calls.size()).stream()
             .filter(call -> file.idle().has(type, field, call.arguments().getLast()))
             .forEach(call -> signature.idle().add(call.id()));
+      }
+    }
+    for (InnerMember each :
+        file.options().firstEdition() ? List.<InnerMember>of() : InnerMember.of(type, classes)) {
+      CXType own = CppTypes.of(each.field().cursor());
+      if (place.uses().used().contains(each.field().spelling())
+          && isAssignable(each.field())
+          && file.types().read(own).isPresent()) {
+        assign(self, each.path(), own, place.within(name, 0), calls);
       }
     }
     building.remove(CppNames.unqualified(type));

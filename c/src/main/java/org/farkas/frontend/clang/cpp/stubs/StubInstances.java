@@ -22,6 +22,7 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.InnerMember;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the C++ that builds an object of one of the user's classes for {@link StubValues}. */
@@ -240,6 +241,13 @@ public final class StubInstances {
       if (file.seen().uses(field) && !pointsTo(own, type)) {
         out.append(
             values.assignment(own, object + field.spelling(), joined(name, field.spelling())));
+      }
+    }
+    for (InnerMember each : InnerMember.of(type, classes)) {
+      CXType own = CppTypes.of(each.field().cursor());
+      if (file.seen().uses(each.field()) && file.types().read(own).isPresent()) {
+        out.append(
+            values.assignment(own, object + each.path(), joined(name, each.field().spelling())));
       }
     }
     for (AstNode method : classes.methods(type)) {
