@@ -24,6 +24,7 @@ import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.driver.InstalledLibraries;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.CppModules;
@@ -67,7 +68,12 @@ final class CppFrontEnd {
     Path file = files.getFirst();
     requireSupported(marks, entries);
     CppModules.refuse(file);
-    CheckedSources sources = CheckedSources.of(List.of(file), driver, given, scratch);
+    CheckedSources sources =
+        CheckedSources.of(
+            List.of(file),
+            driver,
+            entries.cpp().firstEdition() ? given : InstalledLibraries.asSystem(given, file),
+            scratch);
     String stem = ClangFrontEnd.stem(file);
     CppCompanions others =
         new CppCompanions(
