@@ -64,6 +64,7 @@ public final class LegacyResults {
     if (root.path("report") instanceof ObjectNode report && report.has("gaps")) {
       report.putIfAbsent("shared", report.arrayNode());
     }
+    add(root.path("build"), "program", "redirected", (_, _) -> List.of());
     return RecordJson.read(root, type);
   }
 
