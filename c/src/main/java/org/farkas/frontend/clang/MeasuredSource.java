@@ -1,5 +1,9 @@
 package org.farkas.frontend.clang;
 
+import org.farkas.frontend.clang.ast.LargeStack;
+import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
+import org.bytedeco.javacpp.PointerScope;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
@@ -128,6 +132,47 @@ public record MeasuredSource(
                 scratch.resolve("preprocessed"),
                 (text, unit, original) -> of(request, text, unit, original, flags));
     return Optional.of(source).filter(each -> !each.sites().isEmpty());
+  }
+
+  /**
+   * Reads some functions of a C text that another compiler has preprocessed, each with a model of
+   * its own. Places are those in that text. Errors are ignored, because that compiler's headers may
+   * use extensions that clang lacks; a statement with an error has no sites.
+   *
+   * @param file holds the text, which must not define macros
+   */
+  public static List<MeasuredSource> readExpanded(
+      Path file, List<String> flags, Set<Decision.Kind> marks, Predicate<String> measured)
+      throws IOException {
+    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+    List<String> arguments = new ArrayList<>(flags);
+    arguments.addAll(List.of("-undef", "-Wno-everything", "-ferror-limit=0", "-x", "c"));
+    ClangTools.loadLibraries();
+    synchronized (SourceReader.class) {
+      return LargeStack.call(
+          () -> {
+            try (PointerScope _ = new PointerScope();
+                TranslationUnit unit = TranslationUnit.parse(file, arguments)) {
+              OriginalText places = new OriginalText(unit, unit, _ -> text);
+              return definitions(unit).stream()
+                  .filter(node -> measured.test(DeclarationDescriber.irName(node)))
+                  .map(node -> ofFunction(file, text, places, marks, node))
+                  .toList();
+            }
+          });
+    }
+  }
+
+  private static MeasuredSource ofFunction(
+      Path file, String text, OriginalText places, Set<Decision.Kind> marks, AstNode node) {
+    String name = DeclarationDescriber.irName(node);
+    DecisionFinder finder = new DecisionFinder(places, text, marks, false);
+    finder.function(name, node);
+    finder.finish();
+    List<Definition> functions = List.of(new Definition(name, name, places.whereNamed(node)));
+    Model model =
+        new Model(file, functions, finder.decisions(), finder.conditions(), finder.switches());
+    return new MeasuredSource(model, text, finder.sites(), Language.C, List.of(), Optional.empty());
   }
 
   private static MeasuredSource of(

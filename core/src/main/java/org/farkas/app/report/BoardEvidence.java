@@ -54,7 +54,7 @@ final class BoardEvidence {
       Path folder = ProjectFiles.real(out.resolve(suite.folder()));
       Optional<BoardTrace.Suite> trace =
           traces.stream().filter(each -> each.file().equals(suite.file())).findFirst();
-      if (suite.isCurrent(out) && trace.stream().allMatch(each -> isCurrent(each, out))) {
+      if (suite.isCurrent(out) && trace.stream().allMatch(each -> StoredTraces.areCurrent(each.hashes(), out))) {
         reasons.put(folder, "the last run did not measure it");
         add(suite);
         trace.ifPresent(each -> add(folder, each));
@@ -67,10 +67,7 @@ final class BoardEvidence {
     }
   }
 
-  private static boolean isCurrent(BoardTrace.Suite trace, Path out) {
-    return trace.hashes().entrySet().stream()
-        .allMatch(each -> ContentHash.ofFile(out.resolve(each.getKey())).equals(each.getValue()));
-  }
+
 
   private void add(BoardRun.Suite suite) {
     current.add(suite);

@@ -1,5 +1,7 @@
 package org.farkas.job.board;
 
+import org.farkas.base.ContentHash;
+import java.util.Map;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.farkas.base.json.RecordJson;
@@ -22,6 +24,12 @@ public final class StoredTraces {
   public static void write(Path out, BoardTrace trace) {
     new OutputFolder(out, "", true)
         .store(OutputFile.text(path(trace.board()), RecordJson.write(trace), false));
+  }
+
+  /** Whether files, named from the real path of the output folder, still have these hashes. */
+  public static boolean areCurrent(Map<String, String> hashes, Path out) {
+    return hashes.entrySet().stream()
+        .allMatch(each -> ContentHash.ofFile(out.resolve(each.getKey())).equals(each.getValue()));
   }
 
   /** Empty if the file is missing, damaged, or belongs to another run. */

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.instrument;
 
+import java.util.Set;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -59,6 +60,18 @@ public final class HitMarks {
     return model.decisions().stream().filter(each -> decisionSlots[each.id()] == NO_SLOT);
   }
 
+  /** The slots of some decisions and switches. */
+  public BitSet slotsOf(Set<Integer> decisions, Set<Integer> switches) {
+    BitSet all = new BitSet();
+    for (int id : decisions) {
+      all.set(decisionSlots[id], decisionSlots[id] + (int) trees.get(id).rowCount());
+    }
+    for (int id : switches) {
+      all.set(switchSlots[id], switchSlots[id] + model.switches().get(id).cases().size());
+    }
+    return all;
+  }
+
   /** The size of the array: whole pages, whose last byte is no slot. */
   public int sizeBytes() {
     return (slots / PAGE_BYTES + 1) * PAGE_BYTES;
@@ -72,21 +85,36 @@ public final class HitMarks {
    */
   public String instrument(
       String text, List<Site> sites, Optional<CallMarks> calls, boolean cpp, long offsetBytes) {
-    StringBuilder declared =
-        new StringBuilder(
+    String declared =
+        declarations(
             Resources.text(HitMarks.class, "hits.h")
                 .replace("SIZE_BYTES", String.valueOf(sizeBytes()))
                 .replace("SLOTS", String.valueOf(slots))
                 .replace("OFFSET_BYTES", String.valueOf(offsetBytes)));
-    trees.forEach(tree -> conditions(tree, declared));
-    model.switches().forEach(each -> labels(each, declared));
     List<Site> marked = sites.stream().flatMap(this::marked).toList();
     return calls
         .map(
             each ->
                 Instrumenter.wrapped(text, each.with(marked), cpp, declared + each.declarations())
                     + each.definitions())
-        .orElseGet(() -> Instrumenter.wrapped(text, marked, cpp, declared.toString()));
+        .orElseGet(() -> Instrumenter.wrapped(text, marked, cpp, declared));
+  }
+
+  /** Instruments a C text that will follow the {@link #stepDeclarations}. It gets no new lines. */
+  public String instrumentSteps(String text, List<Site> sites) {
+    return Instrumenter.wrapped(text, sites.stream().flatMap(this::marked).toList(), false, "");
+  }
+
+  /** Lets each mark pass its slot to {@code __farkas_step}, in place of setting a flag. */
+  public String stepDeclarations() {
+    return declarations(Resources.text(HitMarks.class, "steps.h"));
+  }
+
+  private String declarations(String header) {
+    StringBuilder declared = new StringBuilder(header);
+    trees.forEach(tree -> conditions(tree, declared));
+    model.switches().forEach(each -> labels(each, declared));
+    return declared.toString();
   }
 
   private Stream<Site> marked(Site site) {
@@ -129,7 +157,7 @@ public final class HitMarks {
   private void labels(SwitchInfo choice, StringBuilder out) {
     String type =
         (choice.signed() ? "" : "unsigned ")
-            + (choice.widthBits() > Integer.SIZE ? "long long" : "int");
+            + (choice.widthBits() > Integer.SIZE ? "long long" : "__INT32_TYPE__");
     out.append(
         "static __inline__ int __farkas_labels%d(long long value) { switch ((%s)value) {\n"
             .formatted(choice.id(), type));

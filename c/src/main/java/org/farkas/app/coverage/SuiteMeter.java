@@ -1,0 +1,160 @@
+package org.farkas.app.coverage;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the instrumented build of one suite on a board and on the host, and compares the two. */
+@NullMarked
+final class SuiteMeter {
+  /** The runner for all tests, and one that allows for the slower instrumented code. */
+  record Runners(ProgramRunner usual, ProgramRunner patient) {}
+
+  private final Runners runners;
+  private final Path tests;
+  private final SuiteBuild build;
+  private final Reference reference;
+  private final MarkedSuite marked;
+  private final TargetVerdicts verdicts;
+  private final Budget budget;
+
+  final List<BoardTrace.PathDifference> differences = new ArrayList<>();
+  final List<String> notes = new ArrayList<>();
+
+  private final Map<Integer, BoardPath> paths = new HashMap<>();
+
+  /**
+   * Prepares the runs.
+   *
+   * @param tests the absolute folder of the suite
+   * @param verdicts gets all runs
+   */
+  SuiteMeter(
+      Runners runners,
+      Path tests,
+      SuiteBuild build,
+      Reference reference,
+      MarkedSuite marked,
+      TargetVerdicts verdicts,
+      Budget budget) {
+    this.runners = runners;
+    this.tests = tests;
+    this.build = build;
+    this.reference = reference;
+    this.marked = marked;
+    this.verdicts = verdicts;
+    this.budget = budget;
+  }
+
+  static boolean hasRun(TestOutcome test) {
+    return switch (test.status()) {
+      case PASSED, DIFFERENT, FAULT, TIMEOUT -> true;
+      case SKIPPED, NOT_BUILT, NOT_RUN -> false;
+    };
+  }
+
+  /** Traces the tests that have run without instrumentation. */
+  void runOnBoard(List<TestOutcome> outcomes) {
+    Map<Integer, ProgramRunner.TestRun> runs = new HashMap<>();
+    runs.putAll(
+        run(
+            runners.patient(),
+            BoardPath.Window.START,
+            numbers(outcomes, TestOutcome.Status.PASSED, TestOutcome.Status.DIFFERENT)));
+    runs.putAll(
+        run(
+            runners.usual(),
+            BoardPath.Window.UNBUFFERED,
+            numbers(outcomes, TestOutcome.Status.FAULT, TestOutcome.Status.TIMEOUT)));
+    for (TestOutcome plain : outcomes) {
+      ProgramRunner.TestRun run = runs.get(plain.number());
+      BoardPath path = BoardPath.read(run == null ? List.of() : run.records());
+      paths.put(plain.number(), path);
+      verdicts.addBoardRun(plain, run == null ? plain : run.outcome(), path);
+    }
+    verdicts.untraced().forEach(notes::add);
+  }
+
+  private static Set<Integer> numbers(List<TestOutcome> outcomes, TestOutcome.Status... wanted) {
+    return outcomes.stream()
+        .filter(each -> List.of(wanted).contains(each.status()))
+        .map(TestOutcome::number)
+        .collect(Collectors.toSet());
+  }
+
+  private Map<Integer, ProgramRunner.TestRun> run(
+      ProgramRunner runner, BoardPath.Window window, Set<Integer> only) {
+    if (only.isEmpty() || budget.cancelled()) {
+      return Map.of();
+    }
+    Path runtime = marked.file().resolveSibling("farkas_trace.c");
+    try {
+      Files.writeString(runtime, window.source());
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(runtime, e);
+    }
+    List<SuiteBuild.Part> parts = new ArrayList<>(build.parts());
+    parts.set(0, new SuiteBuild.Part(marked.file().toString(), parts.getFirst().flags()));
+    parts.add(new SuiteBuild.Part(runtime.toString(), List.of()));
+    List<String> flags = new ArrayList<>(build.flags());
+    flags.addAll(List.of("-w", "-iquote", tests.toString()));
+    SuiteBuild variant =
+        new SuiteBuild(
+            build.program(), build.needsClang(), flags, parts, build.libraries(), "", false, "");
+    return runner.run(tests, variant, only).stream()
+        .collect(Collectors.toMap(each -> each.outcome().number(), each -> each));
+  }
+
+  /**
+   * Runs the tests on the host, and compares their paths.
+   *
+   * @param hostSlots those that the host's build can pass
+   */
+  void compare(List<TestOutcome> outcomes, HostPaths host, BitSet hostSlots) throws IOException {
+    BitSet onlyBoard = (BitSet) marked.slots().clone();
+    onlyBoard.andNot(hostSlots);
+    for (TestOutcome test : outcomes) {
+      if (budget.cancelled()) {
+        return;
+      }
+      int[] steps = host.path(test.number());
+      BitSet slots = new BitSet();
+      Arrays.stream(steps).forEach(slots::set);
+      verdicts.addHostRun(test.number(), slots);
+      BoardPath board = Objects.requireNonNull(paths.get(test.number()));
+      if (board.slots().intersects(onlyBoard)) {
+        notes.add(
+            "the path of test %d is not compared: the host's compiler sees other code on it"
+                .formatted(test.number()));
+      } else {
+        compare(test, steps, board, host);
+      }
+    }
+  }
+
+  private void compare(TestOutcome test, int[] steps, BoardPath board, HostPaths host)
+      throws IOException {
+    boolean cut = steps.length == HostPaths.MAX_STEPS;
+    int[] comparable = Arrays.stream(steps).filter(marked.slots()::get).toArray();
+    switch (new PathComparison(comparable, cut, window -> rerun(test, window)).compare(board)) {
+      case PathComparison.Same _ -> {}
+      case PathComparison.NotLocated _ ->
+          notes.add(
+              "the path of test %d differs from the host's, but further runs did not show where"
+                  .formatted(test.number()));
+      case PathComparison.Differs differs -> {
+        // A timer ends a test of an idle loop, so the length of its path means nothing.
+        boolean timed =
+            differs.isOnlyLength() && (cut || host.path(test.number()).length != steps.length);
+        if (!timed) {
+          differences.add(reference.describe(test, differs));
+        }
+      }
+    }
+  }
+
+  private BoardPath rerun(TestOutcome test, BoardPath.Window window) {
+    return BoardPath.read(
+        run(runners.patient(), window, Set.of(test.number())).values().stream()
+            .flatMap(each -> each.records().stream())
+            .toList());
+  }
+}

@@ -1,0 +1,121 @@
+package org.farkas.frontend.clang.suite;
+
+import org.farkas.model.DecisionModel;
+import java.util.function.UnaryOperator;
+import org.farkas.frontend.clang.instrument.HitMarks;
+import java.io.IOException;
+import org.farkas.model.Decision;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.Optional;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.model.SwitchInfo;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import org.farkas.criteria.Label;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A copy of a suite whose source is instrumented with the steps of {@link HitMarks}. The source is
+ * the text that the suite's own compiler has preprocessed, so it has that compiler's headers,
+ * macros and {@code #if} branches. Slots and ids are those of a reference, so all compilers agree
+ * on them.
+ *
+ * @param file the copy; it needs the folder of the suite to find its other includes
+ * @param decisions the ids of those that have marks, like {@code switches}
+ * @param slots those that a run can pass
+ */
+@NullMarked
+public record MarkedSuite(Path file, Set<Integer> decisions, Set<Integer> switches, BitSet slots) {
+  /** By a macro that it predefines, clang's name for a target whose types are the same. */
+  private static final List<Map.Entry<String, String>> TARGETS =
+      List.of(
+          Map.entry("__AVR__", "avr"),
+          Map.entry("__MSP430__", "msp430"),
+          Map.entry("__arm__", "armv7m-none-eabi"),
+          Map.entry("__aarch64__", "aarch64-none-elf"),
+          Map.entry("__i386__", "i386-linux-gnu"),
+          Map.entry("__x86_64__", "x86_64-linux-gnu"));
+
+  /**
+   * Writes the copy; empty if no decision or switch of the reference is found.
+   *
+   * @param marks what the reference marks besides decisions
+   * @param expanded the output of {@code cc -E -dD} for the suite, with one byte a char
+   * @param folder an empty one
+   */
+  public static Optional<MarkedSuite> write(
+      MeasuredSource reference, Set<Decision.Kind> marks, Path suite, String expanded, Path folder)
+      throws IOException {
+    SuiteIncludes includes = new SuiteIncludes(expanded, String.valueOf(suite.getFileName()));
+    Path plain =
+        Files.writeString(
+            folder.resolve("expanded.txt"), includes.withoutMacros(), StandardCharsets.ISO_8859_1);
+    MeasuredSource.Model model = reference.model();
+    Set<String> names =
+        model.functions().stream().map(MeasuredSource.Definition::name).collect(Collectors.toSet());
+    UnaryOperator<String> nameInReference =
+        name -> !names.contains(name) && name.endsWith("_user_main") ? "main" : name;
+    SiteMatch match = new SiteMatch(reference, new LineTable(expanded));
+    for (MeasuredSource each :
+        MeasuredSource.readExpanded(
+            plain, flags(includes), marks, name -> names.contains(nameInReference.apply(name)))) {
+      String name = nameInReference.apply(each.model().functions().getFirst().name());
+      match.add(each, name, includes::contains);
+    }
+    if (match.sites.isEmpty()) {
+      return Optional.empty();
+    }
+    List<SwitchInfo> switches =
+        model.switches().stream().map(each -> match.switches.getOrDefault(each.id(), each)).toList();
+    HitMarks hits =
+        new HitMarks(
+            new MeasuredSource.Model(
+                model.file(), model.functions(), model.decisions(), model.conditions(), switches));
+    String marked = hits.instrumentSteps(expanded, match.sites);
+    Path file = includes.write(suite, marked, match.sites, hits.stepDeclarations(), folder);
+    hits.unmarked().map(Decision::id).forEach(match.decisions::remove);
+    Set<Integer> switchIds = match.switches.keySet();
+    return Optional.of(
+        new MarkedSuite(
+            file, match.decisions, switchIds, hits.slotsOf(match.decisions, switchIds)));
+  }
+
+  /** Lets clang compute the values of case labels as the other compiler does. */
+  private static List<String> flags(SuiteIncludes includes) {
+    String bySize =
+        switch (includes.predefined("__SIZEOF_POINTER__").orElse("")) {
+          case "2" -> "msp430";
+          case "8" -> "riscv64";
+          default -> "riscv32";
+        };
+    String target =
+        TARGETS.stream()
+            .filter(each -> includes.predefined(each.getKey()).isPresent())
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(bySize);
+    boolean c23 = includes.predefined("__STDC_VERSION__").orElse("").startsWith("202");
+    return List.of(
+        "--target=" + target,
+        c23 ? "-std=gnu2x" : "-std=gnu17",
+        includes.predefined("__CHAR_UNSIGNED__").isPresent() ? "-funsigned-char" : "-fsigned-char",
+        "-D__flash=",
+        "-D__memx=");
+  }
+
+  /** Whether a label is at a place that has marks. */
+  public boolean shows(Label label, DecisionModel model) {
+    return switch (label) {
+      case Label.DecisionOutcome each -> decisions.contains(each.decision());
+      case Label.Row each -> decisions.contains(each.row().decision());
+      case Label.SwitchCase each -> switches.contains(each.switchId());
+      case Label.ConditionOutcome each ->
+          decisions.contains(model.conditions().get(each.condition()).decision());
+    };
+  }
+}
