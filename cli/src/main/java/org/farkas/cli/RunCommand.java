@@ -3,11 +3,14 @@ package org.farkas.cli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.farkas.app.board.Boards;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
+import org.farkas.app.coverage.BoardMeter;
 import org.farkas.app.jvm.ClassReplay;
+import org.farkas.app.report.ReportJob;
 import org.farkas.app.run.RunJob;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
@@ -16,6 +19,8 @@ import org.farkas.job.board.StoredRuns;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.report.BoardRun;
+import org.farkas.report.BoardTrace;
+import org.farkas.report.console.BoardTraceText;
 import org.farkas.report.console.RunText;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -61,6 +66,11 @@ final class RunCommand implements Callable<ExitStatus> {
               + " the 'timeout' of your own).")
   Optional<Long> timeoutMillis = Optional.empty();
 
+  @Option(
+      names = "--no-coverage",
+      description = "Do not measure coverage on the board, which builds and runs each suite again.")
+  boolean noCoverage;
+
   @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.CONFIG, Options.ALLOW_UNCONTAINED));
 
   RunCommand(Session session) {
@@ -91,9 +101,23 @@ final class RunCommand implements Callable<ExitStatus> {
                       timeoutMillis, java::outcomes, suite -> console.print(RunText.of(suite))));
     }
     console.print("\n" + RunText.summary(run));
-    ExitStatus status = run.passed() ? ExitStatus.DECIDED : ExitStatus.OPEN;
+    boolean contradicted = board.isPresent() && !noCoverage && measure(out, board.get(), run);
+    ExitStatus status = run.passed() && !contradicted ? ExitStatus.DECIDED : ExitStatus.OPEN;
     console.print("All results: " + out.resolve(StoredRuns.path(run.board())) + "\n");
+    if (board.isPresent()) {
+      new ReportJob(out, Optional.empty(), ResultArguments.languages(session, false), console)
+          .update(Set.of(), false)
+          .forEach(file -> console.print("Report: " + file + "\n"));
+    }
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : status;
+  }
+
+  /** Returns whether the board reaches a target that is proved infeasible. */
+  private boolean measure(Path out, Board board, BoardRun run) {
+    TerminalConsole console = session.console();
+    Optional<BoardTrace> trace = BoardMeter.measure(out, board, run, console, session.budget());
+    trace.ifPresent(each -> console.print(BoardTraceText.of(each, console.style())));
+    return trace.filter(BoardTrace::contradicts).isPresent();
   }
 
   /** The file of the working folder, or else the nearest one above the output folder. */

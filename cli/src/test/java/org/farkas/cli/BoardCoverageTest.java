@@ -2,8 +2,13 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.farkas.base.json.RecordJson;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
 
 /** Coverage that {@code farkas run} measures on a board, and its place in the reports. */
 @InTier(Tier.ALL)
@@ -85,7 +90,8 @@ class BoardCoverageTest extends ProjectFixture {
     explain("wide.c:5");
     assertThat(words())
         .contains("board avr (avr-gcc", "is 1 on the host, but 0 on the board")
-        .contains("not confirmed: `a * 400u > 70000ul` false: the other row of its pair is missing");
+        .contains(
+            "not confirmed: `a * 400u > 70000ul` false: the other row of its pair is missing");
     assertThat(report())
         .contains("The board avr reaches a target that is proved infeasible", "step 4371");
 

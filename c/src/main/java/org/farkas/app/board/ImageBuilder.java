@@ -85,23 +85,39 @@ final class ImageBuilder {
   }
 
   /** The first part of a suite after the preprocessor; empty if the compiler does not keep it. */
-  Optional<String> preprocess(Path folder, SuiteBuild suite) {
+  Optional<String> preprocess(Path folder, SuiteBuild build) {
+    // Before version 11, gcc keeps only the text of its last file, under the name of the image.
+    SuiteBuild suite = build.forBoard();
+    SuiteBuild alone =
+        new SuiteBuild(
+            suite.program(),
+            false,
+            suite.flags(),
+            suite.parts().subList(0, 1),
+            List.of(),
+            "",
+            false,
+            "");
     try {
       for (Path old : preprocessed()) {
         Files.delete(old);
       }
-      compile(folder, suite, List.of("-save-temps=obj", "-dD", "-DFARKAS_ONLY=1"));
-      List<Path> files = preprocessed();
-      return files.isEmpty()
-          ? Optional.empty()
-          : Optional.of(Files.readString(files.getFirst(), StandardCharsets.ISO_8859_1));
+      compile(
+          folder, alone, List.of("-save-temps=obj", "-dD", "-DFARKAS_BOARD=1", "-DFARKAS_ONLY=1"));
+      for (Path file : preprocessed()) {
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        if (text.lines().limit(1).anyMatch(marker -> marker.contains("part0.c\""))) {
+          return Optional.of(text);
+        }
+      }
+      return Optional.empty();
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);
     }
   }
 
   private List<Path> preprocessed() {
-    return ProjectFiles.below(scratch, "part0.i");
+    return ProjectFiles.below(scratch, ".i");
   }
 
   /**

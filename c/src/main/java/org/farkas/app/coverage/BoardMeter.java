@@ -1,6 +1,34 @@
 package org.farkas.app.coverage;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.board.BoardDriver;
 import org.farkas.app.run.StoredSuite;
+import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
+import org.farkas.criteria.Criterion;
+import org.farkas.frontend.clang.suite.MarkedSuite;
+import org.farkas.job.UserInterface;
+import org.farkas.job.board.Board;
+import org.farkas.job.board.StoredTraces;
+import org.farkas.report.BoardRun;
+import org.farkas.report.BoardTrace;
+import org.farkas.report.Outline;
+import org.farkas.report.json.ResultJson;
+import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
 
 /** Measures the coverage of a run on a board. A suite that cannot be measured only gets a note. */
@@ -21,48 +49,43 @@ public final class BoardMeter {
     this.budget = budget;
     this.runners =
         new SuiteMeter.Runners(
-            new BoardDriver(board, scratch.resolve("usual"), budget),
-            new BoardDriver(patient(board), scratch.resolve("patient"), budget));
+            new BoardDriver(board, scratch, budget),
+            new BoardDriver(
+                board.withTimeoutMillis(board.timeoutMillis() * SLOWDOWN), scratch, budget));
   }
 
   /**
    * Measures the suites and stores the result.
    *
    * @param run of the same suites without instrumentation; it decides which tests pass
+   * @return empty after an interrupt, or if no test has run
    */
-  public static BoardTrace measure(
+  public static Optional<BoardTrace> measure(
       Path out, Board board, BoardRun run, UserInterface user, Budget budget) {
+    if (budget.cancelled() || run.tests().stream().noneMatch(SuiteMeter::hasRun)) {
+      return Optional.empty();
+    }
     List<BoardTrace.Suite> suites = new ArrayList<>();
     try (ScratchFolder scratch = ScratchFolder.create()) {
       BoardMeter meter = new BoardMeter(out, board, scratch.path(), budget);
       for (StoredSuite stored : StoredSuite.in(out)) {
         for (BoardRun.Suite ran : run.suites()) {
           if (meter.isRunOf(stored, ran) && !budget.cancelled()) {
-            user.status("", "measuring the coverage of " + ran.file());
+            user.status(ran.file(), "measuring the coverage of " + ran.file());
             suites.add(meter.measure(stored, ran));
+            user.finished(ran.file());
           }
         }
       }
+    }
+    if (budget.cancelled()) {
+      return Optional.empty();
     }
     BoardTrace trace =
         new BoardTrace(
             BoardTrace.FORMAT, run.board(), run.compiler(), BoardTrace.hashOf(run), suites);
     StoredTraces.write(out, trace);
-    return trace;
-  }
-
-  private static Board patient(Board board) {
-    return new Board(
-        board.name(),
-        board.build(),
-        board.run(),
-        board.folder(),
-        board.compiler(),
-        board.targetFlags(),
-        board.flashBytes(),
-        board.ramBytes(),
-        board.timeoutMillis() * SLOWDOWN,
-        board.builtIn());
+    return Optional.of(trace);
   }
 
   private boolean isRunOf(StoredSuite stored, BoardRun.Suite ran) {
@@ -97,7 +120,10 @@ public final class BoardMeter {
     Optional<String> expanded = runners.usual().preprocess(tests, stored.build());
     if (expanded.isEmpty()) {
       return notMeasured(
-          ran, result, "the build command left no preprocessed text with -save-temps=obj");
+          ran,
+          result,
+          "the build command keeps no preprocessed suite with -save-temps=obj; with gcc before 11,"
+              + " put {sources} after the other C files");
     }
     Optional<MarkedSuite> marked =
         MarkedSuite.write(
@@ -115,7 +141,13 @@ public final class BoardMeter {
     TargetVerdicts verdicts = new TargetVerdicts(result, reference.get(), marked.get());
     SuiteMeter meter =
         new SuiteMeter(
-            runners, tests, stored.build(), reference.get(), marked.get(), verdicts, budget);
+            runners,
+            tests,
+            stored.build().forBoard(),
+            reference.get(),
+            marked.get(),
+            verdicts,
+            budget);
     meter.runOnBoard(ran.tests());
     try {
       HostPaths host = new HostPaths(tests, stored.build(), folder());
@@ -141,7 +173,8 @@ public final class BoardMeter {
           .sources()
           .forEach(
               (file, hash) ->
-                  hashes.put(out.relativize(ProjectFiles.real(root.resolve(file))).toString(), hash));
+                  hashes.put(
+                      out.relativize(ProjectFiles.real(root.resolve(file))).toString(), hash));
     }
     return hashes;
   }

@@ -1,12 +1,12 @@
 package org.farkas.app.coverage;
 
-import java.util.BitSet;
-import java.util.regex.Matcher;
-import java.util.Optional;
 import java.util.ArrayList;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.farkas.base.Resources;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,7 +23,7 @@ record BoardPath(List<Long> points, BitSet slots, Optional<End> end) {
   static final int MAX_SLOTS = 1 << 16;
 
   private static final Pattern LINE =
-      Pattern.compile("(?:# )?trace ([0-7]{2})((?:[ +=.][0-9a-f]{1,8})*+)");
+      Pattern.compile("# trace ([0-7]{2})((?:[ +=.][0-9a-f]{1,8})*+)");
   private static final Pattern NUMBER = Pattern.compile("([ +=.])([0-9a-f]+)");
   private static final int LINE_NUMBERS = 64;
 

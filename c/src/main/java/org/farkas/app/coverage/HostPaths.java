@@ -1,22 +1,22 @@
 package org.farkas.app.coverage;
 
-import java.util.List;
-import java.nio.ByteOrder;
-import org.farkas.base.Resources;
-import org.farkas.base.ChildProcess;
-import org.farkas.base.ToolRun;
-import java.nio.file.Files;
-import org.farkas.model.Decision;
-import java.util.Set;
 import java.io.IOException;
-import java.nio.file.Path;
-import org.farkas.frontend.clang.suite.MarkedSuite;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteBuffer;
-import org.farkas.app.delivery.SuiteBuild;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.ChildProcess;
+import org.farkas.base.Resources;
+import org.farkas.base.ToolRun;
+import org.farkas.frontend.clang.suite.MarkedSuite;
+import org.farkas.model.Decision;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the tests of an instrumented suite on this machine, one at a time, for their paths. */

@@ -1,5 +1,24 @@
 package org.farkas.app.coverage;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.app.board.ProgramRunner;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.Budget;
+import org.farkas.frontend.clang.suite.MarkedSuite;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.report.BoardTrace;
+import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the instrumented build of one suite on a board and on the host, and compares the two. */

@@ -1,12 +1,10 @@
 package org.farkas.frontend.clang;
 
-import org.farkas.frontend.clang.ast.LargeStack;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import org.bytedeco.javacpp.PointerScope;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,8 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppDefinitions;

@@ -2,8 +2,18 @@ package org.farkas.app.coverage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.farkas.base.ToolRun;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The board's run-time, compiled for this machine, and the search for the first difference. */

@@ -54,7 +54,8 @@ final class BoardEvidence {
       Path folder = ProjectFiles.real(out.resolve(suite.folder()));
       Optional<BoardTrace.Suite> trace =
           traces.stream().filter(each -> each.file().equals(suite.file())).findFirst();
-      if (suite.isCurrent(out) && trace.stream().allMatch(each -> StoredTraces.areCurrent(each.hashes(), out))) {
+      if (suite.isCurrent(out)
+          && trace.stream().allMatch(each -> StoredTraces.areCurrent(each.hashes(), out))) {
         reasons.put(folder, "the last run did not measure it");
         add(suite);
         trace.ifPresent(each -> add(folder, each));
@@ -66,8 +67,6 @@ final class BoardEvidence {
       }
     }
   }
-
-
 
   private void add(BoardRun.Suite suite) {
     current.add(suite);

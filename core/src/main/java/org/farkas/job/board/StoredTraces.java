@@ -1,9 +1,9 @@
 package org.farkas.job.board;
 
-import org.farkas.base.ContentHash;
-import java.util.Map;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;

@@ -1,12 +1,12 @@
 package org.farkas.frontend.clang.instrument;
 
-import java.util.Set;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.farkas.base.SourceSpan;

@@ -1,15 +1,15 @@
 package org.farkas.frontend.clang.suite;
 
-import java.util.regex.Pattern;
-import java.util.Collection;
-import org.farkas.base.SourceSpan;
 import java.util.Arrays;
-import java.util.stream.IntStream;
-import java.util.TreeMap;
-import java.util.Objects;
-import org.farkas.frontend.clang.text.LineMarkers;
-import java.util.regex.Matcher;
+import java.util.Collection;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.farkas.base.SourceSpan;
+import org.farkas.frontend.clang.text.LineMarkers;
 import org.jspecify.annotations.NullMarked;
 
 /** The line markers of a preprocessed text, which has one byte a char. */

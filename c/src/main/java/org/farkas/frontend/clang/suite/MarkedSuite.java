@@ -1,22 +1,21 @@
 package org.farkas.frontend.clang.suite;
 
-import org.farkas.model.DecisionModel;
-import java.util.function.UnaryOperator;
-import org.farkas.frontend.clang.instrument.HitMarks;
 import java.io.IOException;
-import org.farkas.model.Decision;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.Optional;
-import org.farkas.frontend.clang.MeasuredSource;
-import org.farkas.model.SwitchInfo;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Collectors;
-import java.util.Map;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.farkas.criteria.Label;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.instrument.HitMarks;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SwitchInfo;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,15 +30,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record MarkedSuite(Path file, Set<Integer> decisions, Set<Integer> switches, BitSet slots) {
-  /** By a macro that it predefines, clang's name for a target whose types are the same. */
-  private static final List<Map.Entry<String, String>> TARGETS =
-      List.of(
-          Map.entry("__AVR__", "avr"),
-          Map.entry("__MSP430__", "msp430"),
-          Map.entry("__arm__", "armv7m-none-eabi"),
-          Map.entry("__aarch64__", "aarch64-none-elf"),
-          Map.entry("__i386__", "i386-linux-gnu"),
-          Map.entry("__x86_64__", "x86_64-linux-gnu"));
 
   /**
    * Writes the copy; empty if no decision or switch of the reference is found.
@@ -71,7 +61,9 @@ public record MarkedSuite(Path file, Set<Integer> decisions, Set<Integer> switch
       return Optional.empty();
     }
     List<SwitchInfo> switches =
-        model.switches().stream().map(each -> match.switches.getOrDefault(each.id(), each)).toList();
+        model.switches().stream()
+            .map(each -> match.switches.getOrDefault(each.id(), each))
+            .toList();
     HitMarks hits =
         new HitMarks(
             new MeasuredSource.Model(
@@ -87,18 +79,11 @@ public record MarkedSuite(Path file, Set<Integer> decisions, Set<Integer> switch
 
   /** Lets clang compute the values of case labels as the other compiler does. */
   private static List<String> flags(SuiteIncludes includes) {
-    String bySize =
-        switch (includes.predefined("__SIZEOF_POINTER__").orElse("")) {
-          case "2" -> "msp430";
-          case "8" -> "riscv64";
-          default -> "riscv32";
-        };
+    // Not by the processor's macros, which the suite's flags may define for another one.
+    String pointerBytes = includes.predefined("__SIZEOF_POINTER__").orElse("");
+    boolean shortInt = includes.predefined("__SIZEOF_INT__").orElse("").equals("2");
     String target =
-        TARGETS.stream()
-            .filter(each -> includes.predefined(each.getKey()).isPresent())
-            .map(Map.Entry::getValue)
-            .findFirst()
-            .orElse(bySize);
+        shortInt ? "avr" : pointerBytes.equals("8") ? "x86_64-linux-gnu" : "armv7m-none-eabi";
     boolean c23 = includes.predefined("__STDC_VERSION__").orElse("").startsWith("202");
     return List.of(
         "--target=" + target,

@@ -1,25 +1,25 @@
 package org.farkas.frontend.clang.suite;
 
-import java.util.HashSet;
 import java.util.ArrayList;
-import org.farkas.model.Decision;
-import java.util.Optional;
-import java.util.HashMap;
-import org.farkas.model.SwitchInfo;
 import java.util.Comparator;
-import org.farkas.frontend.clang.MeasuredSource;
-import org.farkas.base.SourceSpan;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.Objects;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
-import org.farkas.model.FlatDecision;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
+import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.instrument.Site;
+import org.farkas.model.Decision;
+import org.farkas.model.FlatDecision;
+import org.farkas.model.SwitchInfo;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -53,7 +53,8 @@ final class SiteMatch {
   SiteMatch(MeasuredSource reference, LineTable lines) {
     this.reference = reference;
     this.lines = lines;
-    this.wanted = places(reference, new LineTable(reference.text()), UnaryOperator.identity(), true);
+    this.wanted =
+        places(reference, new LineTable(reference.text()), UnaryOperator.identity(), true);
   }
 
   /**
@@ -192,7 +193,8 @@ final class SiteMatch {
     for (SwitchInfo each : source.model().switches()) {
       int offset = Objects.requireNonNull(operands.get(each.id())).start();
       SourceSpan origin = lines.origin(offset);
-      String labels = each.cases().stream().map(SwitchInfo.CaseLabel::isDefault).toList().toString();
+      String labels =
+          each.cases().stream().map(SwitchInfo.CaseLabel::isDefault).toList().toString();
       places
           .computeIfAbsent(
               new Kind(names.apply(each.function()), origin.file(), labels), _ -> new ArrayList<>())
@@ -216,7 +218,10 @@ final class SiteMatch {
         .collect(Collectors.joining(" ", decision.kind() + " ", ""));
   }
 
-  /** Whether a system header spells its operator or its end, as for {@code assert}. It is then no target. */
+  /**
+   * Whether a system header spells its operator or its end, as for {@code assert}. It is then no
+   * target.
+   */
   private static boolean isSystemMacro(
       Decision decision, List<Site> conditions, String text, LineTable lines) {
     return switch (decision.kind()) {

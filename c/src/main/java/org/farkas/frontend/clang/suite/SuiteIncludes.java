@@ -1,15 +1,15 @@
 package org.farkas.frontend.clang.suite;
 
-import java.util.regex.Pattern;
-import java.util.ArrayList;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Matcher;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.farkas.frontend.clang.instrument.Site;
 import org.jspecify.annotations.NullMarked;
 
