@@ -31,6 +31,7 @@ final class Boot {
   private static final long MAX_RECORD_BYTES = 64 << 20;
   private static final Pattern PLAN = Pattern.compile("1\\.\\.\\d+");
   private static final Pattern START = Pattern.compile("# test (\\d{1,5})");
+  private static final Pattern RESTART = Pattern.compile("# restart (\\d{1,5})");
   private static final Pattern VERDICT =
       Pattern.compile("(not )?ok (\\d{1,5})(?: - .*?)?(?: # SKIP (.*))?", Pattern.DOTALL);
 
@@ -110,6 +111,7 @@ final class Boot {
 
   private void accept(String record) {
     Matcher start = START.matcher(record);
+    Matcher restart = RESTART.matcher(record);
     Matcher verdict = VERDICT.matcher(record);
     Matcher message = MESSAGE.matcher(record);
     if (PLAN.matcher(record).matches()) {
@@ -125,8 +127,10 @@ final class Boot {
       if (reach(Integer.parseInt(verdict.group(2)))) {
         judge(verdict.group(1) == null, verdict.group(3));
       }
-    } else if (record.startsWith("# restart ")) {
-      enter(State.RESTARTING, RESTART_MILLIS);
+    } else if (restart.matches()) {
+      if (reach(Integer.parseInt(restart.group(1)))) {
+        enter(State.RESTARTING, RESTART_MILLIS);
+      }
     } else if (record.equals("# end")) {
       reach(last + 1);
     } else if (record.startsWith("# fault: ")) {

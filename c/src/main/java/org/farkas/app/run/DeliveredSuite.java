@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.app.project.store.ModuleState;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.ResultFolders;
@@ -36,12 +37,8 @@ public record DeliveredSuite(String folder, String file) {
     SortedMap<String, DeliveredSuite> suites = new TreeMap<>();
     for (JsonNode module : RecordJson.tree(out.resolve(ProjectJson.FILE_NAME)).path("files")) {
       String file = module.path("suite").asText("");
-      String name = file.replaceAll("^.*/test_|\\.\\w+$", "");
-      String folder =
-          file.endsWith(".java")
-              ? file.replaceFirst("/.*", "")
-              : ResultFolders.MODULES + "/" + name;
       if (!file.isEmpty()) {
+        String folder = file.endsWith(".java") ? file.replaceFirst("/.*", "") : moduleOf(out, file);
         suites.put(folder, new DeliveredSuite(folder, file));
       }
     }
@@ -56,5 +53,16 @@ public record DeliveredSuite(String folder, String file) {
       }
     }
     return List.copyOf(suites.values());
+  }
+
+  /** The frameworks for C++ keep the tests of module NAME in {@code test_NAME_cases.c}. */
+  private static String moduleOf(Path out, String file) {
+    String folder = ResultFolders.MODULES + "/" + file.replaceAll("^.*/test_|\\.\\w+$", "");
+    String shorter = folder.replaceFirst("_cases$", "");
+    boolean split =
+        !shorter.equals(folder)
+            && ModuleState.read(out.resolve(shorter)).stream()
+                .anyMatch(state -> state.outputs().contains(file));
+    return split ? shorter : folder;
   }
 }

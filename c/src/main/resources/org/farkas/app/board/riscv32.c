@@ -22,12 +22,15 @@ static long semihost(int operation, const void *argument)
     return a0;
 }
 
-/* Locks the first 16 MiB against writing. The stack lies above them, so its overflow is a fault. */
+/*
+ * Locks the 16 MiB of code against writing. The stack lies above them, so its overflow is a fault.
+ * The 32 MiB from address 0 allow no access.
+ */
 static void protect_code(void)
 {
-    __asm__ volatile(WITH_CSR("csrw pmpaddr0, %0\n csrw pmpcfg0, %1")
+    __asm__ volatile(WITH_CSR("csrw pmpaddr0, %0\n csrw pmpaddr1, %1\n csrw pmpcfg0, %2")
                      :
-                     : "r"((0x80000000u | 0x7fffff) >> 2), "r"(0x9d)
+                     : "r"((0x80000000u | 0x7fffff) >> 2), "r"(0xffffff >> 2), "r"(0x989d)
                      : "memory");
 }
 
