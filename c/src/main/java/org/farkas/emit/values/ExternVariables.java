@@ -54,6 +54,10 @@ public final class ExternVariables {
   }
 
   private static Optional<String> line(VariableInfo variable) {
+    if (missing(variable) && variable.name().equals("_impure_ptr")) {
+      return Optional.of(
+          "#ifndef _GLOBAL_REENT /* newlib has its own */\n" + definition(variable) + "\n#endif");
+    }
     if (missing(variable)) {
       return Optional.of(definition(variable));
     }

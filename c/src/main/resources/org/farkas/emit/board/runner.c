@@ -77,6 +77,9 @@ static int farkas_run(const struct farkas_test *test, int number)
     farkas_in_test = 1;
     farkas_enter_test(test->run);
     farkas_set_timer(0, 0);
+#if defined(_GLOBAL_REENT) && !defined(__DYNAMIC_REENT__)
+    _impure_ptr = _GLOBAL_REENT; /* a test of a scheduler may have switched newlib's state */
+#endif
     farkas_in_test = 0;
     farkas_report_char(0);
     farkas_after_test(number);

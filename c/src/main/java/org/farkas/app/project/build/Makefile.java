@@ -3,6 +3,7 @@ package org.farkas.app.project.build;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.SuiteBuild;
@@ -55,7 +56,15 @@ public final class Makefile {
 
   private Makefile() {}
 
-  private static String copiesRule(String checksums) {
+  /** The rule that checks the copies; empty text if the suites have none. */
+  static String copiesRule(List<SuiteBuild> suites) {
+    String checksums =
+        suites.stream()
+            .flatMap(suite -> suite.checksums().stream())
+            .collect(Collectors.joining(" "));
+    if (checksums.isEmpty()) {
+      return "";
+    }
     return """
 
     # A suite that compiles copies must not pass after their originals have changed.
@@ -87,17 +96,22 @@ public final class Makefile {
                         + (folder.isEmpty() ? "unity" : word(folder).replace("#", "\\#"))
                         + "\n")
             .orElse("");
-    StringBuilder out = new StringBuilder(HEAD).append(unityLines);
+    boolean boards = suites.stream().anyMatch(BoardMakefile::runsOnBoards);
+    StringBuilder out = new StringBuilder(HEAD);
+    out.append(boards ? BoardMakefile.SWITCH : "").append(unityLines);
     out.append(suites.stream().anyMatch(Makefile::isOfCpp) ? FILL : "").append("PROGRAMS =");
     suites.forEach(suite -> out.append(' ').append(suite.program()));
     out.append('\n').append(RULES.replace("NO_SUITES", none));
-    String checksums =
-        suites.stream()
-            .flatMap(suite -> suite.checksums().stream())
-            .collect(Collectors.joining(" "));
-    out.append(checksums.isEmpty() ? "" : copiesRule(checksums));
+    out.append(copiesRule(suites));
     suites.forEach(suite -> rules(suite, out));
-    return out.toString();
+    return out.append(boards ? "endif\n" : "").toString();
+  }
+
+  /** The files that it needs for boards, with their paths in the tests folder. */
+  public static Map<String, String> boardFiles(List<SuiteBuild> suites) {
+    return suites.stream().anyMatch(BoardMakefile::runsOnBoards)
+        ? BoardMakefile.files(suites)
+        : Map.of();
   }
 
   /** The suite of a C file may have a part in C++ for its framework. */
@@ -145,12 +159,12 @@ public final class Makefile {
         : " $$(pkg-config %s %s)".formatted(what, suite.pkgConfig());
   }
 
-  private static String words(List<String> words) {
+  static String words(List<String> words) {
     return words.stream().map(each -> " " + word(each)).collect(Collectors.joining());
   }
 
   /** One word for the shell, within a recipe. */
-  private static String word(String text) {
+  static String word(String text) {
     return Shell.word(text.replace('\n', ' ')).replace("$", "$$");
   }
 }
