@@ -383,10 +383,11 @@ public final class CProject implements Project, AutoCloseable {
     List<SuiteBuild> builds = modules.stream().flatMap(each -> each.build().stream()).toList();
     boolean needed =
         measurement.isEmpty() || report.totals().open() + report.totals().notInSuite() > 0;
-    return write(
-        List.of(
-            text(Makefile.FILE_NAME, Makefile.of(builds, needed)),
-            text(CMakeLists.FILE_NAME, CMakeLists.of(builds))));
+    List<OutputFile> outputs = new ArrayList<>();
+    outputs.add(text(Makefile.FILE_NAME, Makefile.of(builds, needed)));
+    outputs.add(text(CMakeLists.FILE_NAME, CMakeLists.of(builds)));
+    Makefile.boardFiles(builds).forEach((name, content) -> outputs.add(text(name, content)));
+    return write(outputs);
   }
 
   /** The results of files that this run merely leaves out are kept. */

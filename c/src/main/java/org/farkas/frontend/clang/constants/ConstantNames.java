@@ -74,6 +74,9 @@ final class ConstantNames {
       return Optional.empty();
     }
     Optional<String> name = name(node);
+    if (name.isEmpty() && !cpp) {
+      name = PaddedSizes.name(node, value.get());
+    }
     if (name.isPresent()) {
       if (!values.computeIfAbsent(name.get(), _ -> value.get()).equals(value.get())) {
         redefined.add(name.get());
