@@ -9,8 +9,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +34,6 @@ import org.farkas.app.search.RunUnits;
 import org.farkas.app.search.ScopeCallees;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.app.search.UnitSearches;
-import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.ContentHash;
@@ -45,6 +47,7 @@ import org.farkas.criteria.Target;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.observe.Observation;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
@@ -110,6 +113,7 @@ public final class ClangEngine implements UnitEngine {
   private final ReplaySource replaySource;
   private final SuiteWriter suites;
   private final MutatedModule mutated;
+  private final Queue<Machine> idleMachines = new ConcurrentLinkedQueue<>();
   private Optional<NativeProgram> builtForSearches;
   private NativeProgram built;
   private String othersHash;
@@ -450,11 +454,21 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
-  /** Makes the builds that searches would otherwise wait for within their budgets. */
-  public void prepareSearches(Progress progress) {
-    try (Background<?> _ = Background.start("build for searches", this::buildForSearches)) {
-      OptionalStep.run("the build with sanitizers", progress, built().sanitized()::get);
-    }
+  /**
+   * The builds that searches would otherwise wait for within their budgets. They may run at the
+   * same time, and should start in this order.
+   */
+  public List<Runnable> builds(Progress progress) {
+    return List.of(
+        () -> mutated.buildDuring(() -> {}),
+        this::built,
+        this::buildForSearches,
+        () -> OptionalStep.run("the build with sanitizers", progress, built().sanitized()::get));
+  }
+
+  /** Does without mutants if their build would take longer. Returns whether it does. */
+  public boolean omitsMutantsBeyond(long millis) {
+    return mutated.omitBeyond(millis);
   }
 
   ReplaySource replaySource() {
@@ -530,7 +544,20 @@ public final class ClangEngine implements UnitEngine {
 
   /** What functions without source are given in a run, which the machine follows once more. */
   public List<ObservedCall> calls(InputVector inputs) {
-    return machine().calls(inputs, MAX_OBSERVED_INSTRUCTIONS);
+    return onIdleMachine(machine -> machine.calls(inputs, MAX_OBSERVED_INSTRUCTIONS));
+  }
+
+  /** What a test can assert beyond the values of a native run. */
+  public Observation observe(InputVector inputs, long maxInstructions) {
+    return onIdleMachine(machine -> machine.observe(inputs, maxInstructions));
+  }
+
+  /** A new machine would decode the same functions again. */
+  private <T> T onIdleMachine(Function<Machine, T> run) {
+    Machine machine = Optional.ofNullable(idleMachines.poll()).orElseGet(this::machine);
+    T result = run.apply(machine);
+    idleMachines.add(machine);
+    return result;
   }
 
   /** A new machine for the whole program. */

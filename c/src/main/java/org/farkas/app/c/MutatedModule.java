@@ -14,17 +14,29 @@ import org.jspecify.annotations.Nullable;
 /** A file's program with all mutants. If it cannot be built, that is reported once. */
 @NullMarked
 final class MutatedModule {
+  /** About how much of the plain program's bitcode is compiled and read in a millisecond. */
+  private static final long BYTES_PER_MILLI = 750;
+
   private final Program program;
+  private volatile boolean omitted;
   private @Nullable Background<Module> building;
-  private boolean failed;
 
   MutatedModule(Program program) {
     this.program = program;
+    this.omitted = program.source().mutants().isEmpty();
+  }
+
+  /** Gives it up if its build would take longer. Returns whether it does. */
+  synchronized boolean omitBeyond(long millis) {
+    boolean slow =
+        !omitted && program.bitcodeFiles().getFirst().toFile().length() / BYTES_PER_MILLI > millis;
+    omitted |= slow;
+    return slow;
   }
 
   /** Builds it while the caller does other work. A failure is reported by {@link #get}. */
   void buildDuring(Runnable work) {
-    if (program.source().mutants().isEmpty()) {
+    if (omitted) {
       work.run();
       return;
     }
@@ -43,10 +55,10 @@ final class MutatedModule {
   /** Without mutants it is the plain program, so that tests still get distinct values. */
   synchronized Module get(Progress progress) {
     Optional<Module> module =
-        failed || program.source().mutants().isEmpty()
+        omitted
             ? Optional.empty()
             : OptionalStep.get("the build of the mutants", progress, building()::result);
-    failed = module.isEmpty();
+    omitted = module.isEmpty();
     return module.orElse(program.module());
   }
 

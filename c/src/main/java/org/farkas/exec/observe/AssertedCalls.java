@@ -2,6 +2,7 @@ package org.farkas.exec.observe;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -27,12 +28,21 @@ import org.jspecify.annotations.NullMarked;
 public record AssertedCalls(boolean all, Set<String> commands, boolean indirectCommands) {
   public static final AssertedCalls ALL = new AssertedCalls(true, Set.of(), true);
 
+  private static final WeakIdentityCache<Module, AssertedCalls> IGNORED_RESULTS =
+      new WeakIdentityCache<>(AssertedCalls::withIgnoredResults);
+
   /** The commands of a program. */
   public static AssertedCalls commandsOf(Module module, SourceModel source) {
-    Set<String> commands = new HashSet<>();
+    AssertedCalls ignored = IGNORED_RESULTS.get(module);
+    Set<String> commands = new HashSet<>(ignored.commands);
     source.functions().stream()
         .filter(each -> each.type().result() instanceof CType.Void)
         .forEach(each -> commands.add(each.name()));
+    return new AssertedCalls(false, Set.copyOf(commands), ignored.indirectCommands);
+  }
+
+  private static AssertedCalls withIgnoredResults(Module module) {
+    Set<String> commands = new HashSet<>();
     boolean indirect = false;
     for (Function function : module.functions().values()) {
       Set<Value> used = usedValues(function);

@@ -200,9 +200,9 @@ final class CppFrontEnd {
    */
   private Optional<Preamble> compile(
       CppSource source, Path instrumented, List<String> flags, Path bitcode) throws IOException {
-    Optional<Preamble> preamble = Preamble.of(source.text(), driver, flags, scratch);
+    String text = source.text();
+    Optional<Preamble> preamble = Preamble.of(text, driver, flags, scratch);
     while (true) {
-      String text = source.text();
       Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
       if (preamble.isPresent()) {
         Files.writeString(rest(), Preamble.Split.of(text).rest(), StandardCharsets.ISO_8859_1);
@@ -216,6 +216,7 @@ final class CppFrontEnd {
             source::dropRefused)) {
           return preamble;
         }
+        text = source.text();
       } catch (DiagnosticException e) {
         if (preamble.isEmpty() || e.diagnostic().category() == Category.RESOURCES) {
           throw e;

@@ -166,6 +166,8 @@ final class HarnessWriter {
     }
     if (entry) {
       text.append("__attribute__((no_sanitize(\"undefined\"))) "); // checks would triple its size
+    } else if (cpp.isPresent()) {
+      text.append("__attribute__((no_sanitize(\"address\", \"undefined\"))) ");
     }
     text.append("void %s%s(void **farkas_arguments) {".formatted(Harness.CALL_PREFIX, name));
     if (function.type().result() instanceof CType.Void) {

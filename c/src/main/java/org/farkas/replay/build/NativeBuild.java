@@ -38,6 +38,10 @@ import org.farkas.testcase.StubNames;
  */
 public final class NativeBuild {
   public static final long TIMEOUT_MILLIS = 120_000;
+
+  /** A large C++ file or suite takes minutes to compile on a busy machine. */
+  public static final long CPP_TIMEOUT_MILLIS = 900_000;
+
   private static final int MAX_ATTEMPTS = 5;
   private static final String EXECUTABLE = "replay";
 
@@ -255,7 +259,10 @@ public final class NativeBuild {
     command.addAll(mode);
     command.add(file.toString());
     command.addAll(List.of("-o", object.toString()));
-    return ToolRun.run(command, folder.resolve("compiler.txt"), TIMEOUT_MILLIS);
+    return ToolRun.run(
+        command,
+        folder.resolve("compiler.txt"),
+        language == Language.CPP ? CPP_TIMEOUT_MILLIS : TIMEOUT_MILLIS);
   }
 
   /** Checks for undefined behaviour that the machine does not detect; the run-time counts them. */

@@ -67,6 +67,9 @@ public record CppTrial(
           .map(name -> "-Wl,--wrap=" + name)
           .toList();
 
+  /** Such a program takes seconds to compile. */
+  private static final int LARGE_PROGRAM_CHARS = 30_000;
+
   private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: ");
 
   private static final Pattern SILENCING =
@@ -113,6 +116,7 @@ public record CppTrial(
   public static final class Builds {
     private final Path scratch;
     private final Map<String, Built> known = new ConcurrentHashMap<>();
+    private final Map<String, Compiled> compiled = new ConcurrentHashMap<>();
     private final Map<List<String>, Compiled> objects = new ConcurrentHashMap<>();
     private final Map<String, Optional<Path>> precompiled = new ConcurrentHashMap<>();
     private final Map<String, SortedSet<String>> hidden = new ConcurrentHashMap<>();
@@ -222,18 +226,42 @@ public record CppTrial(
         new ContentHash().add(command).add(SILENCING.matcher(file.content()).replaceAll("")) + "+";
     Built built = builds.known.getOrDefault(exact, builds.known.get(quiet));
     if (built == null) {
-      built = build(compiler, file, googleTest, options, libraries);
+      built = build(compiler, file, googleTest, options, libraries, quiet);
       builds.known.put(built.ran() ? quiet : exact, built);
     }
     return built;
   }
 
+  /** The object of a large program that has only gained a pragma for each of its warnings. */
+  private Optional<String> silenced(String quiet, EmittedFile file) {
+    Compiled before = builds.compiled.get(quiet);
+    if (before == null || file.content().length() < LARGE_PROGRAM_CHARS) {
+      return Optional.empty();
+    }
+    String pragmas =
+        SILENCING
+            .matcher(file.content())
+            .results()
+            .map(MatchResult::group)
+            .collect(Collectors.joining());
+    Set<String> warnings = refused("", before.run().output()).warnings();
+    return Optional.of(before.object())
+        .filter(_ -> !warnings.isEmpty())
+        .filter(_ -> warnings.stream().allMatch(each -> pragmas.contains('"' + each + '"')));
+  }
+
+  /**
+   * Builds and runs a program.
+   *
+   * @param quiet identifies it without the pragmas that switch warnings off
+   */
   private Built build(
       String compiler,
       EmittedFile file,
       boolean googleTest,
       List<String> options,
-      List<String> libraries) {
+      List<String> libraries,
+      String quiet) {
     try {
       Files.createDirectories(folder);
       List<Compiled> linked = otherObjects(compiler, options);
@@ -253,7 +281,14 @@ public record CppTrial(
           options.equals(RECORDER_FLAGS) ? precompile(file.content(), command) : file.content();
       command.addAll(List.of("-c", "-", "-o", object));
       Path input = Files.writeString(work.resolve("program.cpp"), text);
-      ToolRun built = ToolRun.run(command, folder, input, log, NativeBuild.TIMEOUT_MILLIS);
+      Optional<String> silenced = silenced(quiet, file);
+      ToolRun built =
+          silenced.isPresent()
+              ? new ToolRun(0, "")
+              : ToolRun.run(command, folder, input, log, NativeBuild.CPP_TIMEOUT_MILLIS);
+      if (built.succeeded() && silenced.isEmpty()) {
+        builds.compiled.put(quiet, new Compiled(built, object));
+      }
       if (!built.succeeded() || OWN_WARNING.matcher(built.output()).find()) {
         return new Built(built, false, false);
       }
@@ -262,7 +297,7 @@ public record CppTrial(
       List<String> objects =
           new ArrayList<>(
               List.of(
-                  object,
+                  silenced.orElse(object),
                   ReplayRuntime.object(container, clang, width, builds.scratch).toString()));
       objects.addAll(1, linked.stream().map(Compiled::object).toList());
       objects.addAll(libraries);

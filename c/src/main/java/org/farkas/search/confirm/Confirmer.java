@@ -43,6 +43,9 @@ import org.farkas.trace.Trace;
 public final class Confirmer {
   static final long MAX_INSTRUCTIONS = 20_000_000;
 
+  /** The sanitizers check a longer run of C++ in a fraction of the time. */
+  private static final long MAX_CPP_INSTRUCTIONS = 2_000_000;
+
   /**
    * A native run that takes longer is stopped and, if it may be kept, begun anew with all the time
    * of a test: most such runs never end, and they are many. That it was stopped says nothing about
@@ -211,7 +214,7 @@ public final class Confirmer {
       endlessRuns += stopped ? 1 : 0;
       return false;
     }
-    ConcreteRun concrete = runInMachine(inputs, MAX_INSTRUCTIONS);
+    ConcreteRun concrete = runInMachine(inputs, instructionLimit());
     endlessRuns += stopped && concrete.end() instanceof PathEnd.Cut ? 1 : 0;
     if (stopped && !forFinding && !worthAllItsTime(first, concrete)) {
       return false;
@@ -263,10 +266,14 @@ public final class Confirmer {
   public synchronized void keep(InputVector stored) {
     InputVector inputs = stored.with(stubs);
     if (ContractWalk.keeps(inputs, task.options()) && meant(inputs)) {
-      ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+      ConcreteRun concrete = machine.runConcretely(inputs, instructionLimit());
       instructions += concrete.instructions();
       credited(inputs, runNatively(inputs, task.testTimeoutMillis()), concrete, true);
     }
+  }
+
+  private long instructionLimit() {
+    return task.function().cpp().isPresent() ? MAX_CPP_INSTRUCTIONS : MAX_INSTRUCTIONS;
   }
 
   /** Whether what both runs agree on covers a target that was open. */

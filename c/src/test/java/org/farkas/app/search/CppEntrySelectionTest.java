@@ -6,9 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppEntry;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.MarkRequest;
 import org.farkas.testing.InTier;
@@ -59,6 +64,51 @@ class CppEntrySelectionTest {
         .isEqualTo(all.source().function("second").orElseThrow().parameters());
     assertThat(callbacks(one)).hasSize(1).isSubsetOf(callbacks(all).toList());
     assertThat(one.nativeText().flags()).contains("-include-pch");
+  }
+
+  private static final String LOG =
+      """
+      #include <string>
+      class Log {
+       public:
+        void add(std::string line) { lines_ += line.size(); }
+        // The call is ambiguous, so it does not compile.
+        void mark(std::string line) { lines_ = 1; }
+        void mark(std::string line, int = 0) { lines_ = 2; }
+        bool empty() const { return lines_ == 0; }
+        bool full() const { return lines_ > 9; }
+       private:
+        unsigned long lines_ = 0;
+      };
+      """;
+
+  private static Set<String> shared(Program program, String entry) {
+    return CallGraph.of(program.module()).reachableFrom(List.of(entry)).stream()
+        .filter(name -> name.contains("__farkas_shared_"))
+        .collect(Collectors.toSet());
+  }
+
+  private static CppEntry entry(Program program, String name) {
+    return program.source().function(name).orElseThrow().cpp().orElseThrow().entry().orElseThrow();
+  }
+
+  @Test
+  void entriesShareTheirSetUpAndLoseOnlyTheCallThatDoesNotCompile() throws IOException {
+    Program all = load(LOG, EntryRequest.DIRECT);
+    Program one = load(LOG, EntryRequest.DIRECT.only(each -> each.name().equals("Log_full")));
+
+    assertThat(shared(all, "Log_full"))
+        .isNotEmpty()
+        .isEqualTo(shared(all, "Log_empty"))
+        .isEqualTo(shared(one, "Log_full"));
+    for (String name : List.of("Log_empty", "Log_full")) {
+      CppEntry entry = entry(all, name);
+      assertThat(
+              CallHistory.of(all.source().function(name).orElseThrow()).getFirst().step().choices())
+          .filteredOn(call -> entry.omitted().contains(call.id()))
+          .isNotEmpty()
+          .allMatch(call -> call.callee().equals("mark") && call.arguments().size() == 2);
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.farkas.job.project;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -8,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -148,6 +150,12 @@ public final class SearchTime {
     return least * options.cores();
   }
 
+  /** A module's share of a total budget by its weight, in core milliseconds; empty without one. */
+  public OptionalLong shareOf(long weight) {
+    double part = (double) weight / totalWeight * (options.deterministic() ? 1 : options.cores());
+    return options.totalMillis().stream().map(total -> (long) (part * (double) total)).findFirst();
+  }
+
   /** Whether a total budget leaves so long for searches, and the run is not interrupted. */
   public boolean hasLeft(long millis) {
     return !whole.cancelled() && searching.remainingMillis() >= millis;
@@ -179,11 +187,20 @@ public final class SearchTime {
    */
   public <T> void forEach(List<T> items, Consumer<T> work) {
     Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
+    repeatWhile(() -> next(waiting, work), items.size());
+  }
+
+  /** Repeats a step on each free processor, until it returns false there. */
+  void repeatWhile(BooleanSupplier step) {
+    repeatWhile(step, Integer.MAX_VALUE);
+  }
+
+  private void repeatWhile(BooleanSupplier step, int mostThreads) {
     Runnable worker =
         () -> {
-          while (!whole.cancelled() && onCore(() -> next(waiting, work))) {}
+          while (!whole.cancelled() && onCore(step::getAsBoolean)) {}
         };
-    int threads = options.deterministic() ? 1 : Math.min(options.cores(), items.size());
+    int threads = options.deterministic() ? 1 : Math.min(options.cores(), mostThreads);
     try (ExecutorService pool = Executors.newCachedThreadPool()) {
       List<CompletableFuture<Void>> helpers =
           IntStream.range(1, threads)

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -21,7 +22,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Work;
-import org.farkas.job.project.SearchPasses;
+import org.farkas.job.project.GreedyPasses;
 import org.farkas.job.project.SearchTime;
 import org.farkas.model.OpenReason;
 import org.farkas.schedule.Progress;
@@ -29,7 +30,6 @@ import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.examples.RecordedInputs;
 import org.farkas.search.portfolio.Strategy;
-import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.recorded.RecordedCall;
 import org.jspecify.annotations.NullMarked;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.NullMarked;
  * those of its helpers that are still uncovered. A helper is called directly only for what is left.
  */
 @NullMarked
-final class FunctionSearch implements SearchPasses.Unit {
+final class FunctionSearch implements GreedyPasses.Unit {
   /** The tests of a pass may be simplified for as long as its budget, and at most so long. */
   private static final long MAX_SIMPLIFICATION_MILLIS = 1_500;
 
@@ -47,6 +47,10 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   private final OpenModule module;
   private final String name;
+
+  /** The function that has its targets: itself, or its template. */
+  private final String owner;
+
   private final GenerateOptions options;
   private final SearchTime time;
   private final Predicate<Target> provedFromCallers;
@@ -67,6 +71,7 @@ final class FunctionSearch implements SearchPasses.Unit {
       Predicate<Target> provedFromCallers) {
     this.module = module;
     this.name = name;
+    this.owner = module.engine.source().function(name).orElseThrow().template().orElse(name);
     this.options = module.options.of(name);
     this.time = time;
     this.provedFromCallers = provedFromCallers;
@@ -121,12 +126,13 @@ final class FunctionSearch implements SearchPasses.Unit {
     return strengthening.usedMillis();
   }
 
-  private List<Target> wantedTargets() {
+  @Override
+  public List<Target> wantedTargets() {
     return module.isCallable(name) ? uncoveredTargets() : List.of();
   }
 
   private List<Target> uncoveredTargets() {
-    Set<Target> uncovered = module.uncoveredInHelpers();
+    Set<Target> uncovered = module.uncovered();
     boolean helper = module.helpers.isHelper(name);
     return undecided.stream()
         .filter(
@@ -138,6 +144,22 @@ final class FunctionSearch implements SearchPasses.Unit {
   }
 
   @Override
+  public boolean isCoveredByOthers(Target target) {
+    return !module.uncovered().contains(target);
+  }
+
+  @Override
+  public boolean owns(Target target) {
+    return target.function().equals(owner);
+  }
+
+  @Override
+  public boolean isInMainFile() {
+    String file = module.engine.source().function(name).orElseThrow().where().file();
+    return module.layout.relative(Path.of(file)).equals(module.paths.file());
+  }
+
+  @Override
   public int wanted() {
     return result.progress().finished() ? 0 : wantedTargets().size();
   }
@@ -145,8 +167,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   /** Such a function of C++ is typically a parser with private helpers, which tests cannot call. */
   @Override
   public boolean isSlowToCover() {
-    return module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)
-        && wanted() >= MANY_CPP_TARGETS;
+    return module.isCpp() && wanted() >= MANY_CPP_TARGETS;
   }
 
   @Override
@@ -224,13 +245,12 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   /** The targets that an {@link AnyStatePass} would try to prove. */
   List<Target> wantedProofs() {
-    String own = module.engine.source().function(name).orElseThrow().template().orElse(name);
     boolean due = searched || !result.progress().finished();
     return due
             && status == ExitStatus.DECIDED
             && options.strategy().name().equals(Strategies.DEFAULT)
             && module.engine.hasAnyState(name)
-        ? uncoveredTargets().stream().filter(each -> each.function().equals(own)).toList()
+        ? uncoveredTargets().stream().filter(this::owns).toList()
         : List.of();
   }
 
@@ -252,8 +272,9 @@ final class FunctionSearch implements SearchPasses.Unit {
     if (complete) {
       result = result.finished();
     }
-    if (status == ExitStatus.DECIDED) {
-      store.write(result);
+    boolean skipped = module.isCpp() && !complete && result.equals(FunctionResult.NONE);
+    if (status == ExitStatus.DECIDED && !skipped) {
+      guarded(() -> store.write(result));
     }
   }
 
@@ -286,7 +307,14 @@ final class FunctionSearch implements SearchPasses.Unit {
                     ? time.whole().ofWork(simplifying)
                     : time.whole().slice(budget.remainingMillis() + simplifying)),
             module.user.warningOfFailures(name, Progress.NONE));
-    List<InputVector> known = sequences ? before.asStrategyResult().inputs().toList() : List.of();
+    // A C++ pass goes on from the objects that earlier tests build.
+    List<InputVector> known =
+        sequences
+            ? before.asStrategyResult().inputs().toList()
+            : before.tests().stream()
+                .filter(test -> module.isCpp() && test.clean())
+                .map(Candidate::inputs)
+                .toList();
     List<RecordedCall> calls =
         module.options.recorded().of(module.engine.source().function(name).orElseThrow());
     if (!calls.isEmpty() && !sequences) {

@@ -71,6 +71,10 @@ final class FunctionStore {
   private final boolean accept;
   private final String folder;
   private Fingerprint fingerprint = new Fingerprint("", "");
+
+  /** That of a new C++ function is slow to compute, and not needed if time runs out before it. */
+  private boolean fingerprintIsDue;
+
   private List<ModuleReport.Change> changes = List.of();
   private boolean unchanged;
   private boolean held;
@@ -79,6 +83,7 @@ final class FunctionStore {
   private Optional<FunctionResult> written = Optional.empty();
 
   private Map<String, List<String>> writtenCalls = Map.of();
+  private final IdentityHashMap<InputVector, List<String>> callLines = new IdentityHashMap<>();
   private final IdentityHashMap<InputVector, List<String>> heapLines = new IdentityHashMap<>();
 
   FunctionStore(
@@ -113,8 +118,11 @@ final class FunctionStore {
 
   /** What is left of the stored result: all of it, only its tests, or nothing. */
   FunctionResult restore(Budget whole) {
-    fingerprint = fingerprint();
     Path path = module.layout.resolve(folder);
+    fingerprintIsDue = module.isCpp() && !Files.exists(path);
+    if (!fingerprintIsDue) {
+      fingerprint = fingerprint();
+    }
     Optional<FunctionState> state = FunctionState.read(path);
     Optional<StoredSuite> suite = suite(path.resolve(InputsFile.PATH));
     unchanged =
@@ -284,6 +292,10 @@ final class FunctionStore {
     if (held || (!changes.isEmpty() && !accept)) {
       return;
     }
+    if (fingerprintIsDue) {
+      fingerprintIsDue = false;
+      fingerprint = fingerprint();
+    }
     if (written
         .filter(
             before ->
@@ -325,7 +337,11 @@ final class FunctionStore {
       if (test.clean() && test.run().end().kind() == RunEnd.Kind.RETURNED) {
         boolean any = test.run().stubCalls().values().stream().anyMatch(count -> count > 0);
         writtenCalls.put(
-            planned.name(), any ? StoredBehaviour.calls(module.engine, test.inputs()) : List.of());
+            planned.name(),
+            any
+                ? callLines.computeIfAbsent(
+                    test.inputs(), it -> StoredBehaviour.calls(module.engine, it))
+                : List.of());
         List<String> blocks = heapLines.computeIfAbsent(test.inputs(), heap::lines);
         if (!blocks.isEmpty()) {
           writtenCalls.put(StoredHeap.key(planned.name()), blocks);

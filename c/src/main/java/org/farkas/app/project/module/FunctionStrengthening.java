@@ -82,6 +82,15 @@ final class FunctionStrengthening {
       long left = Math.max(0, budgetMillis - searchedMillis);
       millis = Math.min(millis, left + options.work().strengtheningOverrunMillis());
     }
+    boolean fresh = result.tests().stream().noneMatch(test -> stored.contains(test.inputs()));
+    // Even without time it would run each test on the mutants, which is slow in C++.
+    if (module.isCpp()
+        && fresh
+        && scope.mutants().isEmpty()
+        && (mostMillis <= 0 || !time.hasLeft(1))) {
+      usedMillis = 0;
+      return result;
+    }
     return run(result, new StrengtheningTime(millis, wanted.triesPerMutant()));
   }
 

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.json.RecordJson;
@@ -21,15 +20,14 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
+import org.farkas.job.project.GreedyPasses;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchPasses;
 import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
-import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
-import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -44,11 +42,14 @@ public final class ModuleRun {
   /** Less is spent on setting up, so it is better to strengthen fewer functions. */
   private static final long LEAST_MILLIS_PER_TEST = 60;
 
+  private static final int MANY_TESTS = 100;
+
   private final OpenModule module;
   private final ProjectOptions options;
   private final SearchTime time;
   private final SequencedMap<String, FunctionSearch> searches = new LinkedHashMap<>();
   private final ModuleVerdicts verdicts;
+  private int lateRounds;
 
   /**
    * What became of a module.
@@ -118,19 +119,15 @@ public final class ModuleRun {
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
     module.engine.program().mutated().keepOnly(Set.copyOf(module.functions));
-    time.forEach(List.of(module.engine), ClangEngine::prepare);
+    ModuleBuilds builds = new ModuleBuilds(module, time);
+    builds.makeFirst(weight);
     module.engine.uncontainedNote().ifPresent(module.user::note);
     try {
       time.forEach(all, FunctionSearch::restore);
     } finally {
       module.closeFirstEdition();
     }
-    Map<Boolean, List<FunctionSearch>> byHelper =
-        all.stream()
-            .collect(
-                Collectors.partitioningBy(
-                    each -> module.helpers.isSearchedThroughCallers(each.name())));
-    long millis = prepareSearches(all, weight);
+    long millis = prepareSearches(all, builds, weight);
     boolean limited = options.totalMillis().isPresent();
     long reserved =
         limited && module.options.general().work().strengthen()
@@ -138,12 +135,7 @@ public final class ModuleRun {
             : 0;
     long forSequences = limited ? SequencePass.shareOf(millis, module) : 0;
     long forProofs = limited ? AnyStatePass.shareOf(millis, module) : 0;
-    long unused =
-        new SearchPasses(time, millis - reserved - forSequences - forProofs, limited)
-            .run(
-                List.of(
-                    byHelper.getOrDefault(false, List.of()),
-                    byHelper.getOrDefault(true, List.of())));
+    long unused = search(all, millis - reserved - forSequences - forProofs, reserved);
     long allowed = limited ? forSequences + Math.max(0, unused) / 2 : Long.MAX_VALUE;
     unused += forSequences - SequencePass.run(all, time, allowed);
     allowed = limited ? forProofs + Math.max(0, unused) / 2 : Long.MAX_VALUE;
@@ -165,17 +157,34 @@ public final class ModuleRun {
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
   }
 
+  /**
+   * Returns the time that is left.
+   *
+   * @param reserved for strengthening, which matters less than a first test of a C++ function
+   */
+  private long search(List<FunctionSearch> all, long coreMillis, long reserved) {
+    boolean limited = options.totalMillis().isPresent();
+    if (limited && module.isCpp() && all.stream().allMatch(each -> each.fixedMillis().isEmpty())) {
+      return GreedyPasses.run(all, time, coreMillis, reserved);
+    }
+    Map<Boolean, List<FunctionSearch>> byHelper =
+        all.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> module.helpers.isSearchedThroughCallers(each.name())));
+    return new SearchPasses(time, coreMillis, limited)
+        .run(
+            List.of(
+                byHelper.getOrDefault(false, List.of()), byHelper.getOrDefault(true, List.of())));
+  }
+
   /** Returns the module's time. A C++ module gets some even if compiling has used it all. */
-  private long prepareSearches(List<FunctionSearch> all, long weight) {
-    if (!module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)
-        || all.stream().noneMatch(FunctionSearch::untried)) {
+  private long prepareSearches(List<FunctionSearch> all, ModuleBuilds builds, long weight) {
+    if (!module.isCpp() || all.stream().noneMatch(FunctionSearch::untried)) {
       return time.takeForPasses(weight, functionsToSearch(all));
     }
     String file = module.paths.file().toString();
-    if (module.hasManyConditions()) {
-      Progress progress = module.user.warningOfFailures(file, Progress.NONE);
-      time.forEach(List.of(module.engine), engine -> engine.prepareSearches(progress));
-    }
+    builds.makeForSearches();
     long taken = time.takeForPasses(weight, functionsToSearch(all));
     long millis = time.atLeastHalfOfShare(weight, taken);
     if (millis > taken) {
@@ -203,7 +212,8 @@ public final class ModuleRun {
     return time.onCore(
         () ->
             UnitJob.run(
-                new ModuleSuite(module, verdicts, Set.of(), this::replace, time.whole()),
+                new ModuleSuite(
+                    module, verdicts, Set.of(), this::replace, this::mayTryAgain, time.whole()),
                 UnaryOperator.identity()));
   }
 
@@ -231,6 +241,12 @@ public final class ModuleRun {
           left.addAndGet(share - each.strengthen(share));
         });
     return left.get();
+  }
+
+  /** After the end of a total budget, a large C++ suite is compiled only once more. */
+  private boolean mayTryAgain() {
+    long tests = searches.values().stream().mapToLong(each -> each.result().tests().size()).sum();
+    return !module.isCpp() || tests < MANY_TESTS || time.hasLeft(1) || lateRounds++ == 0;
   }
 
   /** Only the functions that this run has searched look for other tests. */
@@ -295,13 +311,14 @@ public final class ModuleRun {
           .allMatch(each -> each.store().unchanged() && !each.searched());
     }
     FunctionSearch search = Objects.requireNonNull(searches.get(function));
+    if (!search.store().unchanged() || search.searched()) {
+      return false;
+    }
     boolean provedByCallers =
         search.scopeTargets().stream()
             .anyMatch(
                 target ->
                     verdicts.fromCallers(target).isPresent() && target.function().equals(function));
-    return search.store().unchanged()
-        && !search.searched()
-        && (!provedByCallers || module.helpers.callers(function).stream().allMatch(this::reused));
+    return !provedByCallers || module.helpers.callers(function).stream().allMatch(this::reused);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ final class ModuleSuite implements UnitOutcome {
   private final ModuleVerdicts verdicts;
   private final Set<InputVector> leftOut;
   private final Predicate<Set<InputVector>> replace;
+  private final BooleanSupplier mayTryAgain;
   private final StrategyResult result;
   private final SearchResult found;
   private final Subject.Unit unit;
@@ -51,17 +53,20 @@ final class ModuleSuite implements UnitOutcome {
    *
    * @param leftOut inputs of the tests that earlier trials left out
    * @param replace searches for tests to replace some, and returns whether it found any
+   * @param mayTryAgain whether there is time for another trial
    */
   ModuleSuite(
       OpenModule module,
       ModuleVerdicts verdicts,
       Set<InputVector> leftOut,
       Predicate<Set<InputVector>> replace,
+      BooleanSupplier mayTryAgain,
       Budget whole) {
     this.module = module;
     this.verdicts = verdicts;
     this.leftOut = leftOut;
     this.replace = replace;
+    this.mayTryAgain = mayTryAgain;
     this.result = verdicts.found();
     this.found = SearchResults.of(result, Set.of(), Optional.empty());
     Ledger ledger = verdicts.ledger(result.candidates());
@@ -147,7 +152,7 @@ final class ModuleSuite implements UnitOutcome {
     Set<InputVector> all = new HashSet<>(leftOut);
     List<Candidate> lost =
         tests.stream().map(result.candidates()::get).filter(this::isWritable).toList();
-    if (!all.addAll(lost.stream().map(Candidate::inputs).toList())) {
+    if (!all.addAll(lost.stream().map(Candidate::inputs).toList()) || !mayTryAgain.getAsBoolean()) {
       return Optional.empty();
     }
     boolean spare =
@@ -161,7 +166,7 @@ final class ModuleSuite implements UnitOutcome {
             .map(result.candidates()::get)
             .anyMatch(test -> isWritable(test) && !all.contains(test.inputs()));
     return replace.test(all) || spare
-        ? Optional.of(new ModuleSuite(module, verdicts, all, replace, unit.whole()))
+        ? Optional.of(new ModuleSuite(module, verdicts, all, replace, mayTryAgain, unit.whole()))
         : Optional.empty();
   }
 

@@ -2,12 +2,13 @@ package org.farkas.app.project.module;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.c.ClangEngine;
@@ -26,6 +27,7 @@ import org.farkas.search.Candidate;
 import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.ExistingCoverage;
+import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +59,14 @@ public final class OpenModule {
   /** The mutants that the tests of some function are expected to kill. */
   final Set<Mutant> killed = ConcurrentHashMap.newKeySet();
 
-  /** The targets of the helpers, credited with the clean tests of all functions. */
-  private final Ledger helperLedger;
+  /** The targets of the helpers, and in C++ all others, with the clean tests of all functions. */
+  private final Ledger sharedLedger;
+
+  private final Set<Trace> shared = Collections.newSetFromMap(new IdentityHashMap<>());
+  private @Nullable Set<Target> uncovered;
 
   private final Optional<ExistingCoverage> existing;
   private final TargetKeys keys;
-  private final AtomicInteger credited = new AtomicInteger();
   private @Nullable String programHash;
   private @Nullable ClangEngine firstEdition;
 
@@ -90,14 +94,27 @@ public final class OpenModule {
     this.user = user;
     this.existing = options.existing().map(each -> each.of(engine.source()));
     this.helpers = new StaticHelpers(engine.program());
-    this.helperLedger =
+    this.sharedLedger =
         ledger(
             functions.stream()
-                .filter(helpers::isSearchedThroughCallers)
+                .filter(each -> isCpp() || helpers.isSearchedThroughCallers(each))
                 .collect(Collectors.toSet()));
     this.keys = new TargetKeys(engine.source());
     Path root = layout.resolve(ProjectLayout.function(name, "f")).relativize(layout.root());
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
+  }
+
+  boolean isCpp() {
+    return engine.source().language().has(Language.Trait.GENERATED_ENTRIES);
+  }
+
+  /** Whether an earlier run has left results of its functions. */
+  boolean hasStoredResults() {
+    return functions.stream().anyMatch(this::hasStoredResult);
+  }
+
+  private boolean hasStoredResult(String function) {
+    return Files.exists(layout.resolve(ProjectLayout.function(name, function)));
   }
 
   /** Whether a function has a search of its own; in C++, only its callers may be able to run it. */
@@ -109,13 +126,12 @@ public final class OpenModule {
   boolean hasWork(String function) {
     return existing.isEmpty()
         || !ledger(scopeOf(function)).targets().isEmpty()
-        || Files.exists(layout.resolve(ProjectLayout.function(name, function)));
+        || hasStoredResult(function);
   }
 
   /** Whether a second native build pays for the module as a whole. In C++ it takes too long. */
   boolean isLarge() {
-    return !engine.source().language().has(Language.Trait.GENERATED_ENTRIES)
-        && engine.source().conditions().size() >= MANY_CONDITIONS;
+    return !isCpp() && engine.source().conditions().size() >= MANY_CONDITIONS;
   }
 
   /** Whether its own functions will probably need the fuzzer and the sanitizers. */
@@ -177,15 +193,27 @@ public final class OpenModule {
     return programHash;
   }
 
-  /** Tells the other functions what these tests cover in the helpers. */
+  /** Tells the other functions what these tests cover. */
   void share(List<Candidate> tests) {
-    tests.stream()
-        .filter(test -> test.clean() && test.run().end().kind() != RunEnd.Kind.TIMEOUT)
-        .forEach(test -> helperLedger.credit(credited.getAndIncrement(), test.usable()));
+    synchronized (sharedLedger) {
+      for (Candidate test : tests) {
+        if (test.clean()
+            && test.run().end().kind() != RunEnd.Kind.TIMEOUT
+            && shared.add(test.usable())) {
+          sharedLedger.credit(shared.size(), test.usable());
+          uncovered = null;
+        }
+      }
+    }
   }
 
-  /** The targets of helpers that no function's clean test covers yet. */
-  Set<Target> uncoveredInHelpers() {
-    return new HashSet<>(helperLedger.undecided());
+  /** The targets of helpers, and in C++ all others, that no function's clean test covers yet. */
+  Set<Target> uncovered() {
+    synchronized (sharedLedger) {
+      if (uncovered == null) {
+        uncovered = new HashSet<>(sharedLedger.undecided());
+      }
+      return uncovered;
+    }
   }
 }

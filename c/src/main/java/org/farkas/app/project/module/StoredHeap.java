@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.emit.values.PointeeChecks;
-import org.farkas.exec.machine.Machine;
 import org.farkas.exec.observe.Observation;
 import org.farkas.source.Language;
 import org.farkas.source.PreparedEntry;
@@ -29,11 +28,9 @@ final class StoredHeap {
   private static final String FREES = "frees ";
 
   private final ClangEngine engine;
-  private final Machine machine;
 
   StoredHeap(ClangEngine engine) {
     this.engine = engine;
-    this.machine = engine.machine();
   }
 
   /** The key of a test's lines among the stored calls; no test has such a name. */
@@ -49,7 +46,7 @@ final class StoredHeap {
             .isPresent()) {
       return List.of();
     }
-    return machine
+    return engine
         .observe(inputs, MAX_INSTRUCTIONS)
         .end()
         .map(end -> lines(inputs, end))

@@ -54,6 +54,7 @@ public final class AstNode {
   private final AstNode parent;
   private final int index;
   private List<AstNode> children;
+  private String spelling;
   private int start = -1;
   private int end = -1;
 
@@ -202,7 +203,10 @@ public final class AstNode {
   }
 
   public String spelling() {
-    return clang_getCursorSpelling(cursor).getString();
+    if (spelling == null) {
+      spelling = clang_getCursorSpelling(cursor).getString();
+    }
+    return spelling;
   }
 
   public CXType type() {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +38,7 @@ import org.farkas.frontend.clang.cpp.stubs.StubContext;
 import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.frontend.clang.cpp.stubs.StubText;
 import org.farkas.frontend.clang.cpp.text.EntryText;
+import org.farkas.frontend.clang.cpp.text.SharedFunctions;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossTarget;
@@ -51,6 +51,7 @@ import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Mutant;
+import org.farkas.source.CallHistory;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
@@ -96,6 +97,9 @@ public final class CppSource {
 
   private final DataModel dataModel;
   private final boolean effectiveTypes;
+
+  /** Those of the last {@link #text}. */
+  private SharedFunctions shared = new SharedFunctions();
 
   private CppSource(
       TranslationUnit unit,
@@ -240,7 +244,8 @@ public final class CppSource {
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
-    return instrumented.text() + entries("", EntryText::of);
+    shared = new SharedFunctions();
+    return instrumented.text() + entries("", shared, false);
   }
 
   /** The text with all mutants, to which the {@link #entriesForMutants} must be added. */
@@ -255,11 +260,11 @@ public final class CppSource {
   public List<String> entriesForMutants() {
     return Stream.of(state, Map.<String, List<CppEntry.DataMember>>of())
         .distinct()
-        .map(members -> entries(ObjectState.keepers(members), EntryText::forMutants))
+        .map(members -> entries(ObjectState.keepers(members), new SharedFunctions(), true))
         .toList();
   }
 
-  private String entries(String helpers, BiFunction<FunctionInfo, CppEntry, String> writer) {
+  private String entries(String helpers, SharedFunctions calls, boolean forMutants) {
     StringBuilder added =
         new StringBuilder(UnhashedText.REST + "# 1 \"farkas-runtime\"\n")
             .append(Resources.text(CppSource.class, "runtime.cpp"));
@@ -267,12 +272,13 @@ public final class CppSource {
     added
         .append(Resources.text(CppSource.class, "entries.cpp"))
         .append(doubles.text())
-        .append(helpers);
+        .append(helpers)
+        .append("\n" + CallHistory.DEFINITION + "\n");
     for (FunctionInfo function : units.functions()) {
       function
           .cpp()
           .flatMap(CppFunction::entry)
-          .ifPresent(entry -> added.append(writer.apply(function, entry)));
+          .ifPresent(entry -> added.append(EntryText.of(function, entry, calls, forMutants)));
     }
     added.append("\n").append(CppRuntime.streamChecks());
     return new String(
@@ -320,7 +326,11 @@ public final class CppSource {
         DebugLog.log("%s does not compile: %s", place.group(2), errors.get(i));
         refused.add(place.group(2));
       } else {
-        dropped |= units.dropEntry(place.group(2), place.group(3), errors.get(i));
+        for (SharedFunctions.Place use :
+            shared.blamedFor(new SharedFunctions.Place(place.group(2), place.group(3)))) {
+          DebugLog.log("%s/%s does not compile: %s", use.entry(), use.call(), errors.get(i));
+          dropped |= units.dropEntry(use.entry(), use.call(), errors.get(i));
+        }
       }
     }
     return doubles.drop(refused) || dropped;

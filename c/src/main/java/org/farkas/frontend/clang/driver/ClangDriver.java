@@ -19,6 +19,7 @@ import org.farkas.base.FullDisk;
  */
 public final class ClangDriver {
   private static final long TIMEOUT_MILLIS = 120_000;
+  private static final int CPP_SLOWDOWN = 5;
   private static final long MAX_ERROR_BYTES = 1 << 20;
 
   /** SIGINT, SIGKILL, SIGTERM: somebody wanted it to end. */
@@ -52,7 +53,7 @@ public final class ClangDriver {
 
   /** A driver that reads every file as C++. */
   public ClangDriver forCpp() {
-    return new ClangDriver(clang, scratch, timeoutMillis, "c++");
+    return new ClangDriver(clang, scratch, CPP_SLOWDOWN * timeoutMillis, "c++");
   }
 
   /** The language, as {@code -x} names it. */

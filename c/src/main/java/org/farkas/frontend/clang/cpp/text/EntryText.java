@@ -4,9 +4,13 @@ import static org.farkas.frontend.clang.cpp.text.EntryExpressions.parameter;
 import static org.farkas.frontend.clang.cpp.text.EntryExpressions.pointer;
 import static org.farkas.frontend.clang.cpp.text.EntryExpressions.slot;
 import static org.farkas.frontend.clang.cpp.text.EntryExpressions.text;
+import static org.farkas.frontend.clang.cpp.text.EntryVariables.holder;
+import static org.farkas.frontend.clang.cpp.text.EntryVariables.pointerTo;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,51 +47,45 @@ public final class EntryText {
   private final CppEntry entry;
   private final boolean forMutants;
   private final CType.Record outcome;
-  private final StringBuilder out = new StringBuilder();
+  private final EntryLines lines;
 
-  /** The suffix of the last marker. */
-  private String current = "";
+  /** The current elements of rows; the loops of a history declare them. */
+  private final Set<String> elements = new HashSet<>();
 
-  private EntryText(FunctionInfo function, CppEntry entry, boolean forMutants) {
+  private EntryText(
+      FunctionInfo function, CppEntry entry, SharedFunctions shared, boolean forMutants) {
+    this.lines = new EntryLines(function, entry, shared);
     this.forMutants = forMutants;
     this.function = function;
     this.entry = entry;
     this.outcome = (CType.Record) function.type().result();
   }
 
-  public static String of(FunctionInfo function, CppEntry entry) {
-    return new EntryText(function, entry, false).write();
-  }
-
-  /** The entry also tells the set-up from the unit, and keeps the private members of objects. */
-  public static String forMutants(FunctionInfo function, CppEntry entry) {
-    return new EntryText(function, entry, true).write();
+  /**
+   * The entry, after the shared functions that no earlier entry has defined.
+   *
+   * @param forMutants whether it tells the set-up from the unit, and keeps the private members of
+   *     objects
+   */
+  public static String of(
+      FunctionInfo function, CppEntry entry, SharedFunctions shared, boolean forMutants) {
+    return new EntryText(function, entry, shared, forMutants).write();
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of Farkas
-  public void line(String format, Object... values) {
-    out.append(format.formatted(values)).append('\n');
-  }
-
-  private void mark(String suffix) {
-    current = suffix;
-    line("# 1 \"%s%s%s\"", MARKER, function.name(), suffix);
-  }
-
-  /** Writes something under a marker of its own. */
-  void marked(String suffix, Runnable writer) {
-    String outer = current;
-    mark(suffix);
-    writer.run();
-    mark(outer);
+  void line(String format, Object... values) {
+    lines.line(format, values);
   }
 
   private String write() {
-    mark("");
-    line("#ifndef FARKAS_ROWS\n#define FARKAS_ROWS\n%s\n#endif", CallHistory.DEFINITION);
+    lines.mark("");
     line("struct %s {", outcome.spelling());
-    outcome.fields().forEach(each -> out.append(declaration(each)));
+    for (CType.Field each : outcome.fields()) {
+      line(declaration(each));
+      lines.passes("__farkas_out." + each.name(), abi(each.type()) + " &");
+    }
     List<CType> types = function.type().parameters();
+    IntStream.range(0, types.size()).forEach(i -> pass(types.get(i), i));
     String head =
         "static %s %s(%s)"
             .formatted(
@@ -99,7 +97,7 @@ public final class EntryText {
     line(" };\n%s __asm__(\"%s\");\n__attribute__((used)) %s {", head, function.name(), head);
     line("%s __farkas_out = {}; __farkas_cxx_start();", outcome.spelling());
     line("#ifdef __cpp_exceptions\ntry\n#endif\n{");
-    entry.unit().inOrder().forEach(each -> declare(each, ""));
+    entry.unit().inOrder().forEach(each -> new EntryVariables(entry, lines).declare(each, ""));
     phase(MutantSwitch.SET_UP);
     buildArguments(entry.unit());
     unit();
@@ -109,69 +107,21 @@ public final class EntryText {
       line("catch (%s const &) { __farkas_out.thrown = %d; }", type, number++);
     }
     line("catch (...) { __farkas_out.thrown = %d; }\n#endif\nreturn __farkas_out; }", number);
-    return out.toString();
+    return lines.finish();
+  }
+
+  private void pass(CType type, int index) {
+    lines.passes(nameOf(type, index), abi(type) + (type instanceof CType.Record ? " &" : ""));
+    CallHistory.elements(type)
+        .ifPresent(
+            row -> {
+              lines.passes(parameter(index), abi(row.element()));
+              elements.add(parameter(index));
+            });
   }
 
   private static String nameOf(CType type, int index) {
     return CallHistory.elements(type).isPresent() ? HistoryText.row(index) : parameter(index);
-  }
-
-  /**
-   * Declares the objects of an argument, each after those that it needs.
-   *
-   * @param call the marker's suffix for the call that an error would cost
-   */
-  private void declare(CppArgument argument, String call) {
-    argument.parts().forEach(each -> declare(each, call));
-    if (argument instanceof Instance object) {
-      for (Recipe recipe : object.recipes()) {
-        Step construction = recipe.construction();
-        declare(
-            construction, construction.choices().size() > 1 ? Optional.empty() : Optional.of(call));
-        recipe.preparation().forEach(step -> declare(step, Optional.empty()));
-      }
-      mark(call);
-      declare(object);
-      mark("");
-    }
-  }
-
-  /** The same for a step, whose calls can be omitted singly unless they belong to an outer one. */
-  private void declare(Step step, Optional<String> outer) {
-    for (CppCall each : step.choices()) {
-      if (!entry.omitted().contains(each.id())) {
-        each.inOrder().forEach(argument -> declare(argument, outer.orElse("/" + each.id())));
-      }
-    }
-  }
-
-  private void declare(Instance object) {
-    line("__typeof__(%s) *%s = nullptr;", object.type(), pointer(object.id()));
-    if (!object.passing().owner().isEmpty()) {
-      line("%s __farkas_owner%d;", object.passing().owner(), object.id());
-      return;
-    }
-    for (Recipe each : object.recipes()) {
-      List<CppCall> calls = each.construction().choices();
-      if (calls.stream().anyMatch(call -> call.form().yields() == CppCall.Yield.OBJECT)) {
-        room(each.type(), slot(object, each));
-      }
-      for (CppCall call : calls) {
-        if (call.form().yields() == CppCall.Yield.OWNER && !entry.omitted().contains(call.id())) {
-          marked(
-              calls.size() > 1 ? "/" + call.id() : current,
-              () -> room("decltype(%s)".formatted(text(call)), holder(call)));
-        }
-      }
-    }
-  }
-
-  private void room(String type, String name) {
-    line("__farkas_room<%1$s> %2$s; __farkas_guard<%1$s> __farkas_guard_%2$s = {};", type, name);
-  }
-
-  private static String holder(CppCall call) {
-    return "owner_" + call.id();
   }
 
   private void unit() {
@@ -218,14 +168,17 @@ public final class EntryText {
     }
   }
 
+  private CType typeOf(CppEntry.View view) {
+    return outcome.fields().stream()
+        .filter(each -> each.name().equals(view.member()))
+        .findFirst()
+        .orElseThrow()
+        .type();
+  }
+
   void keep(List<CppEntry.View> views, String value) {
     for (CppEntry.View view : views) {
-      CType type =
-          outcome.fields().stream()
-              .filter(each -> each.name().equals(view.member()))
-              .findFirst()
-              .orElseThrow()
-              .type();
+      CType type = typeOf(view);
       if (!view.guard().isEmpty()) {
         line("if (__farkas_out.%s > %d)", view.guard(), view.index());
       }
@@ -269,7 +222,19 @@ public final class EntryText {
 
   private void recipe(Instance object, Recipe recipe) {
     String self = "__farkas_self" + object.id();
-    line("__typeof__(%s) *%s;", recipe.type(), self);
+    if (object.instances().anyMatch(EntryVariables::hasHolder)) {
+      recipe(object, recipe, self);
+    } else {
+      lines.statements(
+          recipe.construction().choices().getFirst().id(),
+          name -> name.equals(self) || elements.contains(name),
+          () -> recipe(object, recipe, self));
+    }
+  }
+
+  private void recipe(Instance object, Recipe recipe, String self) {
+    lines.passes(self, pointerTo(recipe.type()));
+    line("%s%s;", pointerTo(recipe.type()), self);
     choose(recipe.construction(), true, this::buildArguments);
     recipe.preparation().stream()
         .filter(step -> step.choices().stream().anyMatch(EntryText::needsStatements))
@@ -289,17 +254,23 @@ public final class EntryText {
 
   private Optional<HistoryText> history(Step step) {
     return CallHistory.of(step, function.type().parameters()::get)
-        .map(history -> new HistoryText(this, entry, history));
+        .map(history -> new HistoryText(this, lines, entry, history));
   }
 
   private void prepare(CppCall call) {
-    line("__farkas_out.step = %d;", call.id());
+    line("__farkas_out.step = %s;", lines.id(call.id()));
     CppEntry.View result = entry.earlier().get(call.id());
     if (result == null) {
-      line("%s;", text(call));
+      line("%s;", preparation(call));
     } else {
-      keep(List.of(result), text(call));
+      keep(List.of(result), preparation(call));
     }
+  }
+
+  /** The expression for a call that prepares an object. It has a value if tests compare one. */
+  String preparation(CppCall call) {
+    CppEntry.View result = entry.earlier().get(call.id());
+    return lines.expression(call, result == null ? "void" : abi(typeOf(result)), text(call));
   }
 
   static boolean needsStatements(CppCall call) {
@@ -312,27 +283,38 @@ public final class EntryText {
   }
 
   private void construct(Instance object, Recipe recipe, CppCall call, String self) {
-    line("__farkas_out.step = %d;", call.id());
+    line("__farkas_out.step = %s;", lines.id(call.id()));
     String created = recipe.type() + call.initialiser(EntryExpressions.values(call));
     CppCall.Yield yields = call.form().yields();
     boolean owned = !object.passing().owner().isEmpty();
     if (owned && yields != CppCall.Yield.OWNER) {
-      line("__farkas_owner%d.reset(%s = new %s);", object.id(), self, created);
+      line(
+          "__farkas_owner%d.reset(%s = %s);",
+          object.id(), self, lines.expression(call, pointerTo(recipe.type()), "new " + created));
       return;
     }
-    String placed = "(__farkas_guard_%1$s.built = ::new ((void *)&%1$s) %2$s)";
+    String guarded = "(__farkas_guard_%s.built = %s)";
+    String placed = "::new ((void *)&%s) %s";
+    String slot = slot(object, recipe);
     line(
         "%s = %s;",
         self,
         switch (yields) {
-          case OBJECT -> placed.formatted(slot(object, recipe), created);
+          case OBJECT ->
+              guarded.formatted(
+                  slot,
+                  lines.expression(
+                      call, pointerTo(recipe.type()), placed.formatted(slot, created)));
           case REFERENCE -> "__builtin_addressof(%s)".formatted(text(call));
           case POINTER -> text(call);
           case OWNER ->
               owned
                   ? "static_cast<%s *>((__farkas_owner%d = %s).get())"
                       .formatted(recipe.type(), object.id(), text(call))
-                  : placed.formatted(holder(call), "auto(%s)".formatted(text(call))) + "->get()";
+                  : guarded.formatted(
+                          holder(call),
+                          placed.formatted(holder(call), "auto(%s)".formatted(text(call))))
+                      + "->get()";
         });
     if (yields == CppCall.Yield.POINTER || yields == CppCall.Yield.OWNER) {
       bound("!" + self, "an object from a call that returns null", "nullptr");
@@ -354,8 +336,8 @@ public final class EntryText {
               : required && i == 0 ? "default:" : "case %d:".formatted(i + 1);
       line(step.selector() < 0 ? "{" : label + " {");
       if (!entry.omitted().contains(call.id())) {
-        marked(
-            required && step.choices().size() == 1 ? current : "/" + call.id(),
+        lines.marked(
+            required && step.choices().size() == 1 ? lines.current() : Integer.toString(call.id()),
             () -> writer.accept(call));
       } else if (required) {
         bound("true", "a constructor that tests cannot call", "nullptr");
@@ -370,14 +352,10 @@ public final class EntryText {
    * targets, so a limit on the inputs is never taken for a proof. It has the line of the unit.
    */
   void bound(String condition, String reason, String object) {
-    line("# %d %s", function.where().line(), quoted(function.where().file()));
-    line(
-        "if (%s) FARKAS_BOUND(__farkas_bound_%s, %s, (%s))",
-        condition,
-        new ContentHash().add(reason).toString().substring(0, 16),
-        quoted(reason),
-        object);
-    mark(current);
+    String name = new ContentHash().add(reason).toString().substring(0, 16);
+    lines.atUnit(
+        "if (%s) FARKAS_BOUND(__farkas_bound_%s, %s, (%s))"
+            .formatted(condition, name, quoted(reason), object));
   }
 
   public static String quoted(String text) {

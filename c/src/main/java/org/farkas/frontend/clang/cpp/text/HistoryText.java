@@ -16,11 +16,13 @@ final class HistoryText {
   private static final String TIMES = "__farkas_times";
 
   private final EntryText text;
+  private final EntryLines lines;
   private final CppEntry entry;
   private final CallHistory history;
 
-  HistoryText(EntryText text, CppEntry entry, CallHistory history) {
+  HistoryText(EntryText text, EntryLines lines, CppEntry entry, CallHistory history) {
     this.text = text;
+    this.lines = lines;
     this.entry = entry;
     this.history = history;
   }
@@ -76,12 +78,12 @@ final class HistoryText {
         .counter(call)
         .map(EntryExpressions::parameter)
         .ifPresent(it -> text.line("if (__farkas_given < 0 && %s > 1) %s = %s;", TIMES, it, ROUND));
-    text.line("__farkas_out.step = %d | __farkas_place;", call.id());
+    text.line("__farkas_out.step = (%s) | __farkas_place;", lines.id(call.id()));
     CppEntry.View result = entry.earlier().get(call.id());
     if (result == null) {
-      text.line("%s;", EntryExpressions.text(call));
+      text.line("%s;", text.preparation(call));
     } else { // tests check the last call that is not repeated
-      text.line("auto __farkas_value = %s;", EntryExpressions.text(call));
+      text.line("auto __farkas_value = %s;", text.preparation(call));
       text.line("if (%s == 1)", CallHistory.isSingleUse(call) ? "1" : TIMES);
       text.keep(List.of(result), "__farkas_value");
     }
@@ -111,7 +113,7 @@ final class HistoryText {
       CppCall call = choices.get(i);
       if (wanted.test(call) && !entry.omitted().contains(call.id())) {
         text.line("case %d: {", i + 1);
-        text.marked("/" + call.id(), () -> writer.accept(call));
+        lines.marked(Integer.toString(call.id()), () -> writer.accept(call));
         text.line("} break;");
       }
     }
