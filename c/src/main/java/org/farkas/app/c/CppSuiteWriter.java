@@ -67,7 +67,7 @@ final class CppSuiteWriter implements SuiteWriter {
   }
 
   private Observation observe(InputVector inputs) {
-    return engine.machine().observe(inputs, MAX_OBSERVED_INSTRUCTIONS);
+    return engine.observe(inputs, MAX_OBSERVED_INSTRUCTIONS);
   }
 
   @Override

@@ -11,12 +11,7 @@
 #define FARKAS_REAL(function) { __builtin_trap(); }
 #endif
 
-/* Room for an object that only some paths build, and what destroys that object. */
-template <class T> union __farkas_room {
-  T value;
-  __farkas_room() noexcept {}
-  ~__farkas_room() {}
-};
+/* Destroys an object that only some paths build. */
 template <class T> struct __farkas_guard {
   T *built;
   ~__farkas_guard() {
