@@ -84,9 +84,14 @@ public record CppEntry(
    *
    * @param reference the {@code &} or {@code &&} of its result's type; or empty
    * @param written the names of the data members that it may change
+   * @param callees the simple names of the functions that it may call, also through others
    */
   public record Effects(
-      boolean returnsValue, String reference, Set<String> written, Observers observers) {}
+      boolean returnsValue,
+      String reference,
+      Set<String> written,
+      Set<String> callees,
+      Observers observers) {}
 
   /**
    * What the tests of a file can look at. A recording run of the suite finds the values.

@@ -100,6 +100,11 @@ public record CppStub(
     return signature.replaceFirst("\\(.*", "");
   }
 
+  /** That name without its scopes. */
+  public String simpleName() {
+    return qualifiedName().replaceFirst(".*::", "");
+  }
+
   /** Whether it returns nothing, and is neither a constructor nor a destructor. */
   public boolean procedure() {
     return head.matches("(?s).*inline void [^*].*") && !ending.contains("farkas_exit");
@@ -119,6 +124,11 @@ public record CppStub(
     return symbol.startsWith(PREFIX)
         && DEBUGGING.matcher(symbol).find()
         && !DEBUGGING.matcher(unit).find();
+  }
+
+  /** Whether a stub of C only says what another one does: {@link #BEYOND} or {@link #throwing}. */
+  public static boolean makesChoice(String symbol) {
+    return symbol.equals(BEYOND) || symbol.endsWith(".throws");
   }
 
   public String symbol() {

@@ -2,7 +2,9 @@ package org.farkas.source;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,21 +17,26 @@ import java.util.regex.Pattern;
  * @param all all identifiers
  * @param macros those that are defined as macros somewhere
  * @param undefined those that are no macros behind some place, whatever stands before the files
+ * @param enumerations by its simple name, whether some enumeration is an {@code enum class}
  */
-public record SourceWords(Set<String> all, Set<String> macros, Set<String> undefined) {
-  public static final SourceWords NONE = new SourceWords(Set.of(), Set.of(), Set.of());
+public record SourceWords(
+    Set<String> all, Set<String> macros, Set<String> undefined, Map<String, Boolean> enumerations) {
+  public static final SourceWords NONE = new SourceWords(Set.of(), Set.of(), Set.of(), Map.of());
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z_$][\\w$]*");
   private static final Pattern DEFINE =
       Pattern.compile("^[ \\t]*#[ \\t]*define[ \\t]+([A-Za-z_$][\\w$]*)", Pattern.MULTILINE);
   private static final Pattern UNDEFINE =
       Pattern.compile("^[ \\t]*#[ \\t]*undef[ \\t]+([A-Za-z_$][\\w$]*)", Pattern.MULTILINE);
+  private static final Pattern ENUM =
+      Pattern.compile("\\benum\\s+(?:(class|struct)\\s+(?:\\w+\\s+)?)?(\\w+)\\s*[:{]");
   private static final Pattern DEFINING_FLAG = Pattern.compile("-D\\s*([A-Za-z_$][\\w$]*).*");
 
   public SourceWords {
     all = Collections.unmodifiableSet(all);
     macros = Collections.unmodifiableSet(macros);
     undefined = Collections.unmodifiableSet(undefined);
+    enumerations = Collections.unmodifiableMap(enumerations);
   }
 
   /**
@@ -41,7 +48,11 @@ public record SourceWords(Set<String> all, Set<String> macros, Set<String> undef
     Set<String> all = new HashSet<>();
     Set<String> macros = new HashSet<>();
     Set<String> undefined = new HashSet<>();
+    Map<String, Boolean> enumerations = new HashMap<>();
     for (String text : texts) {
+      ENUM.matcher(text)
+          .results()
+          .forEach(it -> enumerations.merge(it.group(2), it.group(1) != null, Boolean::logicalOr));
       for (Matcher word = WORD.matcher(text); word.find(); ) {
         all.add(word.group());
       }
@@ -61,6 +72,7 @@ public record SourceWords(Set<String> all, Set<String> macros, Set<String> undef
       defining = flag.equals("-D");
     }
     all.addAll(macros);
-    return new SourceWords(all, macros, undefined);
+
+    return new SourceWords(all, macros, undefined, enumerations);
   }
 }

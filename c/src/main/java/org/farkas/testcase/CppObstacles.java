@@ -14,7 +14,8 @@ public final class CppObstacles {
       return Optional.of("the function does not return");
     }
     if (run.undefinedOperations() > 0) {
-      return Optional.of("it has undefined behaviour that UBSan reports");
+      return run.undefinedBehaviour()
+          .map("it has undefined behaviour that UBSan reports: "::concat);
     }
     return inputs.failingAllocations().isEmpty()
         ? Optional.empty()

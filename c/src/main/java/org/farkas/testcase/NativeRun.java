@@ -16,6 +16,7 @@ import org.farkas.trace.Trace;
  * @param stubCalls number of calls per stub
  * @param undefinedOperations how often a check of UBSan failed, for undefined behaviour that the
  *     machine does not detect
+ * @param firstUndefined the kind of the first of them, as the harness numbers it
  */
 public record NativeRun(
     RunEnd end,
@@ -25,7 +26,20 @@ public record NativeRun(
     SortedMap<String, ObjectValue> variables,
     SortedMap<String, Integer> stubCalls,
     long nanos,
-    int undefinedOperations) {
+    int undefinedOperations,
+    int firstUndefined) {
+
+  private static final List<String> UNDEFINED =
+      List.of(
+          "a shift is out of range",
+          "an index is outside its array",
+          "it uses a null or misaligned pointer",
+          "pointer arithmetic overflows, or starts at a null pointer",
+          "the length of an array is not positive",
+          "a bool or enumeration has an invalid value",
+          "a library function gets a null pointer",
+          "an integer operation overflows");
+
   /** A run in which no check of UBSan failed. */
   public NativeRun(
       RunEnd end,
@@ -35,6 +49,12 @@ public record NativeRun(
       SortedMap<String, ObjectValue> variables,
       SortedMap<String, Integer> stubCalls,
       long nanos) {
-    this(end, trace, returned, after, variables, stubCalls, nanos, 0);
+    this(end, trace, returned, after, variables, stubCalls, nanos, 0, 0);
+  }
+
+  /** What the first check of UBSan that failed says. The unit may have overwritten its number. */
+  public Optional<String> undefinedBehaviour() {
+    return Optional.of(UNDEFINED.get(Math.floorMod(firstUndefined, UNDEFINED.size())))
+        .filter(_ -> undefinedOperations > 0);
   }
 }

@@ -230,7 +230,8 @@ class CppAssertionsTest extends CppFixture {
 
     assertThat(suite("Motor_run"))
         .contains("driver.gain = ", "object.limit = 77;", "Loop_clear_stub.calls(), 1u")
-        .doesNotContain("driver.spare", "object.loop = ", "debugPrint_stub");
+        .doesNotContain("driver.spare", "object.loop = ")
+        .doesNotContainPattern("EXPECT.*debugPrint_stub");
     assertThat(words()).doesNotContain("left out");
   }
 
@@ -255,7 +256,7 @@ class CppAssertionsTest extends CppFixture {
     generated(TILL, "--function", "Till::add", "--assert-calls", "all");
 
     assertThat(suite("Till_add"))
-        .contains("FakeBus_read_stub.calls(), ", "0, \"start\", Mode::Off, 0, 0);");
+        .contains("EXPECT_CALLS(FakeBus_read_stub, {18}, {18});", "{\"start\", Mode::Off, 0, 0}");
   }
 
   @Test
@@ -286,7 +287,7 @@ class CppAssertionsTest extends CppFixture {
             "std::free(out);")
         .containsOnlyOnce("farkas_ignore_leaks farkas_leaks;")
         .containsPattern("This test asserts nothing.*\n.*lose");
-    assertThat(words()).contains("in pick: its test is left out: it has undefined behaviour");
+    assertThat(words()).contains("an index is outside its array");
     assertThat(passes(suite, text, SANITIZERS)).as(output).isTrue();
   }
 

@@ -67,8 +67,8 @@ class CppHiddenStateTest extends CppFixture {
 
     assertThat(left).noneMatch(each -> each.matches("(count_ > 10|mode_|x > count_).*"));
     assertThat(tests())
-        .containsPattern("// Private access.*\\n.*test_Heater_hot_returns_1")
-        .doesNotContainPattern("// Private access.*\\n.*test_Heater_hot_returns_0")
+        .containsPattern("// Private access.*\\n.*Heater_hot(_|, )returns_1")
+        .doesNotContainPattern("// Private access.*\\n.*Heater_hot(_|, )returns_0")
         .contains("set_private_Heater_mode(object, 1");
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
   }

@@ -87,10 +87,10 @@ class CppInputsTest extends CppFixture {
             "struct FakeSensor final : Sensor",
             "  limit.set(40);",
             "Heater object(sensor, limit);",
-            "(FakeSensor_read_current, {41",
-            "hal_read_stub.writes(0, 1, ",
-            "EXPECT_ARGUMENTS(hal_read_stub, 0, 7, ",
+            "hal_read_stub.writes",
+            "EXPECT_CALLED_ONCE(hal_read_stub, 7, ",
             " hal_mode = 3;")
+        .containsPattern("FakeSensor_read_stub.returns\\(\\{?41")
         .doesNotContain("gtest", "unresolved-symbols");
   }
 

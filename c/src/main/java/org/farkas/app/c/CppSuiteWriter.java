@@ -3,8 +3,10 @@ package org.farkas.app.c;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.delivery.SuiteOrder;
@@ -53,9 +55,10 @@ final class CppSuiteWriter implements SuiteWriter {
   }
 
   private CppDelivery delivery(SuiteOrder order, GenerateOptions options) {
-    boolean stateful =
+    Set<String> stateful =
         order.functions().stream()
-            .anyMatch(each -> !engine.unit(each, options.shapes()).variables().isEmpty());
+            .filter(each -> !engine.unit(each, options.shapes()).variables().isEmpty())
+            .collect(Collectors.toSet());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
     CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.assertsAllCalls());
     return new CppDelivery(

@@ -16,6 +16,8 @@ import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
+import org.farkas.emit.cpp.StubVariables;
+import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.EmissionTest;
@@ -33,6 +35,7 @@ import org.farkas.replay.trial.CppTrial;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
+import org.farkas.source.SourceWords;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
@@ -42,10 +45,12 @@ import org.jspecify.annotations.NullMarked;
 public final class CppDelivery {
   private final Program program;
   private final SuiteOrder order;
-  private final boolean stateful;
+  private final Set<String> stateful;
   private final Optional<SuiteFormat> format;
   private final CppDoubles doubles;
+  private final StubVariables variables;
   private final Set<String> sourceMacros;
+  private final Map<String, Boolean> enumerations;
   private final CppTrial trial;
   private final TestStates tests;
   private final CppRecordings recordings;
@@ -67,10 +72,10 @@ public final class CppDelivery {
    * What kind of suite is wanted.
    *
    * @param format empty for GoogleTest if that works here, else plain C++
-   * @param stateful whether the functions use variables that outlive a test
+   * @param stateful the functions that use variables which outlive a test
    * @param allCalls whether tests count every call of every stub
    */
-  public record Form(Optional<SuiteFormat> format, boolean stateful, boolean allCalls) {}
+  public record Form(Optional<SuiteFormat> format, Set<String> stateful, boolean allCalls) {}
 
   /**
    * Prepares the delivery of one suite.
@@ -88,7 +93,10 @@ public final class CppDelivery {
     this.stateful = form.stateful();
     this.format = form.format();
     this.doubles = UsedDoubles.of(program.doubles(), program.module());
-    this.sourceMacros = program.words().macros();
+    SourceWords words = program.words();
+    this.variables = new StubVariables(doubles.stubs(), words.all());
+    this.sourceMacros = words.macros();
+    this.enumerations = words.enumerations();
     List<String> flags =
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
     flags.addAll(BuildSettings.SEMANTICS_FLAGS);
@@ -96,7 +104,7 @@ public final class CppDelivery {
         new CppTrial(program.clangExecutable(), order.folder(), flags, others(flags), builds);
     this.recordings = new CppRecordings(trial);
     this.allCalls = form.allCalls();
-    Set<String> undefined = program.words().undefined();
+    Set<String> undefined = words.undefined();
     this.constants =
         program
             .source()
@@ -349,13 +357,19 @@ public final class CppDelivery {
             trial.others().stream().map(CppTrial.Other::arguments).toList(),
             gccRefusal),
         doubles,
+        variables,
         new Workarounds(omitted, hidden),
         tests.among(chosen).stream().map(this::body).toList());
   }
 
   private CppTestBody body(EmissionTest test) {
     CppTestBody.Context context =
-        new CppTestBody.Context(program.source(), doubles.stubs(), constants, allCalls);
+        new CppTestBody.Context(
+            program.source(),
+            doubles.stubs(),
+            variables,
+            new CppValues(constants, enumerations),
+            allCalls);
     return new CppTestBody(test, context, recordings.of(test));
   }
 

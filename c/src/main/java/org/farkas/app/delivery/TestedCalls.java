@@ -23,7 +23,9 @@ import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.InputSpellings;
 import org.farkas.search.Candidate;
+import org.farkas.search.shrink.EntryParameters;
 import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
@@ -33,7 +35,6 @@ import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.ValueSlot;
-import org.farkas.strategy.strengthen.EntryChoices;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
@@ -124,7 +125,11 @@ public final class TestedCalls {
     int thrown = (int) returned.bits(field.offsetBits(), bitsOf(field.type()));
     if (thrown > 0) {
       List<String> types = entry.exceptions();
-      return Optional.of(thrown > types.size() ? "throws" : "throws " + types.get(thrown - 1));
+      CType.Field step = member(CppEntry.STEP);
+      long last = returned.bits(step.offsetBits(), CallHistory.POSITION_SHIFT);
+      boolean own = last == entry.unit().id() || entry.unit().form() == CppCall.Form.VALUE;
+      String verb = own ? "throws" : "set-up throws";
+      return Optional.of(thrown > types.size() ? verb : verb + " " + types.get(thrown - 1));
     }
     ValueSlot slot = ValueSlot.result(unit.qualifiedName());
     return entry.result().stream()
@@ -190,7 +195,9 @@ public final class TestedCalls {
         if (after.sizeBytes() == before.sizeBytes()
             && cell.get(before) != cell.get(after)
             && !skipped.ofObject(object.id()).touches(cell.bitOffset() / Byte.SIZE, 1)) {
-          String name = label(cell.path()).replaceAll("\\[\\d+]|\\{\\d+}|.*(\\.|->)|\\*", "");
+          String name =
+              label(cell.path())
+                  .replaceAll("\\[\\d+]|\\{\\d+}|.*(\\.|->)|\\*|\\w*_(new|call)\\d_", "");
           Optional<String> value =
               spelled(cell, after, object)
                   .filter(text -> text.matches("-?[A-Za-z].*") && !cell.path().endsWith("]"));
@@ -223,6 +230,7 @@ public final class TestedCalls {
     }
     if (entry.effects().returnsValue()) {
       return firstNumber(entry.result(), returned, "returns %s %s")
+          .or(() -> pointer(entry.result(), returned))
           .or(() -> Optional.of("returns a result"));
     }
     Set<String> written =
@@ -235,8 +243,17 @@ public final class TestedCalls {
             .filter(view -> written.contains(stem(view.pattern())))
             .toList();
     return firstNumber(views, returned, "leaves %s at %s")
-        .or(this::stubCalled)
-        .or(() -> lastPreparation(entry));
+        .or(() -> stubCalled(entry))
+        .or(() -> lastPreparation(entry))
+        .or(() -> changedArgument(entry, returned));
+  }
+
+  private Optional<String> pointer(List<CppEntry.View> views, ObjectValue returned) {
+    return views.stream()
+        .filter(view -> view.pattern().equals("(@ != nullptr)"))
+        .findFirst()
+        .map(view -> returned.bits(member(view.member()).offsetBits(), 1))
+        .map(set -> set == 0 ? "returns NULL" : "returns pointer");
   }
 
   /** What a member and its getter have in common: {@code count} for {@code m_count}. */
@@ -262,14 +279,34 @@ public final class TestedCalls {
     return Optional.empty();
   }
 
-  private Optional<String> stubCalled() {
+  /** What a function leaves in an argument of a class type, such as the size of a vector. */
+  private Optional<String> changedArgument(CppEntry entry, ObjectValue returned) {
+    return entry.unit().arguments().stream()
+        .flatMap(each -> each instanceof CppArgument.Instance it ? Stream.of(it) : Stream.empty())
+        .flatMap(
+            it -> firstNumber(it.views(), returned, "leaves " + it.name() + " %s at %s").stream())
+        .findFirst();
+  }
+
+  /** The run also counts the calls of the set-up. Commands say more than queries. */
+  private Optional<String> stubCalled(CppEntry entry) {
     return test.run().stubCalls().entrySet().stream()
         .filter(calls -> calls.getValue() > 0 && calls.getKey().startsWith(CppStub.PREFIX))
-        .map(calls -> calls.getKey().substring(CppStub.PREFIX.length()))
-        .filter(name -> name.matches("\\w+") && !name.contains("destroy_"))
-        .filter(name -> !name.matches("(.*_)?(\\w+)_\\2(_\\d+)?") && !CppStub.BEYOND.endsWith(name))
+        .flatMap(calls -> source.function(calls.getKey()).stream())
+        .filter(stub -> !stub.name().matches(".*destroy_.*|(.*[._])?(\\w+)_\\2(_\\d+)?"))
+        .filter(stub -> !CppStub.isDebugOutput(stub.name(), unit.name()))
+        .sorted(Comparator.comparing(stub -> !(stub.type().result() instanceof CType.Void)))
+        .flatMap(stub -> callee(entry, stub.name()).stream())
         .findFirst()
         .map(name -> "calls " + name);
+  }
+
+  /** The name by which the unit calls a stub, if it may do so. */
+  private static Optional<String> callee(CppEntry entry, String symbol) {
+    return entry.effects().callees().stream()
+        .filter(name -> name.matches("_*[A-Za-z]\\w*"))
+        .filter(name -> symbol.matches(".*[._]%s(_\\d+)?".formatted(name.replaceFirst("^_+", ""))))
+        .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
   }
 
   private Optional<String> lastPreparation(CppEntry entry) {
@@ -331,7 +368,7 @@ public final class TestedCalls {
         .boxed()
         .filter(Predicate.not(PreparedInputs.unused(test.inputs())::contains))
         .map(test.inputs()::object)
-        .filter(new EntryChoices(source, test.inputs())::isArgument)
+        .filter(new EntryParameters(source, test.inputs())::isArgument)
         .filter(object -> object.sizeBytes() <= MAX_OBJECT_BYTES && !object.holdsInput());
   }
 

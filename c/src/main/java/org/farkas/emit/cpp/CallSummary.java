@@ -1,5 +1,6 @@
 package org.farkas.emit.cpp;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,7 +31,7 @@ public final class CallSummary {
     }
     CppCall unit = function.entry().get().unit();
     CppObjects objects =
-        new CppObjects(inputs, source, new CppValues(source.constants()), Set.of());
+        new CppObjects(inputs, source, new CppValues(source.constants(), Map.of()), Set.of());
     CppCalls calls = new CppCalls(function, objects, 0, 0, (_, text) -> text + ";");
     calls.buildArguments(unit);
     String last = unit.form() == CppCall.Form.VALUE ? "" : " " + calls.text(unit) + ";";

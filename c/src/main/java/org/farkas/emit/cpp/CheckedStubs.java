@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.farkas.emit.cpp.values.CppRecording;
+import org.farkas.emit.cpp.values.CppValues;
+import org.farkas.source.CppEntry;
 import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +20,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param all whether every stub is a command
  * @param unit the name of the entry
- * @param discarded the names of the functions whose result some call ignores
  */
 @NullMarked
 record CheckedStubs(
@@ -26,19 +28,30 @@ record CheckedStubs(
     Function<CppStub, StubChecks> checks,
     boolean all,
     String unit,
-    Set<String> discarded) {
+    CppEntry.Effects effects) {
   private static final int MOST_ABSENT = 3;
+
+  /** The functions of the standard library that pass their arguments to a constructor. */
+  private static final Pattern BUILDERS = Pattern.compile("make_\\w+|(try_)?emplace\\w*");
 
   private boolean isCommand(CppStub stub) {
     return all
         || stub.procedure()
         || plans.writes(stub)
-        || (!stub.isSpecialMember()
-            && discarded.contains(stub.qualifiedName().replaceFirst(".*::", "")));
+        || (!stub.isSpecialMember() && effects.observers().discarded().contains(stub.simpleName()));
   }
 
   private boolean isChecked(CppStub stub) {
-    return all || !stub.procedure() || !CppStub.isDebugOutput(stub.symbol(), unit);
+    return all
+        || (stub.procedure() ? !CppStub.isDebugOutput(stub.symbol(), unit) : !isIndirect(stub));
+  }
+
+  /** Whether it is a constructor that only other stubs, or default initialisers, call. */
+  private boolean isIndirect(CppStub stub) {
+    return stub.isSpecialMember()
+        && !plans.writes(stub)
+        && effects.callees().stream()
+            .noneMatch(it -> it.equals(stub.simpleName()) || BUILDERS.matcher(it).matches());
   }
 
   /** Whether a test that checks it checks the number of its calls. */
@@ -59,7 +72,7 @@ record CheckedStubs(
   }
 
   /**
-   * The checks of each stub that has some.
+   * The checks of each stub that has some; an empty list for one that must not be called.
    *
    * @param watched has the commands that other tests of the function call
    * @param onlyRun whether all calls are the unit's, so that the run's counts do without a
@@ -82,10 +95,25 @@ record CheckedStubs(
         absent.add(stub);
       }
     }
-    absent.stream()
-        .limit(MOST_ABSENT)
-        .forEach(it -> lines.put(it, checks.apply(it).ofCommand(CppRecording.NONE, 0)));
-    lines.values().removeIf(List::isEmpty);
+    absent.stream().limit(MOST_ABSENT).forEach(it -> lines.put(it, List.of()));
+    lines.entrySet().removeIf(it -> it.getValue().isEmpty() && !absent.contains(it.getKey()));
+    return lines;
+  }
+
+  /** The statements of some checks. The stubs that must not be called share one. */
+  List<String> statements(Map<CppStub, List<String>> byStub) {
+    List<String> lines = new ArrayList<>();
+    List<String> absent = new ArrayList<>();
+    byStub.forEach(
+        (stub, own) -> {
+          lines.addAll(own);
+          if (own.isEmpty()) {
+            absent.add(plans.name(stub));
+          }
+        });
+    if (!absent.isEmpty()) {
+      lines.add(CppValues.wrapped("EXPECT_NOT_CALLED(", absent, ");"));
+    }
     return lines;
   }
 

@@ -21,13 +21,17 @@ import org.jspecify.annotations.NullMarked;
 final class CppPlans {
   private static final int SHORT_BODY = 60;
 
+  /** A structure of zeros. */
+  static final String EMPTY = "{}";
+
   private final EmissionTest test;
   private final CppObjects objects;
-  private final Map<CppStub, String> names = new HashMap<>();
+  private final StubVariables variables;
   private final Map<CppStub, List<String>> results = new LinkedHashMap<>();
   private final Map<CppStub, List<String>> effects = new HashMap<>();
 
-  CppPlans(EmissionTest test, CppObjects objects, List<CppStub> stubs) {
+  CppPlans(EmissionTest test, CppObjects objects, List<CppStub> stubs, StubVariables variables) {
+    this.variables = variables;
     this.test = test;
     this.objects = objects;
     stubs.stream().filter(each -> made(each) > 0).forEach(this::add);
@@ -45,47 +49,40 @@ final class CppPlans {
 
   /** The variable with a stub's plan and its calls. */
   String name(CppStub stub) {
-    return names.computeIfAbsent(stub, _ -> objects.fresh(stub.name() + "_stub"));
-  }
-
-  /** Whether a stub does more than return zero. */
-  boolean isPlanned(CppStub stub) {
-    return !results.getOrDefault(stub, List.of()).isEmpty()
-        || !effects.getOrDefault(stub, List.of()).isEmpty();
+    return variables.of(stub);
   }
 
   boolean writes(CppStub stub) {
     return planned(stub.symbol()).stream().anyMatch(each -> !each.outputs().isEmpty());
   }
 
-  /** The statements that declare a stub's plan. They precede the test's objects. */
+  /** The statements with a stub's plan. They precede the test's objects. */
   List<String> plan(CppStub stub) {
     List<String> values = results.getOrDefault(stub, List.of());
-    String start = "farkas_stub<%s> %s(%s".formatted(resultType(stub), name(stub), current(stub));
+
     List<String> lines = new ArrayList<>();
-    lines.add(values.isEmpty() ? start + ");" : CppValues.wrapped(start + ", {", values, "});"));
+    if (values.size() == 1) {
+      lines.add("%s.returns(%s);".formatted(name(stub), values.getFirst()));
+    } else if (!values.isEmpty()) {
+      lines.add(CppValues.wrapped(name(stub) + ".returns({", values, "});"));
+    }
     lines.addAll(effects.getOrDefault(stub, List.of()));
     return lines;
   }
 
-  /** The variable through which a stub finds the plan of the running test. */
-  private static String current(CppStub stub) {
-    return stub.name() + "_current";
-  }
-
   /** The definition of a stub in a suite. */
-  static String definition(CppStub stub) {
+  static String definition(CppStub stub, String variable) {
     List<CppStub.Part> recorded = stub.recorded();
     String arguments =
         recorded.stream().map(CppStub.Part::expression).collect(Collectors.joining(", "));
-    String call = "farkas_call(%s, {%s})".formatted(current(stub), arguments);
+    String call = "farkas_call(%s, {%s})".formatted(variable, arguments);
     String unused =
         IntStream.range(0, stub.parameters())
             .filter(i -> recorded.stream().noneMatch(each -> each.position() == i))
             .mapToObj("(void)a%d; "::formatted)
             .collect(Collectors.joining());
-    return "farkas_stub<%s> *%s;\n%s {%s}\n"
-        .formatted(resultType(stub), current(stub), stub.head(), body(unused, stub, call));
+    return "farkas_stub<%s> %s;\n%s {%s}\n"
+        .formatted(resultType(stub), variable, stub.head(), body(unused, stub, call));
   }
 
   /** A body with several statements has a line for each. */
@@ -108,7 +105,7 @@ final class CppPlans {
   }
 
   private static String resultType(CppStub stub) {
-    return stub.resultType().equals("void") ? "farkas_nothing" : stub.resultType();
+    return stub.resultType().equals("void") ? "" : stub.resultType();
   }
 
   /** The calls of a stub of C that the test plans and makes. */
@@ -124,28 +121,61 @@ final class CppPlans {
     List<StubCall> calls = planned(stub.symbol());
     List<Integer> ids = calls.stream().flatMap(each -> each.result().stream()).toList();
     ids.forEach(id -> objects.passedAs(id, ValueSlot.result(stub.qualifiedName())));
-    List<String> values = ids.stream().map(objects::expression).toList();
-    results.put(
-        stub,
-        values.reversed().stream().dropWhile(it -> it.matches(CppValues.ZERO)).toList().reversed());
+    List<String> values = ids.stream().map(id -> result(stub, id)).toList();
+    results.put(stub, values.reversed().stream().dropWhile(CppPlans::isZero).toList().reversed());
     List<String> lines = new ArrayList<>();
     for (StubCall call : calls) {
-      call.outputs()
-          .forEach(
-              (parameter, id) ->
-                  lines.add(
-                      "%s.writes(%d, %d, %s);"
-                          .formatted(
-                              name,
-                              call.call(),
-                              stub.recordedIndex(parameter),
-                              objects.variable(id))));
+      call.outputs().forEach((parameter, id) -> lines.add(write(stub, call.call(), parameter, id)));
     }
     thrown(stub)
         .forEach(
             (call, exception) ->
                 lines.add("%s.throws(%d, [] { throw %s; });".formatted(name, call, exception)));
     effects.put(stub, lines);
+  }
+
+  static boolean isZero(String value) {
+    return value.equals(EMPTY) || value.matches(CppValues.ZERO);
+  }
+
+  /** The expression for what one call returns. */
+  String result(CppStub stub, int id) {
+    objects.suggestName(id, stem(stub) + "_result");
+    return objects.isEmptyStructure(id) ? EMPTY : objects.expression(id);
+  }
+
+  /** The expression for what one call writes through a parameter. */
+  String output(CppStub stub, int id) {
+    objects.suggestName(id, stem(stub) + "_output");
+    return isNumber(id) ? objects.expression(id) : objects.variable(id);
+  }
+
+  private String stem(CppStub stub) {
+    return name(stub).replaceFirst(CppObjects.STUB + "$", "");
+  }
+
+  private boolean isNumber(int id) {
+    return elements(id) == 1 && CppValues.isNumber(test.inputs().object(id).elementType());
+  }
+
+  /** The type of a number decides how many bytes are written. */
+  private String write(CppStub stub, int call, int parameter, int id) {
+    String value = output(stub, id);
+    String type =
+        isNumber(id) ? CppValues.declaration(test.inputs().object(id).elementType(), "") : "";
+    // A reference to a static member would need its definition.
+    String exact =
+        type.isEmpty() || value.startsWith("static_cast<")
+            ? value
+            : CppValues.exactly(type, value, true);
+    boolean deduced = !exact.startsWith("static_cast<") || value.contains("::");
+    return "%s.writes%s(%d, %d, %s);"
+        .formatted(
+            name(stub),
+            deduced ? "" : "<" + type + ">",
+            call,
+            stub.recordedIndex(parameter),
+            deduced ? exact : value);
   }
 
   /** The expressions that a stub throws, by the numbers of the calls. */

@@ -32,6 +32,9 @@ import org.jspecify.annotations.NullMarked;
 final class CppScenario {
   static final String END_OF_SET_UP = "farkas_end_set_up();";
 
+  /** Precedes the plans of stubs, and outlives the test's objects. */
+  static final String STUBS = "farkas_stubs farkas_plans;";
+
   final CppTestBody.Context context;
   final CppEntry entry;
   final CppObjects objects;
@@ -59,7 +62,7 @@ final class CppScenario {
     this.entry = unit.entry().orElseThrow();
     this.objects = objects;
     this.recording = recording;
-    CppValues values = new CppValues(context.constants());
+    CppValues values = context.values();
     CppEntry.Observers observers = entry.effects().observers();
     recorded =
         new RecordedChecks(recording, observers, values, ValueSlot.result(unit.qualifiedName()));
@@ -88,7 +91,7 @@ final class CppScenario {
         new ObjectChecks(
             built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
     changes = new InputChanges(test, objects);
-    plans = new CppPlans(test, objects, context.stubs());
+    plans = new CppPlans(test, objects, context.stubs(), context.variables());
     checkedStubs =
         new CheckedStubs(
             plans,
@@ -96,7 +99,7 @@ final class CppScenario {
             stub -> new StubChecks(stub, plans.name(stub), test, objects, values),
             context.allCalls(),
             function.name(),
-            observers.discarded());
+            entry.effects());
   }
 
   private String preparing(CppCall preparation, String text) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,12 +29,14 @@ import org.jspecify.annotations.NullMarked;
  * The test program of a C++ function or file. It includes the unchanged source.
  *
  * @param doubles what it must define in place of the program's other files
+ * @param variables those of its stubs
  */
 @NullMarked
 public record CppSuite(
     Subject subject,
     Build build,
     CppDoubles doubles,
+    StubVariables variables,
     Workarounds workarounds,
     List<CppTestBody> tests) {
   /** The macros of a suite that the source may define, too. */
@@ -69,12 +72,12 @@ public record CppSuite(
    *
    * @param unit an identifier, which names the file
    * @param title for readers
-   * @param stateful whether it uses variables that outlive a test
+   * @param stateful its functions that use variables which outlive a test
    * @param include the source, as seen from the suite's folder
    * @param macros those that the user's files define
    */
   public record Subject(
-      String unit, String title, boolean stateful, String include, Set<String> macros) {}
+      String unit, String title, Set<String> stateful, String include, Set<String> macros) {}
 
   /**
    * How the program is built.
@@ -101,7 +104,7 @@ public record CppSuite(
   public EmittedFile plain() {
     Map<String, String> parts = new HashMap<>();
     Bodies bodies =
-        bodies(test -> "static void %s() {".formatted(name(test)), "}", Map.of(), parts);
+        bodies(test -> "static void %s() {".formatted(name(test)), _ -> "}", Map.of(), parts);
     StringBuilder out =
         head("", WAIT, resource("plain.cpp") + helpersOf(bodies.text()), bodies.doubles(), parts);
     out.append(bodies.text()).append(startOfMain());
@@ -135,18 +138,22 @@ public record CppSuite(
    * @param mocks whether fakes are mocks of gMock where that is possible
    */
   public EmittedFile googleTest(boolean mocks) {
-    boolean alone = subject.stateful();
+    Predicate<CppTestBody> alone = test -> subject.stateful().contains(test.function().name());
     Map<String, String> parts = new HashMap<>();
     Bodies bodies =
         bodies(
             test ->
                 "TEST(%s, %s) {%s"
                     .formatted(
-                        test.function().name(), name(test), alone ? " farkas_alone([] {" : ""),
-            alone ? "}); }" : "}",
+                        test.function().name(),
+                        behaviour(test),
+                        alone.test(test) ? " farkas_alone([] {" : ""),
+            test -> alone.test(test) ? "}); }" : "}",
             mocks ? availableMocks() : Map.of(),
             parts);
-    String helpers = (alone ? resource("googletest.cpp") : "") + helpersOf(bodies.text());
+    String helpers =
+        (tests.stream().anyMatch(alone) ? resource("googletest.cpp") : "")
+            + helpersOf(bodies.text());
     boolean mocked = !bodies.mocks().isEmpty();
     StringBuilder out =
         head(
@@ -217,7 +224,7 @@ public record CppSuite(
 
   private Bodies bodies(
       Function<CppTestBody, String> start,
-      String end,
+      Function<CppTestBody, String> end,
       Map<String, CppMock> mocks,
       Map<String, String> parts) {
     Map<String, Set<String>> watched =
@@ -240,7 +247,9 @@ public record CppSuite(
                 .toList());
     StringBuilder out = new StringBuilder();
     add(ACCESSORS, accessors(texts), out, parts);
-    out.append(PlainSpelling.of(shared.functions(), Set.of()));
+    TypeAliases aliases =
+        new TypeAliases(texts.stream().flatMap(it -> it.lines().stream()).toList());
+    out.append(PlainSpelling.of(aliases.definitions() + shared.functions(), Set.of()));
     Set<String> used = new HashSet<>();
     Set<String> mocked = new TreeSet<>();
     for (int i = 0; i < tests.size(); i++) {
@@ -248,8 +257,9 @@ public record CppSuite(
           text(
               texts.get(i).comments(),
               start.apply(tests.get(i)),
-              PlainSpelling.of(shared.lines(i), tests.get(i).locals()),
-              end);
+              PlainSpelling.of(
+                  shared.lines(i).stream().map(aliases::applied).toList(), tests.get(i).locals()),
+              end.apply(tests.get(i)));
       add(SuiteParts.test(tests.get(i).test()), text, out, parts);
       Set<String> own = texts.get(i).mocked();
       tests.get(i).doubles().stream().filter(each -> !own.contains(each)).forEach(used::add);
@@ -300,6 +310,12 @@ public record CppSuite(
     return "test_" + test.test().id().replaceAll("\\W", "_");
   }
 
+  /** Its name without that of its function, which GoogleTest shows already. */
+  private static String behaviour(CppTestBody test) {
+    return name(test)
+        .replaceFirst("^test_%s_(?=[a-z])".formatted(Pattern.quote(test.function().name())), "");
+  }
+
   /** The helpers precede the source, so that its macros cannot change them. */
   private StringBuilder head(
       String libraries,
@@ -337,7 +353,13 @@ public record CppSuite(
       out.append(
           "#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n");
     }
-    stubs.forEach(it -> add(SuiteParts.stub(it.symbol()), CppPlans.definition(it), out, parts));
+    stubs.forEach(
+        it ->
+            add(
+                SuiteParts.stub(it.symbol()),
+                CppPlans.definition(it, variables.of(it)),
+                out,
+                parts));
     return out;
   }
 

@@ -19,7 +19,6 @@ import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.PrivateInputs;
 import org.jspecify.annotations.NullMarked;
@@ -31,11 +30,16 @@ public final class CppTestBody {
    * What the tests of a suite share.
    *
    * @param stubs those that the program may call
-   * @param constants the names that tests may use for values
+   * @param variables those of the stubs
+   * @param values spells them with the names that tests may use
    * @param allCalls whether tests count every call of every stub
    */
   public record Context(
-      SourceModel source, List<CppStub> stubs, NamedConstants constants, boolean allCalls) {}
+      SourceModel source,
+      List<CppStub> stubs,
+      StubVariables variables,
+      CppValues values,
+      boolean allCalls) {}
 
   private static final String PRIVATE_ACCESS =
       "Private access: public calls may never lead to this state.";
@@ -54,11 +58,7 @@ public final class CppTestBody {
     this.function = source.function(test.inputs().layout().function()).orElseThrow();
     this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
     this.objects =
-        new CppObjects(
-            test.inputs(),
-            source,
-            new CppValues(context.constants()),
-            observers().withInitialisers());
+        new CppObjects(test.inputs(), source, context.values(), observers().withInitialisers());
     this.privateAccess = PrivateInputs.usedBy(test.inputs(), source);
     this.openEnd = source.compilerChoices().openEnds().contains(function.name());
     this.scenario =
@@ -135,7 +135,7 @@ public final class CppTestBody {
   SuiteStatements.Text forSuite(Set<String> watched, Map<String, CppMock> mocks) {
     SuiteStatements.Text text = new SuiteStatements(scenario.orElseThrow()).text(watched, mocks);
     return new SuiteStatements.Text(
-        withInputs(text.lines()),
+        InlinedStrings.of(withInputs(text.lines()), objects.constantStrings()),
         Stream.of(
                 test.comments(),
                 privateAccess ? List.of(PRIVATE_ACCESS) : List.<String>of(),

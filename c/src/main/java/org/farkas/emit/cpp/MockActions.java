@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.farkas.emit.cpp.values.CppObjects;
-import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CType;
 import org.farkas.source.CppStub;
 import org.farkas.testcase.StubCall;
@@ -14,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Turns what a test plans for a stub into actions of gMock. */
 @NullMarked
-record MockActions(CppStub stub, CppPlans plans, CppObjects objects) {
+record MockActions(CppStub stub, CppPlans plans) {
   /** The action of each call; empty if gMock has none for some call. */
   Optional<List<String>> ofCalls() {
     int made = plans.made(stub);
@@ -25,7 +23,7 @@ record MockActions(CppStub stub, CppPlans plans, CppObjects objects) {
     List<String> actions = new ArrayList<>(Collections.nCopies(made, returning(Optional.empty())));
     List<List<String>> writes = new ArrayList<>(Collections.nCopies(made, List.of()));
     for (StubCall call : plans.planned(stub.symbol())) {
-      actions.set(call.call(), returning(call.result().map(objects::expression)));
+      actions.set(call.call(), returning(call.result().map(id -> plans.result(stub, id))));
       List<String> own = new ArrayList<>();
       call.outputs().forEach((parameter, id) -> write(parameter, id).ifPresent(own::add));
       if (own.size() < call.outputs().size()) {
@@ -60,12 +58,12 @@ record MockActions(CppStub stub, CppPlans plans, CppObjects objects) {
                       ? "0"
                       : type + "()";
         };
-    return "Return(%s)".formatted(value.filter(it -> !it.matches(CppValues.ZERO)).orElse(zero));
+    return "Return(%s)".formatted(value.filter(it -> !CppPlans.isZero(it)).orElse(zero));
   }
 
   private Optional<String> write(int parameter, int id) {
     CppStub.Passed passed = stub.passed().get(parameter);
-    String value = objects.variable(id);
+    String value = plans.output(stub, id);
     long count = plans.elements(id);
     if (passed.type() instanceof CType.Pointer it && it.pointee() instanceof CType.Void) {
       return Optional.empty();

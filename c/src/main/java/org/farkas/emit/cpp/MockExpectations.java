@@ -30,7 +30,7 @@ record MockExpectations(List<String> early, List<String> beforeUnit, boolean ver
    */
   static Optional<MockExpectations> of(
       CppScenario test, CppStub stub, CppMock.Method method, String object, boolean checked) {
-    MockActions actions = new MockActions(stub, test.plans, test.objects);
+    MockActions actions = new MockActions(stub, test.plans);
     Writer writer = new Writer(object, new MockMatchers(stub, method), actions.byDefault());
     return actions
         .ofCalls()

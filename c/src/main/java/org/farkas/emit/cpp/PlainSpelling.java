@@ -22,6 +22,8 @@ final class PlainSpelling {
               "\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'|//.*",
               "(?<![\\w>])::(?<global>\\w+)(?<scope>::)?",
               "(?<=\\()\\(\\*std::next\\((?<range>[\\w.()]+), (?<steps>\\d+)\\)\\)(?=[,)])",
+              "(?<![\\w>\\]]|\\(\\))\\(\\*(?<pointer>\\w+(?:\\(\\w*\\))?(?:\\.\\w+(?:\\(\\))?)*+)\\)\\.(?!operator)",
+              "\\.operator(?<operator>\\(\\)(?=\\()|\\[]\\((?<index>[\\w:.-]+|\"\\w*\")\\))",
               "std::basic_(?<string>string|string_view|[io]{0,2}(?:string)?stream)<char>",
               "std::chrono::duration<long(?:, std::ratio<(?<ratio>[\\d, ]+)>)?>",
               "Eigen::Matrix<(?<scalar>double|float|int), (?<rows>[234]|-1), (?<columns>-?[1-4])>",
@@ -81,6 +83,12 @@ final class PlainSpelling {
               ? locals.contains(global) || HIDDEN.matcher(global).matches()
               : global.equals("Test");
       return hidden ? text : text.substring(2);
+    }
+    if (token.group("pointer") != null) {
+      return token.group("pointer") + "->";
+    }
+    if (token.group("operator") != null) {
+      return token.group("index") == null ? "" : "[%s]".formatted(of(token.group("index"), locals));
     }
     String range = token.group("range");
     if (range != null) {

@@ -24,6 +24,7 @@ record RecordingStatements(CppScenario test) {
     List<String> outputs = test.changes.pointers();
     List<String> owned = owned();
     lines.addAll(each("FARKAS_VARIABLE", inputs));
+    lines.addAll(stubs.isEmpty() ? List.of() : List.of(CppScenario.STUBS));
     test.plans.called().forEach(each -> lines.addAll(test.plan(each, true)));
     lines.add("{");
     lines.addAll(test.setUp(beforeUnit(roots, stubs)));

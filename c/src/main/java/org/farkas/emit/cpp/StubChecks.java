@@ -105,17 +105,31 @@ record StubChecks(
 
   /** The number of calls, and the arguments of each of the first ones. */
   List<String> ofCommand(CppRecording recording, int calls) {
-    List<String> lines =
-        new ArrayList<>(List.of("EXPECT_EQ(%s.calls(), %du);".formatted(name, calls)));
+    String count = "EXPECT_EQ(%s.calls(), %du);".formatted(name, calls);
     List<List<String>> arguments = arguments(recording);
-    for (int call = 0; call < arguments.size(); call++) {
-      if (!arguments.get(call).stream().allMatch(ANY::equals)) {
-        lines.add(
-            "EXPECT_ARGUMENTS(%s, %d, %s);"
-                .formatted(name, call, String.join(", ", arguments.get(call))));
-      }
+    if (arguments.stream().flatMap(List::stream).allMatch(ANY::equals)) {
+      return List.of(count);
     }
-    return lines;
+    List<String> lists =
+        arguments.stream().map(each -> "{" + String.join(", ", each) + "}").toList();
+    if (arguments.size() < calls) {
+      return List.of(count, check("EXPECT_FIRST_CALLS", lists));
+    }
+    return List.of(
+        calls == 1
+            ? check("EXPECT_CALLED_ONCE", arguments.getFirst())
+            : check("EXPECT_CALLS", lists));
+  }
+
+  private String check(String macro, List<String> expected) {
+    return CppValues.wrapped("%s(%s, ".formatted(macro, name), expected, ");");
+  }
+
+  /** Whether it compares a text or a sequence, which the stub may have to {@link #reads read}. */
+  boolean comparesElements(CppRecording recording) {
+    return arguments(recording).stream()
+        .flatMap(List::stream)
+        .anyMatch(it -> it.startsWith("\"") || it.startsWith("{"));
   }
 
   /** The arguments that some call has had, in any order and however often. */
@@ -124,7 +138,7 @@ record StubChecks(
         .filter(each -> !each.stream().allMatch(ANY::equals))
         .distinct()
         .limit(MOST_QUERIES)
-        .map(each -> "EXPECT_CALLED_WITH(%s, %s);".formatted(name, String.join(", ", each)))
+        .map(each -> check("EXPECT_CALLED_WITH", each))
         .toList();
   }
 

@@ -46,8 +46,14 @@ record SuiteStatements(CppScenario test) {
   Text text(Set<String> watched, Map<String, CppMock> available) {
     List<CppCheck> result = resultChecks();
     List<CppCheck> state =
-        test.objectChecks.checks(
-            watched, test.plans.called().stream().anyMatch(CppStub::isSpecialMember));
+        test
+            .objectChecks
+            .checks(watched, test.plans.called().stream().anyMatch(CppStub::isSpecialMember))
+            .stream()
+            // The unit may be one of its object's observers.
+            .filter(
+                it -> result.isEmpty() || !it.subject().startsWith(test.call) || test.constructs)
+            .toList();
     List<String> after =
         new ArrayList<>(CppCheck.statements(test.changes.checks(watched, test.recorded)));
     boolean alone =
@@ -67,11 +73,15 @@ record SuiteStatements(CppScenario test) {
       stubs = stubs.isEmpty() ? test.checkedStubs.ofQueries() : stubs;
     }
     boolean compares =
-        !result.isEmpty() || !state.isEmpty() || !after.isEmpty() || test.calls.ended();
+        !result.isEmpty()
+            || !state.isEmpty()
+            || !after.isEmpty()
+            || test.calls.ended()
+            || !test.checkedStubs.commands().isEmpty();
     boolean checksCalls = !stubs.isEmpty();
     MockedFakes mocks = new MockedFakes(test, available, stubs.keySet());
     stubs.keySet().removeIf(mocks::replaces);
-    List<String> ofCalls = stubs.values().stream().flatMap(List::stream).toList();
+    List<String> ofCalls = test.checkedStubs.statements(stubs);
     Map<String, String> releases = new LinkedHashMap<>(test.recording.releases());
     test.changes.pointers().stream()
         .filter(releases::containsKey)
@@ -94,15 +104,18 @@ record SuiteStatements(CppScenario test) {
           "farkas_ignore_leaks farkas_leaks; // the source or a stub loses memory that this test"
               + " cannot free");
     }
+    List<String> plans = new ArrayList<>();
     for (CppStub stub : test.context.stubs()) {
-      if ((test.plans.isPlanned(stub) && !mocks.replaces(stub)) || stubs.containsKey(stub)) {
-        lines.addAll(
+      if (!mocks.replaces(stub)) {
+        plans.addAll(
             test.plan(
                 stub,
-                stubs.getOrDefault(stub, List.of()).stream()
-                    .anyMatch(it -> it.matches("(?s).*[\"{].*"))));
+                stubs.containsKey(stub)
+                    && test.checkedStubs.checks().apply(stub).comparesElements(test.recording)));
       }
     }
+    lines.addAll(plans.isEmpty() && stubs.isEmpty() ? List.of() : List.of(CppScenario.STUBS));
+    lines.addAll(plans);
     // The destructors have run when the run's values are taken.
     if (after.isEmpty() || alone) {
       lines.addAll(scope);

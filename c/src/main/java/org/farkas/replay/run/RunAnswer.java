@@ -42,7 +42,8 @@ final class RunAnswer {
     int code = (int) answer.number();
     long flags = answer.number();
     boolean truncated = (flags & 1) != 0;
-    int undefined = (int) Math.min(flags >>> 1, Integer.MAX_VALUE);
+    int undefined = (int) Math.min(flags >>> 1 & 0xffff_ffffL, Integer.MAX_VALUE);
+    int firstUndefined = (int) (flags >>> 33);
     int wordCount = (int) answer.number();
     long nanos = answer.number();
     long resultBytes = answer.number();
@@ -71,7 +72,8 @@ final class RunAnswer {
         variables,
         stubCalls(calls),
         nanos,
-        undefined);
+        undefined,
+        firstUndefined);
   }
 
   /** The unit wrote over the memory that records the run. */

@@ -11,13 +11,16 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.UnitTask;
-import org.farkas.search.shrink.HistoryShrinker;
+import org.farkas.search.shrink.EntryParameters;
+import org.farkas.search.shrink.EntryShrinker;
 import org.farkas.search.shrink.PlainValues;
-import org.farkas.search.shrink.VectorShrinker;
-import org.farkas.source.CallHistory;
+import org.farkas.source.CType;
 import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ScalarCell;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +30,11 @@ import org.jspecify.annotations.NullMarked;
 public final class NativeShrinker {
   private static final int MOST_TRIALS = 120;
   private static final int MOST_CHECKED_TRIALS = 40;
+
+  /** Strengthening needs the machine, so these tests get their distinct values here. */
+  private static final long[] DISTINCT = {3, 7, 5, 13, 9, 19, 6, 17, 14, 11, 23, 29};
+
+  private static final int MOST_ELEMENTS = 4;
 
   private final UnitTask task;
   private final NativeCheck check;
@@ -57,9 +65,75 @@ public final class NativeShrinker {
         };
     Predicate<InputVector> clean = each -> alike.test(each) && check.fault(each).isEmpty();
     // A shorter buffer often keeps the path, and only a sanitizer sees that it is too short.
-    return confirmed(shrunk(before.inputs(), alike, MOST_TRIALS), before)
-        .or(() -> confirmed(shrunk(before.inputs(), clean, MOST_CHECKED_TRIALS), before))
-        .orElse(before);
+    Candidate simple =
+        confirmed(shortest(before.inputs(), alike, MOST_TRIALS), before)
+            .or(() -> confirmed(shortest(before.inputs(), clean, MOST_CHECKED_TRIALS), before))
+            .orElse(before);
+    InputVector inputs = simple.inputs();
+    return confirmed(distinct(inputs, zeros(inputs), 0, allowed(clean)), simple).orElse(simple);
+  }
+
+  private InputVector shortest(InputVector inputs, Predicate<InputVector> holds, int trials) {
+    return shrinker(holds).withoutPointlessCalls(shrunk(inputs, holds, trials));
+  }
+
+  private record Zero(int object, ScalarCell cell) {}
+
+  /** The arguments that are numbers other than characters and truth values, and are zero. */
+  private List<Zero> zeros(InputVector inputs) {
+    EntryParameters parameters = new EntryParameters(task.source(), inputs);
+    return inputs.layout().objects().stream()
+        .filter(
+            it ->
+                it.origin() instanceof InputObject.Parameter
+                    || it.origin() instanceof InputObject.Pointee)
+        .filter(it -> parameters.isArgument(it) && !it.terminated())
+        .filter(
+            it ->
+                it.elementType() instanceof CType.Floating
+                    || (it.elementType() instanceof CType.Int type
+                        && type.kind() == CType.IntKind.OTHER))
+        .flatMap(
+            it ->
+                ScalarCell.of(it).stream()
+                    .limit(MOST_ELEMENTS)
+                    .map(cell -> new Zero(it.id(), cell)))
+        .filter(
+            it ->
+                it.cell().bitWidth() <= Long.SIZE
+                    && it.cell().get(inputs.values().get(it.object())) == 0)
+        .limit(DISTINCT.length)
+        .toList();
+  }
+
+  /** Gives all of them other values at once, or each half by itself. */
+  private static InputVector distinct(
+      InputVector inputs, List<Zero> zeros, int first, Predicate<InputVector> holds) {
+    InputVector all = inputs;
+    for (int i = 0; i < zeros.size(); i++) {
+      Zero zero = zeros.get(i);
+      long number = DISTINCT[first + i];
+      ObjectValue value = all.values().get(zero.object());
+      byte[] bytes = value.bytes();
+      zero.cell()
+          .put(
+              bytes,
+              zero.cell().type() instanceof CType.Floating
+                  ? PlainValues.bits(zero.cell(), number / 2.0)
+                  : number);
+      all = all.withValue(zero.object(), new ObjectValue(bytes, value.pointers()));
+    }
+    if (zeros.isEmpty() || holds.test(all)) {
+      return all;
+    }
+    int half = zeros.size() / 2;
+    return half == 0
+        ? inputs
+        : distinct(
+            distinct(inputs, zeros.subList(0, half), first, holds),
+            zeros.subList(half, zeros.size()),
+            first + half,
+            holds);
   }
 
   /** A finding with simpler inputs, if a sanitizer reports it; else the same. */
@@ -69,7 +143,13 @@ public final class NativeShrinker {
       return before;
     }
     InputVector simpler =
-        shrunk(before.inputs(), each -> check.fault(each).equals(fault), MOST_TRIALS);
+        shrunk(
+            before.inputs(),
+            each -> {
+              task.budget().spend(Effort.NATIVE_RUN_NANOS);
+              return check.fault(each).equals(fault);
+            },
+            MOST_TRIALS);
     NativeRun run = task.runner().run(simpler, task.testTimeoutMillis());
     return new Finding(before.kind(), before.where(), before.message(), simpler, run);
   }
@@ -84,14 +164,17 @@ public final class NativeShrinker {
   }
 
   private InputVector shrunk(InputVector inputs, Predicate<InputVector> holds, int trials) {
-    Predicate<InputVector> allowed =
-        each ->
-            !task.budget().exhausted()
-                && ContractWalk.keeps(each, task.options())
-                && holds.test(each);
-    InputVector shorter =
-        HistoryShrinker.shortened(CallHistory.of(task.function()), inputs, allowed);
-    return new VectorShrinker(shorter, new PlainValues(task.options()), allowed, trials).shrink();
+    EntryShrinker shrinker = shrinker(holds);
+    return shrinker.values(shrinker.withFewerCalls(inputs), trials).shrink();
+  }
+
+  private EntryShrinker shrinker(Predicate<InputVector> holds) {
+    return new EntryShrinker(task.source(), new PlainValues(task.options()), allowed(holds));
+  }
+
+  private Predicate<InputVector> allowed(Predicate<InputVector> holds) {
+    return each ->
+        !task.budget().exhausted() && ContractWalk.keeps(each, task.options()) && holds.test(each);
   }
 
   private List<Set<?>> shown(Trace trace) {

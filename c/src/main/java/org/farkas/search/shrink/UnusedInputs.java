@@ -57,7 +57,7 @@ public final class UnusedInputs {
     return inputs.withValues(values);
   }
 
-  private static ObjectValue cleared(
+  static ObjectValue cleared(
       InputObject object, ObjectValue value, BitSet accessed, PlainValues plain) {
     byte[] bytes = value.bytes();
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>(value.pointers());

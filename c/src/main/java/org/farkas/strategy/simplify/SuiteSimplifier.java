@@ -31,7 +31,7 @@ import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.search.confirm.NativeCheck;
 import org.farkas.search.confirm.NativeShrinker;
 import org.farkas.search.confirm.RunComparison;
-import org.farkas.search.shrink.HistoryShrinker;
+import org.farkas.search.shrink.EntryShrinker;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
@@ -62,6 +62,15 @@ public final class SuiteSimplifier {
 
   private static final int MAX_TRIALS_PER_TEST = 800;
 
+  /**
+   * Raw inputs of C++ are hard to read, and often need the whole budget to find. So the tests of a
+   * function share this counted work, whatever is left of the budget.
+   */
+  private static final long RESERVE_MILLIS = 600;
+
+  private static final long MAX_RESERVE_MILLIS_PER_TEST = 40;
+  private static final long RUN_NANOS = 100_000;
+
   /** Larger inputs are only thinned. */
   private static final int MAX_INPUT_BYTES = 16 << 10;
 
@@ -90,6 +99,11 @@ public final class SuiteSimplifier {
   private final Set<Integer> decisions = new HashSet<>();
 
   private final Set<Integer> switches = new HashSet<>();
+  private final long reserveMillis;
+
+  /** What is left of the current test's share of the reserve. */
+  private Budget reserve;
+
   private long tracedWords;
 
   private SuiteSimplifier(UnitTask task, StrategyResult found, int tests, Budget budget) {
@@ -109,13 +123,18 @@ public final class SuiteSimplifier {
     }
     this.mismatches = new ArrayList<>(found.mismatches());
     this.trialsPerTest = Math.min(MAX_TRIALS_PER_TEST, MAX_TRIALS / Math.max(1, tests));
+    this.reserveMillis =
+        task.source().language().has(Language.Trait.GENERATED_ENTRIES)
+            ? Math.clamp(RESERVE_MILLIS / Math.max(1, tests), 1, MAX_RESERVE_MILLIS_PER_TEST)
+            : 0;
+    this.reserve = budget.ofWork(0);
   }
 
   /**
    * What was found, with simpler inputs.
    *
    * @param kept numbers of the tests that the suite will hold; others stay as they are
-   * @param budget when it ends, what is not simplified yet stays as it is
+   * @param budget when it ends, the remaining tests of C stay as they are
    */
   public static StrategyResult simplified(
       UnitTask task, StrategyResult found, Set<Integer> kept, Budget budget) {
@@ -165,12 +184,13 @@ public final class SuiteSimplifier {
   }
 
   private Candidate candidate(Candidate before) {
+    reserve = budget.ofWork(reserveMillis);
     boolean endless = before.run().end().kind() == RunEnd.Kind.TIMEOUT; // nothing to compare with
     if (endless || isOver(before.inputs())) {
       return before;
     }
     if (before.nativeOnly()) {
-      return new NativeShrinker(task.with(budget), this::relevant).test(before);
+      return nativeShrinker().test(before);
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
     Essence essence =
@@ -181,7 +201,8 @@ public final class SuiteSimplifier {
                 .filter(each -> task.ledger().prefers(each, before.number()))
                 .toList(),
             old.unfaithful().isEmpty());
-    InputVector shrunk = shrink(before.inputs(), essence);
+    InputVector shrunk =
+        entryShrinker(essence).withoutPointlessCalls(shrink(before.inputs(), essence));
     if (shrunk == before.inputs()) {
       return before;
     }
@@ -204,6 +225,18 @@ public final class SuiteSimplifier {
         .orElse(before);
   }
 
+  private NativeShrinker nativeShrinker() {
+    return new NativeShrinker(task.with(budget.exhausted() ? reserve : budget), this::relevant);
+  }
+
+  private EntryShrinker entryShrinker(Essence essence) {
+    return new EntryShrinker(task.source(), plain, each -> hasTime() && holds(each, essence));
+  }
+
+  private boolean hasTime() {
+    return !budget.exhausted() || !reserve.exhausted();
+  }
+
   /** Calls that prepare an object may go if they only show decisions without targets. */
   private Observations relevant(Trace trace) {
     Observations all = reader.read(trace);
@@ -218,12 +251,13 @@ public final class SuiteSimplifier {
   }
 
   private Finding finding(Finding before) {
+    reserve = budget.ofWork(reserveMillis);
     if (isOver(before.inputs())) {
       return before;
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
     if (NativeCheck.stopsEarly(old.end(), before.inputs())) {
-      return new NativeShrinker(task.with(budget), this::relevant).finding(before);
+      return nativeShrinker().finding(before);
     }
     Essence essence =
         new Essence(old.end(), Optional.empty(), List.of(), old.unfaithful().isEmpty());
@@ -254,10 +288,10 @@ public final class SuiteSimplifier {
   }
 
   private InputVector shrink(InputVector given, Essence essence) {
-    Predicate<InputVector> holds = candidate -> !budget.exhausted() && holds(candidate, essence);
+    Predicate<InputVector> holds = candidate -> hasTime() && holds(candidate, essence);
     InputVector inputs =
-        HistoryShrinker.shortened(
-            histories, UnusedInputs.isBulky(given) ? withoutUnused(given, essence) : given, holds);
+        entryShrinker(essence)
+            .withFewerCalls(UnusedInputs.isBulky(given) ? withoutUnused(given, essence) : given);
     long bytes = inputs.values().stream().mapToLong(value -> value.sizeBytes()).sum();
     InputVector simpler =
         bytes > MAX_INPUT_BYTES || !holds.test(inputs) ? inputs : shrinker(inputs, holds).shrink();
@@ -269,10 +303,11 @@ public final class SuiteSimplifier {
   private InputVector shrinkNatively(Candidate test, Essence essence) {
     Predicate<InputVector> holds =
         inputs -> {
-          if (budget.exhausted() || !holds(inputs, essence)) {
+          if (!hasTime() || !holds(inputs, essence)) {
             return false;
           }
           budget.spend(Effort.NATIVE_RUN_NANOS);
+          reserve.spend(Effort.NATIVE_RUN_NANOS);
           return task.runner().run(inputs, task.testTimeoutMillis()).undefinedOperations()
               <= test.run().undefinedOperations();
         };
@@ -280,7 +315,8 @@ public final class SuiteSimplifier {
   }
 
   private VectorShrinker shrinker(InputVector inputs, Predicate<InputVector> holds) {
-    VectorShrinker shrinker = new VectorShrinker(inputs, plain, holds, trialsPerTest);
+    VectorShrinker shrinker =
+        new EntryShrinker(task.source(), plain, holds).values(inputs, trialsPerTest);
     return task.source().language().has(Language.Trait.GENERATED_ENTRIES)
         ? shrinker
         : shrinker.withValidArguments(
@@ -303,7 +339,7 @@ public final class SuiteSimplifier {
   }
 
   private boolean isOver(InputVector inputs) {
-    return budget.exhausted() && !isDense(inputs) && !UnusedInputs.isBulky(inputs);
+    return !hasTime() && !isDense(inputs) && !UnusedInputs.isBulky(inputs);
   }
 
   private static boolean isDense(InputVector inputs) {
@@ -323,6 +359,7 @@ public final class SuiteSimplifier {
     }
     Machine.Course run = machine.course(inputs, MAX_INSTRUCTIONS);
     tracedWords += run.trace().size();
+    reserve.spend(RUN_NANOS + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
     return run.vouchedWords() >= run.trace().size()
         && run.stubsWriteOutputs()
         && (run.faithful() || !essence.faithful())

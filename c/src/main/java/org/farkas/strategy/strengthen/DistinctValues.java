@@ -140,7 +140,9 @@ final class DistinctValues {
     SequencedMap<Object, List<InputCell>> fresh = new LinkedHashMap<>();
     for (InputCell cell : used.cells(test.get())) {
       Object key = key(cell, planned, test.get());
-      if (!done.contains(key) && !cell.selector(planned) && !isInWrittenStructure(cell, planned)) {
+      if (!done.contains(key)
+          && !used.isSelector(cell, planned)
+          && !isInWrittenStructure(cell, planned)) {
         fresh.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);
       }
     }

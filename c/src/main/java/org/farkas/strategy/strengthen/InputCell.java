@@ -29,10 +29,10 @@ record InputCell(int object, ScalarCell cell) {
   }
 
   /**
-   * Whether it tells a C++ entry which calls to make. A user's {@code unsigned char} is a character
-   * type, and the bytes behind a {@code void *} are neither parameters nor results.
+   * Whether it has the type of the numbers that tell a C++ entry which calls to make. The bytes
+   * that a {@code void *} points to are neither parameters nor results.
    */
-  boolean selector(InputVector inputs) {
+  boolean mayBeSelector(InputVector inputs) {
     if (CallHistory.firstGiven(inputs.object(object).elementType()).isPresent()) {
       return true;
     }

@@ -1,7 +1,10 @@
 package org.farkas.strategy.strengthen;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Budget;
@@ -102,6 +105,24 @@ final class Judge {
     return RunComparison.isClean(result.end()) && result.completed().isEmpty()
         ? Optional.of(new Baseline(inputs, original))
         : Optional.empty();
+  }
+
+  /** Whether two runs without a mutant give a test the same to assert. */
+  boolean assertSame(Baseline one, Baseline other) {
+    return !asserted.differ(one.inputs, withoutCursors(one), withoutCursors(other));
+  }
+
+  /** Tests of C++ do not compare a number that a stub gets by reference, such as an index. */
+  private static MutantRuns.Run withoutCursors(Baseline test) {
+    MutantRuns.Run run = test.original.run();
+    List<ObservedCall> calls = new ArrayList<>();
+    for (ObservedCall call : run.calls()) {
+      Map<Integer, ObservedCall.Contents> pointees = new HashMap<>(call.pointees());
+      pointees.values().removeIf(it -> it.value().sizeBytes() <= Long.BYTES);
+      calls.add(
+          new ObservedCall(call.function(), call.arguments(), call.values(), pointees, false));
+    }
+    return new MutantRuns.Run(run.result(), run.reached(), calls, run.printed(), run.end());
   }
 
   boolean kills(Baseline test, int mutant) {

@@ -25,7 +25,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
-import org.farkas.source.CppArgument;
+import org.farkas.search.shrink.EntryShrinker;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -38,6 +38,9 @@ import org.jspecify.annotations.NullMarked;
 public final class SuiteStrengthener {
   /** Stored tests are measured by counted work, so that each run keeps the same ones. */
   private static final long STORED_MILLIS = 5_000;
+
+  /** Short plans matter as much as kills, so they get counted work of their own. */
+  private static final long REDUCTION_MILLIS = 300;
 
   private static final int MAX_OTHERS = 40;
 
@@ -109,6 +112,7 @@ public final class SuiteStrengthener {
       }
     }
     suite.dropSuperfluous();
+    reduceStubPlans();
     return result(found);
   }
 
@@ -179,6 +183,16 @@ public final class SuiteStrengthener {
                     own.function().name(), _ -> new Entry(own.with(task.budget()))));
   }
 
+  private void reduceStubPlans() {
+    for (Suite.Test test : suite.tests()) {
+      if (!test.fixed) {
+        Budget counted = task.budget().ofWork(Math.max(1, REDUCTION_MILLIS / suite.tests().size()));
+        judge.spendFrom(counted);
+        new StubPlanReduction(judge, suite, test, counted).run();
+      }
+    }
+  }
+
   /** Undoes the changes of inputs that the test no longer uses. */
   private void clear(Suite.Test test) {
     InputVector inputs = test.baseline.inputs;
@@ -193,11 +207,9 @@ public final class SuiteStrengthener {
       return;
     }
     InputVector inputs = test.candidate.inputs();
-    InputVector shorter = inputs;
-    for (InputCell selector : used.choices(inputs).pointlessCalls()) {
-      InputVector without = selector.with(shorter, CppArgument.Step.SKIP);
-      shorter = suite.keeps(test, without) ? without : shorter;
-    }
+    InputVector shorter =
+        new EntryShrinker(task.source(), test.entry.plain, each -> suite.keeps(test, each))
+            .withoutPointlessCalls(inputs);
     InputVector distinct =
         DistinctValues.of(shorter, judge, used, test.entry, each -> suite.keeps(test, each));
     if (!distinct.equals(inputs)) {

@@ -56,6 +56,11 @@ final class UsedInputs {
     return new EntryChoices(source, inputs);
   }
 
+  /** Whether a cell tells a C++ entry which calls to make, unlike a user's {@code uint8_t}. */
+  boolean isSelector(InputCell cell, InputVector inputs) {
+    return cell.mayBeSelector(inputs) && !choices(inputs).isValue(cell);
+  }
+
   /** The numbers, parameters first. They include the results of calls that had no plan. */
   List<InputCell> cells(Baseline test) {
     InputVector inputs = test.original.planned();

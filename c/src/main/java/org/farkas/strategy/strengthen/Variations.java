@@ -86,7 +86,7 @@ final class Variations {
         }
       }
     } while (random.nextInt(5) < 2);
-    if (changed.stream().anyMatch(cell -> cell.selector(test.original.planned()))) {
+    if (changed.stream().anyMatch(cell -> used.isSelector(cell, test.original.planned()))) {
       return new Variation(
           used.choices(inputs).withArgumentsSince(used.choices(test.inputs)), Optional.empty());
     }
@@ -110,7 +110,7 @@ final class Variations {
     if (!cell.enumerators().isEmpty()) {
       return cell.encode(any(cell.enumerators()));
     }
-    if (cell.selector(inputs)) {
+    if (used.isSelector(cell, inputs)) {
       List<Long> choices = used.choices(inputs).of(cell);
       return choices.isEmpty() ? random.nextInt(SELECTOR_CHOICES) : any(choices);
     }

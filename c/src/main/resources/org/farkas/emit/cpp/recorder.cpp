@@ -281,9 +281,9 @@ template <class T, class U> bool same(const T &, const U &) { return false; }
 
 template <class Stub> void see_calls(const Stub &stub, const char *name) {
   say("calls", name, std::to_string(stub.calls()));
-  for (std::size_t call = 0; call < stub.calls() && call < 8; call++) {
+  for (auto &call : stub.first_calls(8)) {
     std::string all;
-    for (auto &each : stub.arguments(call)) {
+    for (auto &each : call) {
       all += (each.tolerance > 0 ? "r" + hex((const char *)&each.real, sizeof each.real)
                                  : "t" + hex(each.text.data(), each.text.size())) + " ";
     }

@@ -1,5 +1,5 @@
-/* A stub follows the farkas_stub of the running test. Beyond its plan it returns zero and writes
-   nothing. Calls and arguments count from 0. */
+/* Each stub has a farkas_stub, in which a test plans its calls. Beyond its plan it returns zero and
+   writes nothing. Calls and arguments count from 0. */
 struct farkas_nothing {};
 template <typename T> struct farkas_optional { bool present; T value; };
 [[noreturn]] inline void farkas_exit(int) { std::exit(1); }
@@ -50,63 +50,93 @@ struct farkas_argument {
 #endif
 };
 using farkas_arguments = std::vector<farkas_argument>;
+using farkas_calls = std::vector<farkas_arguments>;
 #define FARKAS_ANY farkas_argument()
-#define EXPECT_ARGUMENTS(stub, call, ...) EXPECT_EQ(stub.arguments(call), (farkas_arguments{__VA_ARGS__}))
+#define EXPECT_CALLS(stub, ...) EXPECT_EQ(stub.first_calls(stub.calls()), (farkas_calls{__VA_ARGS__}))
+#define EXPECT_FIRST_CALLS(stub, ...) EXPECT_EQ(stub.first_calls(farkas_calls{__VA_ARGS__}.size()), (farkas_calls{__VA_ARGS__}))
+#define EXPECT_CALLED_ONCE(stub, ...) EXPECT_EQ(stub.first_calls(stub.calls()), farkas_calls(1, farkas_arguments{__VA_ARGS__}))
 #define EXPECT_CALLED_WITH(stub, ...) EXPECT_TRUE(stub.called_with(farkas_arguments{__VA_ARGS__}))
+#define EXPECT_NOT_CALLED(...) EXPECT_EQ(farkas_sum_of_calls(__VA_ARGS__), 0u)
 
 /* Checks ignore the calls before the end of a test's set-up. */
 static unsigned farkas_phase;
 inline void farkas_end_set_up() { farkas_phase++; }
 
-template <typename Result> class farkas_stub {
- public:
-  farkas_stub(farkas_stub *&current, std::initializer_list<Result> results = {})
-      : current_(current), results_(results) { current_ = this; }
-  ~farkas_stub() { current_ = nullptr; }
-
-  template <typename T> void writes(std::size_t call, std::size_t argument, const T &value) {
-    effects_.push_back({call, argument, &value, sizeof value, nullptr});
+/* Stubs have plans and record their calls only while such an object exists. */
+static struct farkas_stubs *farkas_running;
+struct farkas_stubs {
+  struct reset { void *stub; void (*run)(void *); };
+  std::vector<reset> resets;
+  farkas_stubs() { farkas_running = this; }
+  ~farkas_stubs() {
+    farkas_running = nullptr;
+    for (const reset &each : resets) each.run(each.stub);
   }
-  void throws(std::size_t call, void (*thrower)()) { effects_.push_back({call, 0, nullptr, 0, thrower}); }
+};
+
+/* It has no constructor, because the constructors of static objects may call stubs. */
+template <typename Result = farkas_nothing> class farkas_stub {
+ public:
+  void returns(std::initializer_list<Result> results) { std::vector<Result>(results).swap(state().results); }
+  void returns(Result result) { state().results.push_back(result); }
+  template <typename T> void writes(std::size_t call, std::size_t argument, const T &value) {
+    const std::string bytes(reinterpret_cast<const char *>(&value), sizeof value);
+    state().effects.push_back({call, argument, bytes, 0, nullptr});
+  }
+  void throws(std::size_t call, void (*thrower)()) { state().effects.push_back({call, 0, "", 0, thrower}); }
   /* Each call records so many of the elements that an argument points to. */
   void reads(std::size_t argument, std::initializer_list<std::size_t> sizes) {
     std::size_t call = 0;
-    for (std::size_t size : sizes) effects_.push_back({call++, argument, nullptr, size, nullptr});
+    for (std::size_t size : sizes) state().effects.push_back({call++, argument, "", size, nullptr});
   }
 
-  std::size_t calls() const { return phase_ == farkas_phase ? log_.size() : 0; }
-  farkas_arguments arguments(std::size_t call) const { return call < calls() ? log_[call] : farkas_arguments(); }
+  std::size_t calls() const { return state_ && state_->phase == farkas_phase ? state_->log.size() : 0; }
+  farkas_calls first_calls(std::size_t count) const {
+    farkas_calls first;
+    for (std::size_t i = 0; i < count && i < calls(); i++) first.push_back(state_->log[i]);
+    return first;
+  }
   bool called_with(const farkas_arguments &expected) const {
-    for (std::size_t i = 0; i < calls(); i++) if (log_[i] == expected) return true;
+    for (std::size_t i = 0; i < calls(); i++) if (state_->log[i] == expected) return true;
     return false;
   }
 
   Result call(const farkas_arguments &given) {
-    const std::size_t number = made_++;
-    if (phase_ != farkas_phase) log_.clear();
-    phase_ = farkas_phase;
-    log_.push_back(given);
-    for (const effect &each : effects_) {
+    plan &own = state();
+    const std::size_t number = own.made++;
+    if (own.phase != farkas_phase) own.log.clear();
+    own.phase = farkas_phase;
+    own.log.push_back(given);
+    for (const effect &each : own.effects) {
       if (each.call != number) continue;
       if (each.thrower) each.thrower();
       const farkas_argument &target = given[each.argument];
-      if (!target.address || !each.size) continue;
-      if (each.bytes) std::memcpy(target.address, each.bytes, each.size);
-      else log_.back()[each.argument] = target.read(target.address, each.size);
+      if (!target.address) continue;
+      if (each.elements) own.log.back()[each.argument] = target.read(target.address, each.elements);
+      else std::memcpy(target.address, each.bytes.data(), each.bytes.size());
     }
-    return number < results_.size() ? Result(results_[number]) : Result();
+    return number < own.results.size() ? Result(own.results[number]) : Result();
   }
 
  private:
-  struct effect { std::size_t call, argument; const void *bytes; std::size_t size; void (*thrower)(); };
-  farkas_stub *&current_;
-  std::vector<Result> results_;
-  std::vector<effect> effects_;
-  std::vector<farkas_arguments> log_;
-  std::size_t made_ = 0;
-  unsigned phase_ = 0;
+  struct effect { std::size_t call, argument; std::string bytes; std::size_t elements; void (*thrower)(); };
+  struct plan { std::vector<Result> results; std::vector<effect> effects; farkas_calls log; std::size_t made; unsigned phase; };
+  plan &state() {
+    if (!state_) farkas_running->resets.push_back({this, forget}), state_ = new plan();
+    return *state_;
+  }
+  static void forget(void *stub) {
+    plan *&own = static_cast<farkas_stub *>(stub)->state_;
+    delete own;
+    own = nullptr;
+  }
+  plan *state_;
 };
 
-template <typename Result> Result farkas_call(farkas_stub<Result> *stub, const farkas_arguments &arguments) {
-  return stub ? stub->call(arguments) : Result();
+template <typename Result> Result farkas_call(farkas_stub<Result> &stub, const farkas_arguments &arguments) {
+  return farkas_running ? stub.call(arguments) : Result();
+}
+inline std::size_t farkas_sum_of_calls() { return 0; }
+template <typename Stub, typename... Others> std::size_t farkas_sum_of_calls(const Stub &stub, const Others &...others) {
+  return stub.calls() + farkas_sum_of_calls(others...);
 }

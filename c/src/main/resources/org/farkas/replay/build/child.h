@@ -108,24 +108,27 @@ void __farkas_exit(int code) {
   farkas_finish(farkas_end_exited, code & 0xff);
 }
 
-/* Called by the checks of UBSan in the unit, except in a sanitized build; the run goes on. */
-#define farkas_count_failures_of(check) \
+/* Called by the checks of UBSan in the unit, except in a sanitized build; the run goes on.
+   The upper half of the counter has the first failure, as an index in NativeRun.UNDEFINED. */
+#define farkas_count_failures_of(check, index) \
   void __ubsan_handle_##check##_minimal(void) { \
+    if (farkas_recorder.shared->undefined == 0) \
+      farkas_recorder.shared->undefined = (uint64_t)(index) << 32; \
     farkas_recorder.shared->undefined++; \
   }
-farkas_count_failures_of(shift_out_of_bounds)
-farkas_count_failures_of(out_of_bounds)
-farkas_count_failures_of(type_mismatch)
-farkas_count_failures_of(pointer_overflow)
-farkas_count_failures_of(vla_bound_not_positive)
-farkas_count_failures_of(load_invalid_value)
-farkas_count_failures_of(nonnull_arg)
+farkas_count_failures_of(shift_out_of_bounds, 0)
+farkas_count_failures_of(out_of_bounds, 1)
+farkas_count_failures_of(type_mismatch, 2)
+farkas_count_failures_of(pointer_overflow, 3)
+farkas_count_failures_of(vla_bound_not_positive, 4)
+farkas_count_failures_of(load_invalid_value, 5)
+farkas_count_failures_of(nonnull_arg, 6)
 #ifdef FARKAS_SEARCH
-farkas_count_failures_of(add_overflow)
-farkas_count_failures_of(sub_overflow)
-farkas_count_failures_of(mul_overflow)
-farkas_count_failures_of(negate_overflow)
-farkas_count_failures_of(divrem_overflow)
+farkas_count_failures_of(add_overflow, 7)
+farkas_count_failures_of(sub_overflow, 7)
+farkas_count_failures_of(mul_overflow, 7)
+farkas_count_failures_of(negate_overflow, 7)
+farkas_count_failures_of(divrem_overflow, 7)
 #endif
 
 static void farkas_stop(int signal) {

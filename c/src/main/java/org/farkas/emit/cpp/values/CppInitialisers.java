@@ -22,12 +22,12 @@ record CppInitialisers(
 
   /** The initialiser of a number, or of an array of numbers. */
   Optional<String> whole(CType type, List<CppValues.Leaf> leaves) {
-    if (type instanceof CType.Array array && isNumber(array.element())) {
+    if (type instanceof CType.Array array && CppValues.isNumber(array.element())) {
       return Optional.of(
           text(leaves).orElseGet(() -> CppValues.wrapped("{", elements(leaves), "}")));
     }
     return Optional.of(type)
-        .filter(CppInitialisers::isNumber)
+        .filter(CppValues::isNumber)
         .map(_ -> spelling.apply(leaves.getFirst()));
   }
 
@@ -56,11 +56,18 @@ record CppInitialisers(
     return lines;
   }
 
+  /** Whether {@code {}} gives the value. */
+  boolean isEmpty(CType type, List<CppValues.Leaf> leaves) {
+    return startsAsZero(type) && leaves.stream().allMatch(this::isZero);
+  }
+
   /** Groups the elements of each array of numbers; any other leaf stands alone. */
   static List<List<CppValues.Leaf>> arrays(List<CppValues.Leaf> leaves) {
     List<List<CppValues.Leaf>> parts = new ArrayList<>();
     for (CppValues.Leaf leaf : leaves) {
-      if (!isNumber(leaf.type()) || !leaf.path().endsWith("]") || leaf.path().endsWith("[0]")) {
+      if (!CppValues.isNumber(leaf.type())
+          || !leaf.path().endsWith("]")
+          || leaf.path().endsWith("[0]")) {
         parts.add(new ArrayList<>());
       }
       parts.getLast().add(leaf);
@@ -102,11 +109,5 @@ record CppInitialisers(
               && record.fields().stream().map(CType.Field::type).allMatch(this::startsAsZero);
       default -> true;
     };
-  }
-
-  private static boolean isNumber(CType type) {
-    return type instanceof CType.Int
-        || type instanceof CType.Enumeration
-        || type instanceof CType.Floating;
   }
 }

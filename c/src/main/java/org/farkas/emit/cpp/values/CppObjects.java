@@ -32,6 +32,9 @@ public final class CppObjects {
   /** The variable with the result of the unit. */
   public static final String RESULT = "result";
 
+  /** Ends the names of the suite's variables for stubs, which no variable of a test may hide. */
+  public static final String STUB = "_stub";
+
   private final InputVector inputs;
   private final SourceModel source;
   private final CppValues values;
@@ -39,6 +42,11 @@ public final class CppObjects {
   private final Map<Integer, ValueSlot> slots = new HashMap<>();
   private final Map<Integer, String> names = new LinkedHashMap<>();
   private final Map<Integer, String> handles = new HashMap<>();
+  private final Map<Integer, String> suggested = new HashMap<>();
+
+  /** The objects that a pointer to something other than {@code const char} points to. */
+  private final Set<Integer> buffers = new HashSet<>();
+
   private final Set<String> taken = new HashSet<>(Set.of(RESULT));
   private final List<String> declarations = new ArrayList<>();
   private final List<String> assignments = new ArrayList<>();
@@ -204,7 +212,7 @@ public final class CppObjects {
     String name =
         object.origin() instanceof InputObject.Global it
             ? "::" + global(it)
-            : fresh(nameOf(object));
+            : fresh(suggested.getOrDefault(object.id(), nameOf(object)));
     names.put(object.id(), name);
     ObjectValue value = value(object);
     CppInitialisers initialisers =
@@ -237,6 +245,37 @@ public final class CppObjects {
   /** Says where the source gets an input, so that its value has the source's name. */
   public void passedAs(int id, ValueSlot slot) {
     slots.put(id, slot);
+  }
+
+  /** Gives an object this name, if it gets a variable later. */
+  public void suggestName(int id, String name) {
+    suggested.put(id, name);
+  }
+
+  /** Whether an object is a structure that {@code {}} initialises. */
+  public boolean isEmptyStructure(int id) {
+    InputObject object = inputs.object(id);
+    return object.elementType() instanceof CType.Record
+        && new CppInitialisers(_ -> "", value(object), withInitialisers)
+            .isEmpty(type(object), CppValues.leaves("", type(object), 0, ValueSlot.NONE));
+  }
+
+  /**
+   * By their variables, the literals for the strings that code only gets as {@code const char *}.
+   */
+  public Map<String, String> constantStrings() {
+    Map<String, String> strings = new LinkedHashMap<>();
+    for (InputObject object : declared()) {
+      byte[] bytes = value(object).bytes();
+      if (object.origin() instanceof InputObject.Pointee
+          && !buffers.contains(object.id())
+          && CppValues.declaration(object.elementType(), "").equals("char")
+          && bytes[bytes.length - 1] == 0
+          && !CppValues.hasNul(Arrays.copyOf(bytes, bytes.length - 1))) {
+        strings.put(variable(object), CppValues.text(value(object), 0));
+      }
+    }
+    return strings;
   }
 
   /** The objects that have variables. */
@@ -287,7 +326,7 @@ public final class CppObjects {
         wanted.replace(CppStub.PREFIX, "").replaceAll("\\W+", "_").replaceAll("^_+|_+$", "");
     String stem = plain.matches("[A-Za-z].*") ? plain : "input" + plain;
     String name = stem;
-    for (int number = 2; !taken.add(name); number++) {
+    for (int number = 2; name.endsWith(STUB) || !taken.add(name); number++) {
       name = stem + "_" + number;
     }
     return name;
@@ -321,6 +360,9 @@ public final class CppObjects {
     }
     String name = variable(object);
     String pointee = CppValues.declaration(((CType.Pointer) leaf.type()).pointee(), "");
+    if (!pointee.equals("char") || !((CType.Pointer) leaf.type()).pointeeConst()) {
+      buffers.add(object.id());
+    }
     long size = object.elementType().sizeBytes();
     if ((pointee.equals("void") || pointee.equals(CppValues.declaration(object.elementType(), "")))
         && into.offsetBytes() % size == 0) {
@@ -330,9 +372,15 @@ public final class CppObjects {
       }
       return Optional.of(index == 0 ? "&" + name : "(&%s + %d)".formatted(name, index));
     }
+    String start = object.count() > 1 ? name : "&" + name;
+    String bytes =
+        CppValues.declaration(object.elementType(), "").matches("((un)?signed )?char")
+            ? start
+            : "reinterpret_cast<char *>(%s)".formatted(start);
     return Optional.of(
-        "reinterpret_cast<%s *>(reinterpret_cast<char *>(&%s) + %d)"
-            .formatted(pointee, name, into.offsetBytes()));
+        "reinterpret_cast<%s *>(%s)"
+            .formatted(
+                pointee, into.offsetBytes() == 0 ? start : bytes + " + " + into.offsetBytes()));
   }
 
   /** The check of a scalar or pointer against what it was in the run. */

@@ -20,13 +20,21 @@ import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
-/** The scalars and pointers within a value, and their spelling in C++. */
+/**
+ * The scalars and pointers within a value, and their spelling in C++.
+ *
+ * @param scoped by its simple name, whether an enumeration is an {@code enum class}, if known
+ */
 @NullMarked
-public record CppValues(NamedConstants constants) {
+public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
   /** The literals for zero. */
   public static final String ZERO = "0u?|0\\.0f?|false|nullptr|'\\\\0'";
 
   private static final int LINE_WIDTH = 92;
+
+  /** A shorter enumerator is clearer with the name of its type. */
+  private static final int TELLING_NAME = 10;
+
   private static final Pattern INTEGER = Pattern.compile("(-?\\d+|0x\\p{XDigit}+)[ulL]*");
   private static final Map<String, String> SUFFIXES =
       Map.of(
@@ -87,6 +95,12 @@ public record CppValues(NamedConstants constants) {
     return leaves;
   }
 
+  public static boolean isNumber(CType type) {
+    return type instanceof CType.Int
+        || type instanceof CType.Enumeration
+        || type instanceof CType.Floating;
+  }
+
   /** Declares a name; the type alone if the name is empty. */
   public static String declaration(CType type, String name) {
     return switch (type) {
@@ -104,8 +118,17 @@ public record CppValues(NamedConstants constants) {
   /** A scalar by the source's name for it, if there is one. */
   public String literal(Leaf leaf, ObjectValue value) {
     return named(leaf, value)
-        .map(name -> leaf.type() instanceof CType.Enumeration ? cast(leaf.type(), name) : name)
+        .map(
+            name ->
+                leaf.type() instanceof CType.Enumeration || isScoped(name)
+                    ? cast(leaf.type(), name)
+                    : name)
         .orElseGet(() -> numeral(leaf, value));
+  }
+
+  /** Such an enumerator does not convert to a number by itself. */
+  private boolean isScoped(String name) {
+    return scoped.getOrDefault(name.replaceFirst("^(?:.*::)?(\\w+)::\\w+$", "$1"), false);
   }
 
   /** The name has the type of its constant, not that of the leaf. */
@@ -119,7 +142,7 @@ public record CppValues(NamedConstants constants) {
   }
 
   /** A scalar as a constant that compares with its type without a warning. */
-  private static String numeral(Leaf leaf, ObjectValue value) {
+  private String numeral(Leaf leaf, ObjectValue value) {
     long bits = leaf.bits(value);
     return switch (leaf.type()) {
       case CType.Floating it -> floating(it, number(leaf, value));
@@ -127,7 +150,7 @@ public record CppValues(NamedConstants constants) {
         long number = it.underlying().signed() ? Literals.extended(bits, leaf.widthBits()) : bits;
         yield it.constants().stream()
             .filter(each -> each.value() == number)
-            .map(each -> scopeOf(it) + each.name())
+            .map(each -> enumerator(it, each.name()))
             .findFirst()
             .orElse("static_cast<%s>(%d)".formatted(it.spelling(), number));
       }
@@ -141,8 +164,12 @@ public record CppValues(NamedConstants constants) {
   }
 
   /** An unnamed enumeration is spelled by its first enumerator, which is in the same scope. */
-  private static String scopeOf(CType.Enumeration type) {
-    return (type.spelling() + "::").replaceFirst("^decltype\\((.*::)?\\w+\\)::$", "$1");
+  private String enumerator(CType.Enumeration type, String name) {
+    String own = type.spelling().replaceFirst(".*::", "");
+    if (name.length() >= TELLING_NAME && !scoped.getOrDefault(own, true)) {
+      return type.spelling().substring(0, type.spelling().length() - own.length()) + name;
+    }
+    return (type.spelling() + "::").replaceFirst("^decltype\\((.*::)?\\w+\\)::$", "$1") + name;
   }
 
   /** The characters up to a NUL as a string literal. */

@@ -86,7 +86,7 @@ public final class InputChanges {
     boolean text =
         first.type() instanceof CType.Int it
             && it.spelling().equals("char")
-            && length > 0
+            && (length > 0 || checks.size() >= SHORT_ARRAY)
             && length < checks.size()
             && checks.getLast().path().equals(leaves.get(checks.size() - 1).path())
             && leaves.subList(length, checks.size()).stream()

@@ -2,8 +2,10 @@ package org.farkas.emit.cpp.values;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,11 +33,19 @@ public final class ObjectChecks {
 
   private final List<Root> roots;
   private final RecordedChecks recorded;
+
+  /** By the text of an observer, the one or two members that it reads. */
+  private final Map<String, Set<String>> reads = new HashMap<>();
+
   private final Set<String> affected = new HashSet<>();
 
   public ObjectChecks(List<Root> roots, CppEntry.Effects effects, RecordedChecks recorded) {
     this.roots = roots;
     this.recorded = recorded;
+    effects.observers().members().values().stream()
+        .flatMap(List::stream)
+        .filter(each -> each.reads().size() <= 2)
+        .forEach(each -> reads.put(each.text(), each.reads()));
     effects.observers().members().values().stream()
         .flatMap(List::stream)
         .filter(each -> !Collections.disjoint(each.reads(), effects.written()))
@@ -87,14 +97,27 @@ public final class ObjectChecks {
               .collect(Collectors.toSet());
       Predicate<CppCheck> wanted =
           root.built()
-              ? it -> !stubbed || !it.expectsZero() || isAffected(it.topic())
+              ? it ->
+                  !stubbed || isAffected(it.topic()) || (!it.expectsZero() && !isInStubbedPart(it))
               : it ->
                   changed.contains(it.topic())
                       || unchanged.contains(it.topic())
                       || !seen.contains(it.topic());
-      checks.addAll(withGuards(all, wanted));
+      List<CppCheck> chosen = withGuards(all, wanted);
+      chosen.stream().filter(it -> !repeatsGetter(it, root.name(), chosen)).forEach(checks::add);
     }
     return checks;
+  }
+
+  /**
+   * Whether it is about a private number that a getter shows too, such as one that takes a lock.
+   */
+  private boolean repeatsGetter(CppCheck check, String root, List<CppCheck> others) {
+    String member = check.path().replace(root + ".?", "");
+    return others.stream()
+        .filter(it -> it.kind() == check.kind() && it.expected().equals(check.expected()))
+        .map(it -> reads.getOrDefault(it.path().replace(root + ".", ""), Set.of()))
+        .anyMatch(it -> it.contains(member));
   }
 
   /** Whether the unit writes by name what each step of a path reads. */
@@ -105,6 +128,12 @@ public final class ObjectChecks {
             .filter(it -> !it.equals("size()") || affected.contains(it))
             .toList();
     return !steps.isEmpty() && affected.containsAll(steps);
+  }
+
+  /** Whether it is in a member that the unit does not name, and that a stub has probably built. */
+  private boolean isInStubbedPart(CppCheck check) {
+    String[] steps = check.topic().split("\\.", -1);
+    return steps.length > 2 && !affected.contains(steps[1].replace("[]", ""));
   }
 
   /** For a test that has no other check: the unit leaves its object as it is. */

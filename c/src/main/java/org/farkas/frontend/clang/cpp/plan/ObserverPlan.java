@@ -115,10 +115,12 @@ public final class ObserverPlan {
   public CppEntry.Effects effects(CXCursor function) {
     CXType result = CppTypes.result(function);
     add(CppTypes.target(result));
+    MemberUses.Uses own = uses.of(clang_getCursorSpelling(function).getString());
     return new CppEntry.Effects(
         result.kind() != CXType_Void,
         CppNames.of(result).replaceFirst(".*?(&*)$", "$1"),
-        uses.of(clang_getCursorSpelling(function).getString()).assigned(),
+        own.assigned(),
+        own.callees(),
         observers);
   }
 

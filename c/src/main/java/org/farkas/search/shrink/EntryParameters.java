@@ -1,0 +1,214 @@
+package org.farkas.search.shrink;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppArgument.Recipe;
+import org.farkas.source.CppArgument.Step;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceModel;
+import org.farkas.testcase.HistoryInputs;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The parameters of a C++ entry that one test uses, by the ids of their objects. Most parameters
+ * belong to calls that its selectors do not choose.
+ */
+@NullMarked
+public final class EntryParameters {
+  private static final int VARIED_CALLS = 3;
+
+  private final InputVector inputs;
+  private final Optional<CppEntry> entry;
+
+  /** By the index of a parameter, the id of its object. */
+  private final Map<Integer, Integer> objects = new HashMap<>();
+
+  private final List<Integer> used = new ArrayList<>();
+  private final Map<Integer, BitSet> positions = new HashMap<>();
+  private final Map<Integer, List<Long>> choices = new HashMap<>();
+
+  /** All that the entry reads, also those without a choice. */
+  private final Set<Integer> selectors = new HashSet<>();
+
+  /** By the selector of a call such as {@code init()}, whether the call is made and pointless. */
+  private final Map<Integer, Boolean> initialisers = new TreeMap<>();
+
+  /** Inputs of other entries than those of C++ have no selectors. */
+  public EntryParameters(SourceModel source, InputVector inputs) {
+    this.inputs = inputs;
+    this.entry =
+        source
+            .function(inputs.layout().function())
+            .flatMap(FunctionInfo::cpp)
+            .flatMap(CppFunction::entry);
+    for (InputObject each : inputs.layout().objects()) {
+      if (each.origin() instanceof InputObject.Parameter(int index)) {
+        objects.put(index, each.id());
+      }
+    }
+    entry.ifPresent(it -> add(it.unit()));
+  }
+
+  /** Whether the inputs are those of a C++ entry. */
+  public boolean isEntry() {
+    return entry.isPresent();
+  }
+
+  /** The values, and the selectors that have a choice. The unit's own arguments are first. */
+  public List<Integer> used() {
+    return used;
+  }
+
+  /** The values that a used selector can take; empty for any other object. */
+  public List<Long> choices(int id) {
+    return choices.getOrDefault(id, List.of());
+  }
+
+  /** The used positions in a row of a {@link CallHistory}; empty for any other object. */
+  public Optional<BitSet> positions(int id) {
+    return Optional.ofNullable(positions.get(id));
+  }
+
+  /** Whether an input is a value that the test shows: no selector, row or unused parameter. */
+  public boolean isArgument(InputObject object) {
+    return switch (object.origin()) {
+      case InputObject.Pointee pointee -> isArgument(inputs.object(pointee.owner()));
+      case InputObject.Parameter _ when isEntry() ->
+          used.contains(object.id())
+              && !choices.containsKey(object.id())
+              && !positions.containsKey(object.id());
+      default -> true;
+    };
+  }
+
+  /** Whether it is a parameter that the test does not use, or belongs to one. */
+  boolean isIdle(InputObject object) {
+    return switch (object.origin()) {
+      case InputObject.Pointee pointee -> isIdle(inputs.object(pointee.owner()));
+      case InputObject.Parameter _ ->
+          isEntry() && !used.contains(object.id()) && !selectors.contains(object.id());
+      default -> false;
+    };
+  }
+
+  /** The selectors of calls such as {@code init()}, which are made unless they are skipped. */
+  Set<Integer> initialisers() {
+    return initialisers.keySet();
+  }
+
+  /** Those of the calls that go to a fake, or repeat the unit. */
+  List<Integer> pointlessCalls() {
+    return initialisers.keySet().stream()
+        .filter(it -> initialisers.getOrDefault(it, false))
+        .toList();
+  }
+
+  private void add(CppCall call) {
+    call.inOrder().forEach(this::add);
+  }
+
+  private void add(CppArgument argument) {
+    switch (argument) {
+      case Instance it -> {
+        List<Long> values = upTo(it.recipes().size() - 1);
+        if (it.passing().nullable()) {
+          values.add((long) Instance.NULL);
+        }
+        it.chosen(select(it.selector(), values)).ifPresent(this::add);
+      }
+      default -> {
+        use(argument.parameter());
+        argument
+            .parts(select(argument.selector(), upTo(argument.alternatives() - 1)))
+            .forEach(this::add);
+      }
+    }
+  }
+
+  private void add(Recipe recipe) {
+    Step construction = recipe.construction();
+    List<Long> constructors = upTo(construction.choices().size());
+    constructors.remove(1); // 0 means the first, too
+    add(
+        construction
+            .chosen(select(construction.selector(), constructors))
+            .orElse(construction.choices().getFirst()));
+    for (Step step : recipe.preparation()) {
+      Optional<HistoryInputs> history = HistoryInputs.of(step, inputs);
+      if (history.isPresent()) {
+        add(history.get());
+        continue;
+      }
+      List<Long> values = step.usual() ? List.of() : upTo(step.choices().size());
+      Optional<CppCall> call = step.chosen(select(step.selector(), values));
+      call.ifPresent(this::add);
+      String unit = entry.orElseThrow().unit().callee();
+      if (step.usual() && step.selector() >= 0) {
+        boolean pointless =
+            call.filter(it -> recipe.fake() || it.callee().equals(unit)).isPresent();
+        initialisers.put(objects.get(step.selector()), pointless);
+      }
+    }
+  }
+
+  /** A short sequence may get one more call. */
+  private void add(HistoryInputs given) {
+    CallHistory history = given.history();
+    selectors.add(objects.get(history.times()));
+    for (int position = 0; position <= Math.min(given.size(), VARIED_CALLS - 1); position++) {
+      use(history.calls(), position);
+    }
+    for (HistoryInputs.Made made : given.made()) {
+      history.rowsOf(made.call()).stream()
+          .filter(row -> !made.counting() || !history.counter(made.call()).equals(Optional.of(row)))
+          .forEach(row -> use(row, made.position()));
+      made.call().inOrder().stream()
+          .filter(each -> !history.rows().containsKey(each.parameter()))
+          .forEach(this::add);
+    }
+  }
+
+  private void use(int row, int position) {
+    use(row);
+    positions.computeIfAbsent(objects.get(row), _ -> new BitSet()).set(position);
+  }
+
+  private void use(int parameter) {
+    Optional.ofNullable(objects.get(parameter))
+        .filter(id -> !used.contains(id))
+        .ifPresent(used::add);
+  }
+
+  /** Returns the selector's value. One without a choice does not count as used. */
+  private long select(int selector, List<Long> values) {
+    Integer object = objects.get(selector);
+    if (object == null) {
+      return 0;
+    }
+    selectors.add(object);
+    if (values.size() > 1 && choices.put(object, values) == null) {
+      used.add(object);
+    }
+    return inputs.values().get(object).bits(0, Byte.SIZE);
+  }
+
+  private static List<Long> upTo(int last) {
+    return new ArrayList<>(LongStream.rangeClosed(0, last).boxed().toList());
+  }
+}

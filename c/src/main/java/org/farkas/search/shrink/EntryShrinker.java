@@ -1,0 +1,72 @@
+package org.farkas.search.shrink;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Predicate;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppArgument;
+import org.farkas.source.SourceModel;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/** Shrinks the inputs of a test that may be one of C++: first its calls, then its values. */
+@NullMarked
+public final class EntryShrinker {
+  private final SourceModel source;
+  private final PlainValues plain;
+  private final Predicate<InputVector> holds;
+
+  /** Prepares steps that each return inputs of which the predicate holds, or the same ones. */
+  public EntryShrinker(SourceModel source, PlainValues plain, Predicate<InputVector> holds) {
+    this.source = source;
+    this.plain = plain;
+    this.holds = holds;
+  }
+
+  /** With short call sequences, and plain values for the calls that are not made. */
+  public InputVector withFewerCalls(InputVector inputs) {
+    List<CallHistory> histories =
+        source.function(inputs.layout().function()).map(CallHistory::of).orElse(List.of());
+    return withoutIdleValues(HistoryShrinker.shortened(histories, inputs, holds));
+  }
+
+  /** An entry has hundreds of such values, so they go in one step. */
+  private InputVector withoutIdleValues(InputVector inputs) {
+    EntryParameters parameters = new EntryParameters(source, inputs);
+    InputVector cleared = inputs;
+    for (InputObject object : inputs.layout().objects()) {
+      if (parameters.isIdle(object)) {
+        int id = object.id();
+        cleared =
+            cleared.withValue(
+                id, UnusedInputs.cleared(object, cleared.values().get(id), new BitSet(), plain));
+        if (object.guessedCount() && object.count() > 1) {
+          cleared = Shortening.of(cleared, id, 1).orElse(cleared);
+        }
+      }
+    }
+    return cleared.equals(inputs) || !holds.test(cleared) ? inputs : cleared;
+  }
+
+  /** A shrinker of the values, which brings back no skipped call. */
+  public VectorShrinker values(InputVector inputs, int maxTrials) {
+    return new VectorShrinker(inputs, plain, holds, maxTrials)
+        .keeping(new EntryParameters(source, inputs).initialisers());
+  }
+
+  /** Without the calls such as {@code init()} that go to a fake, or repeat the unit. */
+  public InputVector withoutPointlessCalls(InputVector inputs) {
+    InputVector best = inputs;
+    for (int selector : new EntryParameters(source, inputs).pointlessCalls()) {
+      InputVector without = skipping(best, selector);
+      best = holds.test(without) ? without : best;
+    }
+    return best;
+  }
+
+  private static InputVector skipping(InputVector inputs, int selector) {
+    return inputs.withValue(
+        selector, inputs.values().get(selector).withBits(0, Byte.SIZE, CppArgument.Step.SKIP));
+  }
+}

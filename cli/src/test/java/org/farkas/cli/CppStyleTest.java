@@ -1,0 +1,95 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** C++ tests have only the set-up that they need, and read like those of a programmer. */
+@InTier(Tier.ALL)
+class CppStyleTest extends CppFixture {
+  private static final String GATEWAY =
+      """
+      #include <cstdint>
+      enum Status { STATUS_ACCEPTED, STATUS_REJECTED };
+      enum class Group : unsigned { Heartbeat = 61668 };
+      class Message {
+       public:
+        Message();
+        uint8_t next(int &index) const;
+        unsigned group() const;
+        bool urgent() const { return urgent_; }
+       private:
+        bool urgent_;
+      };
+      void reply(uint8_t to, Status status);
+      void pin(int number, int level);
+      void announce();
+      int length(const char *text);
+      int calls;
+      int count() { return ++calls; }
+      int beats(const Message &m) {
+        return m.group() == static_cast<unsigned>(Group::Heartbeat) ? 1 : 0;
+      }
+      bool named(const char *name) { return name[0] == 'x' && length(name) > 2; }
+      void route(const Message &message, uint8_t from) {
+        int index = 0;
+        if (message.next(index) == 9) reply(from, STATUS_REJECTED);
+        else { pin(4, 1); pin(5, 0); }
+      }
+      struct Table {
+        Table() { announce(); }
+        int operator[](int index) const { return index + offset_; }
+        int offset() const { return offset_; }
+        void wait() { if (offset_ == 0) pin(6, 0); }
+       private:
+        int offset_ = 0;
+      };
+      """;
+
+  private String generated(String text, String... options) throws IOException {
+    assertThat(generate(text, options)).as(said()).isLessThan(2);
+    assertThat(words()).doesNotContain("left out");
+    String suite = Files.readString(results().resolve("tests/test_unit.cpp"));
+    return suite.substring(suite.indexOf("#undef main"));
+  }
+
+  @Test
+  void stubsNeedALineOnlyForWhatMatters() throws IOException {
+    assertThat(generated(GATEWAY, "--budget", "1s", "--framework", "googletest", "--strengthen=on"))
+        .contains(
+            "Message_next_stub.returns(9);",
+            "EXPECT_CALLS(pin_stub, {4, 1}, {5, 0});",
+            "EXPECT_NOT_CALLED(reply_stub);",
+            "Message_group_stub.returns(",
+            "TEST(count, returns_",
+            "TEST(Table_wait, calls_pin",
+            "named(\"x",
+            "EXPECT_EQ(object[")
+        .containsPattern("EXPECT_CALLED_ONCE\\(reply_stub, [1-9]\\d*, STATUS_REJECTED\\);")
+        .containsOnlyOnce("farkas_alone([] {")
+        .doesNotContainPattern("(EXPECT_EQ\\(object.offset\\(\\), 0\\);\\s*){2}")
+        .doesNotContain(".writes", "_result", "asserts only");
+  }
+
+  @Test
+  void testsAreShortWhenTheBudgetEndsFirst() throws IOException {
+    String text =
+        """
+        #include <string>
+        unsigned long mix(unsigned long x) { for (int i = 0; i < 9; i++) x = (x ^ x >> 29) * 0x9e3779b97f4a7c15; return x; }
+        int pick(const std::string &unused, const int *values, unsigned long key) {
+          if (values[0] > 100000) return 1;
+          return mix(key) == 0x123456789abcdef ? 2 : 3;
+        }
+        """;
+
+    assertThat(
+            generated(text, "--total-budget", "1s", "--framework", "plain", "--strengthen", "off"))
+        .contains("100001")
+        .doesNotContainPattern("values\\[\\d\\d+]|unused = ");
+  }
+}
