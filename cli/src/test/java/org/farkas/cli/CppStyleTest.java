@@ -76,6 +76,29 @@ class CppStyleTest extends CppFixture {
   }
 
   @Test
+  void valuesAreCopiedAndATestOfInitCallsItOnce() throws IOException {
+    String text =
+        """
+        #include <memory>
+        class Name { public: explicit Name(int id) : id_(id) {} int id() const { return id_; } private: int id_; };
+        struct Owner { std::unique_ptr<int> value; Owner() {} };
+        int known(Name name, std::shared_ptr<Name> other) { return other && other->id() == name.id(); }
+        int taken(Owner owner) { return owner.value == nullptr; }
+        class Motor {
+         public:
+          explicit Motor(int limit) : limit_(limit) {}
+          int init() { limit_ *= 2; return limit_; }
+         private:
+          int limit_;
+        };
+        """;
+
+    assertThat(generated(text, "--budget", "1s", "--framework", "plain"))
+        .contains("known(name, other)", "taken(std::move(owner))")
+        .containsPattern("Motor object\\(0\\);\\s*EXPECT_EQ\\(object.init\\(\\), 0\\);\\s*}");
+  }
+
+  @Test
   void testsAreShortWhenTheBudgetEndsFirst() throws IOException {
     String text =
         """

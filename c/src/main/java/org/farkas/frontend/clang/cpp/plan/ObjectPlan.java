@@ -1,9 +1,16 @@
 package org.farkas.frontend.clang.cpp.plan;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
+import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
+import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
@@ -340,7 +347,34 @@ public final class ObjectPlan {
         && place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
   }
 
-  private static Passing passing(CXType parameter, String owner, boolean nullable) {
+  /** Whether a test passes a copy: that of a shared pointer or of plain members runs no code. */
+  private boolean isCopied(CXType parameter) {
+    return !file.options().firstEdition()
+        && parameter.kind() == CXType_Record
+        && (CppTypes.template(parameter).equals("std::shared_ptr")
+            || classes.hierarchy(parameter).stream().allMatch(this::copiesOnlyNumbers));
+  }
+
+  private boolean copiesOnlyNumbers(CXType type) {
+    return CppClasses.isUsers(type)
+        && clang_Type_getNumTemplateArguments(type) <= 0
+        && classes.own(type, CXCursor_Destructor).isEmpty()
+        && classes.own(type, CXCursor_CXXMethod).stream()
+            .noneMatch(it -> it.spelling().equals("operator="))
+        && classes.own(type, CXCursor_Constructor).stream()
+            .allMatch(
+                it ->
+                    clang_CXXConstructor_isCopyConstructor(it.cursor()) == 0
+                        && clang_CXXConstructor_isMoveConstructor(it.cursor()) == 0)
+        && classes.own(type, CXCursor_FieldDecl).stream()
+            .map(it -> CppTypes.of(it.cursor()))
+            .allMatch(it -> it.kind() == CXType_Pointer || file.types().number(it).isPresent());
+  }
+
+  private Passing passing(CXType parameter, String owner, boolean nullable) {
+    if (isCopied(parameter)) {
+      return new Passing(CppNames.of(parameter), Use.OBJECT, owner, nullable);
+    }
     Use use =
         switch (parameter.kind()) {
           case CXType_Pointer -> Use.ADDRESS;

@@ -261,7 +261,10 @@ final class RecipePlan {
    */
   private Optional<Step> initialisation(CXType type, CppArgument self, String name, Place place) {
     for (AstNode each : classes.methods(type)) {
+      // A test of init itself starts without it; a history can still call it first.
+      boolean unit = place.depth() == 0 && each.spelling().equals(arguments.unit);
       if (INITIALISER.matcher(each.spelling()).matches()
+          && (!unit || file.options().firstEdition())
           && !file.uses().of(each.spelling()).written().isEmpty()
           && clang_CXXMethod_isConst(each.cursor()) == 0
           && (CppTypes.result(each.cursor()).kind() == CXType_Void
