@@ -1,10 +1,14 @@
 package org.farkas.app.certify;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.json.RecordJson;
 import org.farkas.report.coverage.Proof;
+import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
 
 /** What {@code certify} says of the claims of one result, for reports. It runs when first asked. */
@@ -46,6 +50,9 @@ public final class CertificateChecks {
             .map(each -> check(each.verdict(), target))
             .findFirst()
             .orElse(Proof.Check.failed("did not check this certificate"));
+    if (check.confirmed() && PairCheck.isPair(target) && !excludesPair(result, function, target)) {
+      return Proof.Check.failed("the confirmed claims do not exclude every pair");
+    }
     return check.confirmed() && result.uncertified().contains(folderName(folder) + ": " + target)
         ? Proof.Check.failed("the certificates do not support this verdict and its assumptions")
         : check;
@@ -53,9 +60,8 @@ public final class CertificateChecks {
 
   private static Proof.Check check(CertifyResult.Verdict verdict, String target) {
     return switch (verdict) {
-      // The certificates of a unique-cause pair claim its rows.
       case CertifyResult.Confirmed each
-          when !target.endsWith(".unique-cause")
+          when !PairCheck.isPair(target)
               && each.claims().stream().noneMatch(claim -> claim.target().equals(target)) ->
           Proof.Check.failed("the certificate does not claim this target");
       case CertifyResult.Confirmed each -> Proof.Check.confirmed("confirmed by " + each.solver());
@@ -71,6 +77,18 @@ public final class CertificateChecks {
                   .findFirst()
                   .orElse("not confirmed"));
     };
+  }
+
+  private boolean excludesPair(CertifyResult result, Path function, String pair) {
+    Set<String> infeasible = new HashSet<>();
+    for (CertifyResult.Item item : result.items()) {
+      if (item.unit().equals(folderName(function))
+          && item.verdict() instanceof CertifyResult.Confirmed confirmed) {
+        confirmed.claims().forEach(claim -> infeasible.add(claim.target()));
+      }
+    }
+    return PairCheck.excluded(
+        RecordJson.tree(folder.resolve(ResultJson.FILE_NAME)), pair, infeasible);
   }
 
   private static String folderName(Path path) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 import org.farkas.report.BoardRun;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.Qualification;
-import org.farkas.report.Report;
 import org.farkas.report.TestOutcome;
 import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Evidence;
@@ -47,14 +47,12 @@ public record EvidencePages(Evidence evidence, ProjectPage project, List<OpenPoi
   /**
    * Infeasible targets that have the same certificates, assumptions and verdicts.
    *
-   * @param pairs whether one of them is a unique-cause pair
    * @param outdated whether the source of one of them is not known to be the tested one
    */
   record ProofGroup(
       List<ProjectPage.InFile<TargetResult>> targets,
       List<Certificate> certificates,
       List<String> assumptions,
-      boolean pairs,
       boolean outdated) {
     /** The boards on which a test reaches one of the targets. */
     List<String> contradictedOn() {
@@ -71,9 +69,8 @@ public record EvidencePages(Evidence evidence, ProjectPage project, List<OpenPoi
    * A certificate.
    *
    * @param link empty if the file is missing
-   * @param unit the function or class that it is about; empty if there is only one
    */
-  record Certificate(Proof proof, String link, String unit) {}
+  record Certificate(Proof proof, String link) {}
 
   /** A test with the targets that it covers. */
   record GeneratedTest(TestCase test, List<ProjectPage.InFile<TargetResult>> targets) {}
@@ -122,21 +119,17 @@ public record EvidencePages(Evidence evidence, ProjectPage project, List<OpenPoi
             each ->
                 new ProofGroup(
                     each.getValue(),
-                    each.getKey().proofs().stream().map(it -> certificate(it, links)).toList(),
+                    each.getKey().proofs().stream()
+                        .map(it -> new Certificate(it, links.getOrDefault(it.certificate(), "")))
+                        .toList(),
                     each.getKey().assumptions(),
-                    each.getValue().stream()
-                        .anyMatch(it -> it.item().kind().equals(Report.Kind.PAIR.label())),
                     each.getValue().stream().anyMatch(it -> !unchanged.contains(it.file()))))
         .toList();
   }
 
-  /** Its path is {@code UNIT/certificates/NAME.json}. */
-  private static Certificate certificate(Proof proof, Map<String, String> links) {
-    String[] parts = proof.certificate().split("/", -1);
-    return new Certificate(
-        proof,
-        links.getOrDefault(proof.certificate(), ""),
-        parts.length < 3 ? "" : parts[parts.length - 3]);
+  /** The name of the project's root folder. */
+  String name() {
+    return Objects.toString(evidence.coverage().root().getFileName(), "/");
   }
 
   List<ProjectPage.InFile<TargetResult>> open() {
