@@ -1,22 +1,44 @@
 package org.farkas.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.farkas.app.board.Boards;
 import org.farkas.app.c.DoctorJob;
+import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Version;
 import org.farkas.replay.EnvironmentCheck;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code farkas doctor}. */
 @Command(
     name = "doctor",
     description = "Checks that this machine has everything that Farkas needs.",
-    customSynopsis = "farkas doctor",
+    customSynopsis = {
+      "farkas doctor",
+      "   or: farkas doctor --qualify [OPTION]... [-- CLANG-FLAG...]"
+    },
+    sortOptions = false,
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)
 final class DoctorCommand implements Callable<ExitStatus> {
   private final Session session;
+
+  @Option(
+      names = "--qualify",
+      description =
+          "Run programs with known verdicts through Farkas and your compiler, and store the outcome"
+              + " for farkas report --format evidence. The options below need it.")
+  boolean qualify;
+
+  @Mixin QualifyArguments qualification = new QualifyArguments();
+  @Spec CommandSpec command;
 
   DoctorCommand(Session session) {
     this.session = session;
@@ -24,7 +46,16 @@ final class DoctorCommand implements Callable<ExitStatus> {
 
   @Override
   public ExitStatus call() {
-    List<EnvironmentCheck> checks = DoctorJob.run();
+    if (qualify) {
+      return qualification.qualify(session);
+    }
+    List<OptionSpec> given = command.commandLine().getParseResult().matchedOptions();
+    if (!given.isEmpty()) {
+      throw DiagnosticException.user(
+          "bad-option", given.getFirst().longestName() + " needs --qualify", "add --qualify");
+    }
+    List<EnvironmentCheck> checks = new ArrayList<>(DoctorJob.run());
+    checks.addAll(Boards.checks());
     StringBuilder text = new StringBuilder("farkas " + Version.text() + "\n");
     int width = checks.stream().mapToInt(check -> check.name().length()).max().orElse(0);
     for (EnvironmentCheck check : checks) {

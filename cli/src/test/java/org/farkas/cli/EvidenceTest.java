@@ -15,8 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.board.StoredRuns;
 import org.farkas.report.BoardRun;
+import org.farkas.report.Qualification;
 import org.farkas.report.TestOutcome;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -97,6 +99,30 @@ class EvidenceTest extends ReportFixture {
     file("c/valve.c", text("c/valve.c") + "\n");
     assertThat(evidence("out/c", "--no-certify"))
         .contains("The run on good is stale", "good Result 1 passed, 1 stale");
+  }
+
+  @Test
+  void aSelfCheckThatFailedOrUsedAnotherCompilerIsAnOpenPoint() throws IOException {
+    copy(PROJECTS);
+    store("good", suite("valve", TestOutcome.Status.PASSED));
+    Qualification failed =
+        new Qualification(
+            Qualification.FORMAT,
+            "0.1.0",
+            "",
+            "",
+            "good",
+            new BoardRun.Compiler("cc", "cc 2.0"),
+            "",
+            "",
+            List.of(),
+            List.of(Qualification.Check.of("tests", "one", "passed", "fault")),
+            Map.of());
+    file("out/c/" + Qualification.path("good"), RecordJson.write(failed));
+
+    assertThat(evidence("out/c", "--no-certify"))
+        .contains(
+            "The self-check on good failed: 0 passed, 1 failed.", "another compiler than the run");
   }
 
   @Test

@@ -35,6 +35,9 @@ public record Qualification(
   /** Holds one file for each board, in the output folder. */
   public static final String FOLDER = "runs/qualification";
 
+  /** The topic of the checks that compare Farkas's data model with the board's. */
+  public static final String DATA_MODEL = "data model";
+
   /** The result of a check. */
   public enum Result {
     PASSED,
@@ -65,18 +68,22 @@ public record Qualification(
   }
 
   public boolean passed() {
-    return count(Result.PASSED) > 0 && count(Result.FAILED) == 0;
+    return count(checks, Result.PASSED) > 0 && count(checks, Result.FAILED) == 0;
   }
 
   /** Such as {@code 80 passed, 1 failed}. */
   public String totals() {
+    return totalsOf(checks);
+  }
+
+  public static String totalsOf(List<Check> checks) {
     return Stream.of(Result.values())
-        .filter(each -> each == Result.PASSED || count(each) > 0)
-        .map(each -> count(each) + " " + each.label())
+        .filter(each -> each == Result.PASSED || count(checks, each) > 0)
+        .map(each -> count(checks, each) + " " + each.label())
         .collect(Collectors.joining(", "));
   }
 
-  private long count(Result result) {
+  private static long count(List<Check> checks, Result result) {
     return checks.stream().filter(each -> each.result() == result).count();
   }
 }
