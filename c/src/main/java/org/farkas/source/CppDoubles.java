@@ -26,6 +26,9 @@ public record CppDoubles(
   /** Among the needs of a stub, it stands for the virtual table of its class. */
   public static final String VIRTUAL = "virtual table";
 
+  /** The name of the declaration that every program gets. */
+  public static final String ALWAYS = "";
+
   public static final CppDoubles NONE =
       new CppDoubles(Map.of(), List.of(), Map.of(), Map.of(), Map.of());
 
@@ -42,7 +45,7 @@ public record CppDoubles(
    */
   public Set<String> closure(Set<String> owners) {
     Set<String> all = new HashSet<>(owners);
-    all.add("");
+    all.add(ALWAYS);
     variables.keySet().forEach(each -> all.addAll(needs.getOrDefault(each, Set.of())));
     int known;
     do {

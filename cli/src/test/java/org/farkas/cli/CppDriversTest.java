@@ -37,6 +37,14 @@ class CppDriversTest extends ProjectFixture {
          public:
           int step(int event) { return (this->*state_)(event); }
         };
+        struct Sensor { virtual ~Sensor() {} virtual int read() = 0; };
+        class Filter {
+          Sensor *sensor_;
+         public:
+          explicit Filter(Sensor *sensor) : sensor_(sensor) {}
+          ~Filter() { delete sensor_; }
+          int step() { return sensor_->read() == 4 ? 1 : 0; }
+        };
         class Counter {
           int limit_ = 0;
          public:
@@ -74,6 +82,22 @@ class CppDriversTest extends ProjectFixture {
           return first && first == m.source() ? m.source()->address() : 0;
         }
         int relayed(const Message &m) { return m.relay().lock() ? 1 : 0; }
+        class Slice {
+          const char *data_ = "";
+          unsigned long size_ = 0;
+         public:
+          Slice() = default;
+          Slice(const char *data, unsigned long size) : data_(data), size_(size) {}
+          bool tagged() const { return size_ > 2 && data_[2] == 'x'; }
+        };
+        class Status {
+          int code_ = 0;
+         public:
+          static Status failure() { Status status; status.code_ = 1; return status; }
+          bool ok() const { return code_ == 0; }
+        };
+        Status read(Slice *result);
+        int tag() { Slice s; return read(&s).ok() && s.tagged() ? 1 : 0; }
         std::error_code flush();
         int failed() { return flush() ? 1 : 0; }
         std::variant<int, bool> setting();

@@ -1,23 +1,28 @@
 package org.farkas.frontend.clang.cpp.declared;
 
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_PtrMemD;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_PtrMemI;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXDeleteExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXForRangeStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
@@ -40,6 +45,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.jspecify.annotations.NullMarked;
@@ -139,6 +145,9 @@ public final class MemberUses {
         current.assigned().add(node.spelling());
       }
     }
+    if (node.kind() == CXCursor_DeclRefExpr && handsOn(node)) {
+      current.callees().add(keeping(clang_getPointeeType(clang_getCanonicalType(node.type()))));
+    }
     if (isShared(node)) {
       current.shared().add(node.spelling());
     }
@@ -147,6 +156,30 @@ public final class MemberUses {
           .tested()
           .add(CppNames.unqualified(clang_getPointeeType(clang_getCanonicalType(node.type()))));
     }
+  }
+
+  /** Among the callees, it says that a pointer parameter is stored, deleted or passed on. */
+  public static String keeping(CXType pointee) {
+    return "&" + CppNames.unqualified(pointee).hashCode(); // patterns for callees match words
+  }
+
+  private static boolean handsOn(AstNode name) {
+    if (name.canonicalTypeKind() != CXType_Pointer
+        || name.referenced().kind() != CXCursor_ParmDecl) {
+      return false;
+    }
+    AstNode outer = name.parent();
+    while (outer != null
+        && outer.canonicalTypeKind() == CXType_Pointer
+        && outer.kind() == CXCursor_UnexposedExpr) {
+      outer = outer.parent();
+    }
+    return outer == null
+        || outer.binary(CXBinaryOperator_Assign)
+        || outer.kind() == CXCursor_CallExpr
+        || outer.kind() == CXCursor_CXXDeleteExpr
+        || outer.kind() == CXCursor_InitListExpr
+        || outer.kind() == CXCursor_Constructor;
   }
 
   private static boolean isShared(AstNode node) {

@@ -231,8 +231,39 @@ public final class ObjectPlan {
         type, false, new CppArgument.Step(-1, List.of(arguments.value(value))), List.of());
   }
 
+  /** The object for a raw pointer, in a smart pointer of this type that the test will release. */
+  Optional<CppArgument> owned(CXType pointer, String owner, String name, Place place) {
+    return argument(pointer, name, "std::unique_ptr", place)
+        .map(Instance.class::cast)
+        .filter(it -> !it.recipes().isEmpty())
+        .filter(it -> it.recipes().stream().allMatch(ObjectPlan::canBeOwned))
+        .map(
+            it ->
+                new Instance(
+                    it.id(),
+                    it.name(),
+                    it.type(),
+                    new Passing(owner + " &", Use.OBJECT, owner, it.passing().nullable()),
+                    it.selector(),
+                    it.recipes(),
+                    -1,
+                    it.beyond().isEmpty() ? OVERLAPPING.formatted(it.type()) : it.beyond(),
+                    List.of()));
+  }
+
+  private static boolean canBeOwned(Recipe recipe) {
+    return recipe.construction().choices().stream()
+        .allMatch(call -> call.form().yields() == CppCall.Yield.OBJECT);
+  }
+
   /** An object of a class, or in a smart pointer; empty if none can be built. */
   public Optional<CppArgument> argument(CXType parameter, String name, Place place) {
+    CXType target = CppTypes.target(parameter);
+    return argument(
+        parameter, name, CppTypes.isOwner(target) ? CppTypes.template(target) : "", place);
+  }
+
+  private Optional<CppArgument> argument(CXType parameter, String name, String owner, Place place) {
     CXType target = CppTypes.target(parameter);
     boolean owned = CppTypes.isOwner(target);
     boolean pointer = parameter.kind() == CXType_Pointer;
@@ -257,7 +288,7 @@ public final class ObjectPlan {
       int most = place.calls() > 0 ? MOST_CLASSES : 1;
       if (place.depth() <= MOST_DEPTH
           && (found.isEmpty() || (found.size() < most && signature.hasRoom()))) {
-        recipe(each, id, name, owned ? CppTypes.template(target) : "", place).ifPresent(found::add);
+        recipe(each, id, name, owner, place).ifPresent(found::add);
       }
     }
     if (found.isEmpty() && (!(pointer || owned) || type.kind() == CXType_FunctionProto)) {

@@ -12,6 +12,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_OverloadedDeclRef;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
 import static org.bytedeco.llvm.global.clang.CXType_Bool;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.jspecify.annotations.NullMarked;
@@ -75,6 +77,14 @@ public final class OutsideEffects {
           getters.add(name.toLowerCase(Locale.ROOT).replaceFirst("^(get|is|has)_?", ""));
         }
         missing.look(node);
+        if (kind == CXCursor_CallExpr && name.matches("reset|unique_ptr|shared_ptr")) {
+          node.children().stream()
+              .filter(each -> each.canonicalTypeKind() == CXType_Pointer)
+              .filter(
+                  each ->
+                      Expressions.withoutParentheses(each).referenced().kind() == CXCursor_ParmDecl)
+              .forEach(each -> deleted.add(pointee(each.type())));
+        }
         if (kind == CXCursor_MemberRefExpr && node.referenced().kind() == CXCursor_FieldDecl) {
           fields.add(CppNames.qualified(node.referenced()));
         }
@@ -137,7 +147,10 @@ public final class OutsideEffects {
     return tested.contains(pointee(pointer));
   }
 
-  boolean deletes(CXType type) {
+  /**
+   * Whether it deletes such objects, or puts a parameter that points to one into a smart pointer.
+   */
+  public boolean deletes(CXType type) {
     return deleted.contains(CppNames.unqualified(type));
   }
 

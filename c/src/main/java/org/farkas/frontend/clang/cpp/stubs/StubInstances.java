@@ -1,12 +1,14 @@
 package org.farkas.frontend.clang.cpp.stubs;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXFinalAttr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
 import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,12 +25,15 @@ import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.InnerMember;
+import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the C++ that builds an object of one of the user's classes for {@link StubValues}. */
 @NullMarked
 public final class StubInstances {
   private static final Pattern SETTER = Pattern.compile("(?i)set_?(\\w+)");
+
+  private static final int MOST_FACTORIES = 4;
 
   private final StubPlan plan;
   private final StubContext file;
@@ -60,6 +65,10 @@ public final class StubInstances {
 
   /** Statements that return an object. */
   public Optional<String> value(CXType type, String name) {
+    return constructed(type, name).map(it -> factories(type, name) + it);
+  }
+
+  private Optional<String> constructed(CXType type, String name) {
     return direct(type, name)
         .map(
             made -> {
@@ -197,15 +206,59 @@ public final class StubInstances {
   private Optional<List<String>> arguments(
       CXType type, AstNode constructor, int count, String name) {
     List<String> all = new ArrayList<>();
-    for (CXType each : parameters(type, constructor).subList(0, count)) {
-      String parameter = CppNames.parameterName(constructor.cursor(), all.size());
-      Optional<String> value = argument(type, each, joined(name, parameter));
-      if (value.isEmpty()) {
+    List<CXType> types = parameters(type, constructor).subList(0, count);
+    while (all.size() < count) {
+      int index = all.size();
+      String own = joined(name, CppNames.parameterName(constructor.cursor(), index));
+      List<String> next =
+          index + 1 < count
+              ? values.buffer(types.get(index), types.get(index + 1), own)
+              : List.of();
+      if (!all.addAll(
+          next.isEmpty() ? argument(type, types.get(index), own).stream().toList() : next)) {
         return Optional.empty();
       }
-      all.add(value.get());
     }
     return Optional.of(all);
+  }
+
+  /**
+   * Statements that may return the result of a static factory, such as {@code Status::NotFound}.
+   */
+  private String factories(CXType type, String name) {
+    String own = CppNames.unqualified(type);
+    List<AstNode> factories =
+        classes.visible(type, CXCursor_CXXMethod).stream()
+            .filter(
+                each ->
+                    clang_CXXMethod_isStatic(each.cursor()) != 0 && each.definition().isPresent())
+            .filter(each -> CppNames.of(CppTypes.result(each.cursor())).equals(own))
+            .limit(MOST_FACTORIES)
+            .toList();
+    boolean onlyDefault =
+        constructors(type, false).stream().allMatch(each -> parameters(type, each).isEmpty());
+    // A factory may itself call the stubs of its class.
+    if (factories.isEmpty() || !onlyDefault || isScope(type) || values.source().isEmpty()) {
+      return "";
+    }
+    String kind =
+        values
+            .source()
+            .orElseThrow()
+            .add(joined(name, "factory"), PlainTypes.SELECTOR, "unsigned char ");
+    StubInstances zeros = values.zeros().objects();
+    StringBuilder out = new StringBuilder();
+    for (int i = 0; i < factories.size(); i++) {
+      AstNode factory = factories.get(i);
+      String test = "if (%s == %d) ".formatted(kind, i + 1);
+      zeros
+          .arguments(type, factory, required(factory), name)
+          .map(
+              all ->
+                  "return %s::%s(%s); ".formatted(own, factory.spelling(), String.join(", ", all)))
+          .ifPresent(call -> out.append(test).append(call));
+    }
+    return out.toString();
   }
 
   /** A temporary will do for a constant reference unless the class can keep it. */

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.ContentHash;
+import org.farkas.base.Resources;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -183,6 +184,15 @@ public final class StubPlan {
     text.mock(fresh((withHooks ? "MockStubbed" : "Mock") + stem))
         .ifPresent(mock -> mocks.put(name, mock));
     return name;
+  }
+
+  /** The template of a smart pointer; the source may not include the standard one. */
+  public String uniquePointer() {
+    if (mentions.containsKey("default_delete")) {
+      return "std::unique_ptr";
+    }
+    declarations.put(CppDoubles.ALWAYS, Resources.text(StubPlan.class, "owner.cpp"));
+    return "farkas_owner";
   }
 
   /** The function that stands for all callbacks of a type. */

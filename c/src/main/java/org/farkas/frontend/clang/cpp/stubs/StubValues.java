@@ -1,6 +1,9 @@
 package org.farkas.frontend.clang.cpp.stubs;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_EnumConstantDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
@@ -40,13 +43,14 @@ import org.jspecify.annotations.NullMarked;
 public final class StubValues {
   private static final int MOST_DEPTH = 4;
   private static final int MOST_ELEMENTS = 8;
+  private static final int BUFFER_BYTES = 32;
   private static final Pattern ONLY_RETURN = Pattern.compile("return ([^;]*);");
 
   private final StubContext file;
   private final StubPlan plan;
   private final Optional<PlannedValues> planned;
   private final StubInstances objects;
-  private final Set<String> needs = new LinkedHashSet<>();
+  private Set<String> needs = new LinkedHashSet<>();
   private boolean alwaysNullable;
   private int depth;
 
@@ -60,6 +64,59 @@ public final class StubValues {
     this.plan = plan;
     this.planned = planned;
     this.objects = new StubInstances(plan, this, scope.map(CppNames::unqualified).orElse(""));
+  }
+
+  /** Makes values from zeros for the same definition. */
+  StubValues zeros() {
+    StubValues zeros = new StubValues(plan, Optional.empty(), Optional.empty());
+    zeros.needs = needs;
+    return zeros;
+  }
+
+  /** The arguments for a pointer to bytes and their number; none for other types. */
+  List<String> buffer(CXType pointer, CXType length, String name) {
+    boolean fits =
+        pointer.kind() == CXType_Pointer
+            && isByte(CppTypes.target(pointer))
+            && file.types().number(length).orElse(null) instanceof CType.Int it
+            && it.sizeBytes() > 1;
+    if (!fits || source().isEmpty()) {
+      return List.of();
+    }
+    PlannedValues from = source().orElseThrow();
+    String array = "__typeof__(unsigned char[%d]) ".formatted(BUFFER_BYTES);
+    String bytes = from.add(name, new CType.Array(PlainTypes.SELECTOR, BUFFER_BYTES), array);
+    String size = from.add(name + "_size", PlainTypes.SELECTOR, "unsigned char ");
+    return List.of(
+        "[&] { static unsigned char bytes[%d]; return static_cast<%s>(__builtin_memcpy(bytes, %s, sizeof bytes)); }()"
+            .formatted(BUFFER_BYTES, CppNames.unqualified(pointer), bytes),
+        "static_cast<%1$s>(%2$s < %3$d ? %2$s : %3$d)"
+            .formatted(CppNames.unqualified(length), size, BUFFER_BYTES));
+  }
+
+  /** Whether a class has only numbers and pointers to them, and can be assigned to. */
+  private boolean isView(CXType type) {
+    CppClasses classes = file.classes();
+    return classes.hierarchy(type).size() == 1
+        && !classes.isPolymorphic(type)
+        && classes.own(type, CXCursor_Destructor).isEmpty()
+        && classes.own(type, CXCursor_CXXMethod).stream()
+            .filter(each -> each.spelling().equals("operator="))
+            .allMatch(each -> CppClasses.isAvailable(each) && CppNames.isPublic(each.cursor()))
+        && classes.own(type, CXCursor_FieldDecl).stream()
+            .map(each -> CppTypes.of(each.cursor()))
+            .allMatch(each -> !CTypeReader.constant(each) && file.types().read(each).isPresent());
+  }
+
+  private boolean isByte(CXType type) {
+    return file.types().number(type).filter(each -> each.sizeBytes() == 1).isPresent();
+  }
+
+  /** Whether it points to bytes that the file deletes, so that no input may stand for them. */
+  private boolean isDeletedBuffer(CXType type) {
+    return type.kind() == CXType_Pointer
+        && isByte(CppTypes.target(type))
+        && file.seen().deletes(CppTypes.target(type));
   }
 
   public StubInstances objects() {
@@ -117,6 +174,12 @@ public final class StubValues {
       return reference(type, name);
     }
     Optional<CType> plain = file.types().read(type).filter(StubPlan::isResult);
+    if (isDeletedBuffer(type) && source().isPresent() && alwaysNullable) {
+      String element = CppNames.unqualified(CppTypes.target(type));
+      return Optional.of(
+          unless(source().get(), name, type)
+              + "return new %s[%d]();".formatted(element, BUFFER_BYTES));
+    }
     if (plain.isPresent() && source().isPresent()) {
       return returning(source().get().add(name, plain.get(), declarable(type)));
     }
@@ -316,7 +379,9 @@ public final class StubValues {
       depth++;
       String members = objects.assignments(type, place + ".", name);
       depth--;
-      return members;
+      if (!members.isEmpty() || !isView(type)) {
+        return members;
+      }
     }
     if (type.kind() == CXType_ConstantArray) {
       CXType element = clang_getArrayElementType(type);
