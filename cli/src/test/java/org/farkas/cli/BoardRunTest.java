@@ -39,7 +39,7 @@ class BoardRunTest extends RunFixture {
     source(CLAMP.replace("return 9", "return 8"));
     assertThat(passing.suites().getFirst().isCurrent(results())).isFalse();
     assertThat(run("--board", "cortex-m3")).as(said()).isOne();
-    assertThat(said()).contains("1 of 2 tests passed, different: 1", "expected 9 (9), got 8");
+    assertThat(said()).contains("1 of 2 tests passed, different: 1", "expected 9, got 8");
   }
 
   @InTier(Tier.ALL)
@@ -51,12 +51,16 @@ class BoardRunTest extends RunFixture {
     String text =
         """
         #include <errno.h>
+        #include <inttypes.h>
         #include <stdio.h>
         #include <stdlib.h>
         int a_jump(void) { /* jump */ return 1; }
         int b_count(signed char add) { static int sum; sum += add > 0 ? 2 : 1; return sum; }
         int c_hang(void) { /* hang */ return 3; }
         int d_print(void) { errno = 0; printf("ok 1 - %d\\n", 4); return 4; }
+        #ifndef __AVR__
+        void d_wide(void) { printf("%" PRId64 " %" PRIdMAX, (int64_t)1 << 40, (intmax_t)2); }
+        #endif
         int e_write(void) { /* write */ return 5; }
         int f_exit(signed char code) { if (code > 0) exit(3); return 6; }
         int g_heap(void) { char *p = malloc(8); if (!p) return 0; free(p); return 7; }

@@ -62,7 +62,11 @@ class HostRunTest extends RunFixture {
     assertThat(run()).as(said()).isZero();
     assertThat(said()).contains("On this machine: 3 of 3 tests passed");
 
+    BoardRun.Suite passing = stored(BoardRun.HOST).suites().getFirst();
+    assertThat(passing.isCurrent(results())).isTrue();
+
     Files.writeString(file, text.replace("return -1", "return -77"));
+    assertThat(passing.isCurrent(results())).isFalse();
     assertThat(run()).as(said()).isOne();
     assertThat(said()).contains("On this machine: 2 of 3 tests passed, different: 1");
 

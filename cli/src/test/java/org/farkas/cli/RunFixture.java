@@ -22,7 +22,7 @@ abstract class RunFixture extends CommandLineFixture {
   }
 
   int run(String... options) {
-    List<String> arguments = new ArrayList<>(List.of("run", results().toString()));
+    List<String> arguments = new ArrayList<>(List.of("run", results().toString(), "--no-coverage"));
     arguments.addAll(List.of(options));
     return farkas(arguments);
   }

@@ -15,7 +15,9 @@ public enum BuiltInBoard {
       "cortex-m3",
       "arm-none-eabi-gcc",
       "-mcpu=cortex-m3 -mthumb",
-      "--specs=nosys.specs",
+      // Debian's gcc hides newlib's stdint.h, without which PRId64 is missing and PRIdMAX is wrong.
+      "--specs=nosys.specs -D__have_longlong64 -D__int64_t_defined -D__int_least64_t_defined"
+          + " -D__int_fast64_t_defined",
       "qemu-system-arm",
       "-M mps2-an385"),
   RISCV32(

@@ -25,8 +25,9 @@ public final class TestLog {
     }
     Matcher values = DIFFERENCE.matcher(message.strip());
     if (values.matches()) {
-      differences.add(
-          new TestOutcome.Difference(values.group(1), values.group(2), values.group(3)));
+      // A suite prints the expected expression and then its value, also if that is the same text.
+      String expected = values.group(2).replaceFirst("^(\\S+) \\(\\1\\)$", "$1");
+      differences.add(new TestOutcome.Difference(values.group(1), expected, values.group(3)));
     } else {
       messages.add(message.strip());
     }

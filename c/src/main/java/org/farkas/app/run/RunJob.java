@@ -15,7 +15,6 @@ import org.farkas.app.board.ProgramRunner.TestRun;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
-import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
@@ -168,7 +167,7 @@ public final class RunJob {
         tests = TestListing.all(names, Status.NOT_BUILT, e.diagnostic().toString());
       }
     }
-    Map<String, String> hashes = Map.of(suite.file(), ContentHash.ofFile(file));
+    Map<String, String> hashes = SourceHashes.ofOutline(out, suite);
     return new BoardRun.Suite(suite.folder(), suite.file(), hashes, List.of(), tests);
   }
 }

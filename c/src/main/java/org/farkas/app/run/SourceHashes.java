@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
+import org.farkas.report.Outline;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -60,8 +62,25 @@ final class SourceHashes {
     }
     build.checksums().ifPresent(names::add);
     names.forEach(name -> scan.follow(tests, name));
+    return hashes(out, scan.files);
+  }
+
+  /** The same for a suite without a build: its file, and the sources that its outline names. */
+  static Map<String, String> ofOutline(Path out, DeliveredSuite suite) {
+    Path folder = ProjectFiles.real(out.resolve(suite.folder()));
+    Set<Path> files = new HashSet<>(Set.of(ProjectFiles.real(out.resolve(suite.file()))));
+    RecordJson.read(folder.resolve(Outline.FILE_NAME), Outline.class)
+        .ifPresent(
+            outline ->
+                outline.sources().keySet().stream()
+                    .map(name -> ProjectFiles.real(folder.resolve(outline.root()).resolve(name)))
+                    .forEach(files::add));
+    return hashes(out, files);
+  }
+
+  private static Map<String, String> hashes(Path out, Set<Path> files) {
     Path root = ProjectFiles.real(out);
-    return scan.files.stream()
+    return files.stream()
         .collect(Collectors.toMap(file -> root.relativize(file).toString(), ContentHash::ofFile));
   }
 
