@@ -63,7 +63,12 @@ public record BoardResult(
             .map(
                 each ->
                     "%s is %s on the host, but %s on the board"
-                        .formatted(each.what(), each.expected(), each.actual()))
+                        .formatted(each.what(), withoutRepetition(each.expected()), each.actual()))
             .collect(Collectors.joining("; "));
+  }
+
+  /** A suite prints an expected value after its expression, which may be the same number. */
+  private static String withoutRepetition(String expected) {
+    return expected.replaceFirst("^(\\S+) \\(\\1\\)$", "$1");
   }
 }
