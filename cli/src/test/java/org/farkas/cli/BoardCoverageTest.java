@@ -19,12 +19,13 @@ class BoardCoverageTest extends ProjectFixture {
       #include <ctype.h>
       #include <errno.h>
       #include <stddef.h>
+      #define REFUSED (-1)
       #define REQUIRE(c, code) do { if (!(c)) return (code); } while (0)
 
       int classify(const char *text, signed char limit)
       {
           REQUIRE(text != NULL &&
-                  limit > 0, -1);
+                  limit > 0, REFUSED);
           assert(limit != 0 && text);
           return isdigit((unsigned char)text[0]) || limit == 9;
       }
@@ -95,10 +96,10 @@ class BoardCoverageTest extends ProjectFixture {
     assertThat(report())
         .contains("The board avr reaches a target that is proved infeasible", "step 4371");
 
-    explain("portable.c:18");
+    explain("portable.c:19");
     assertThat(words()).contains(" confirmed: `case EDOM` taken");
     edit("portable.c", "return 2;", "return 2; ");
-    explain("portable.c:18");
+    explain("portable.c:19");
     assertThat(words()).contains("not measured: `case EDOM` taken: the suite or a source has");
     assertThat(report()).contains("The run is out of date");
   }

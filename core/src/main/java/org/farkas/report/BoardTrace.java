@@ -90,9 +90,17 @@ public record BoardTrace(
    * Where the path of a test first differs.
    *
    * @param equalSteps the number of steps before it
+   * @param sameOutcomes whether both paths have the same length and the same set of steps
    */
-  public record PathDifference(int test, String title, long equalSteps, Step host, Step board) {
+  public record PathDifference(
+      int test, String title, long equalSteps, Step host, Step board, boolean sameOutcomes) {
     public String text() {
+      String hint =
+          " (the same outcomes in another order, as when compilers order arguments differently)";
+      return firstSteps() + (sameOutcomes && !host.samePlace(board) ? hint : "");
+    }
+
+    private String firstSteps() {
       return host.samePlace(board)
           ? "path differs at step %d, %s:%d: `%s` is %s on the host, but %s on the board"
               .formatted(

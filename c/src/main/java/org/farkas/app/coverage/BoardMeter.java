@@ -149,6 +149,7 @@ public final class BoardMeter {
             verdicts,
             budget);
     meter.runOnBoard(ran.tests());
+    List<String> notes = new ArrayList<>();
     try {
       HostPaths host = new HostPaths(tests, stored.build(), folder());
       BitSet slots =
@@ -157,10 +158,11 @@ public final class BoardMeter {
               .orElseGet(BitSet::new);
       meter.compare(ran.tests(), host, slots);
     } catch (IOException | DiagnosticException e) {
-      meter.notes.add("paths are not compared, because the host's run failed: " + message(e));
+      notes.add("paths are not compared, because the host's run failed: " + message(e));
     }
+    meter.notes().forEach(notes::add);
     return new BoardTrace.Suite(
-        ran.folder(), ran.file(), hashes, verdicts.targets(), meter.differences, meter.notes);
+        ran.folder(), ran.file(), hashes, verdicts.targets(), meter.differences, notes);
   }
 
   /** By path from the output folder, the hashes of the files with targets when they were tested. */

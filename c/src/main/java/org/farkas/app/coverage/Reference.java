@@ -87,7 +87,8 @@ final class Reference {
    * that one of its conditions calls come first. If only one side makes that call, both are
    * described by the decision.
    */
-  BoardTrace.PathDifference describe(TestOutcome test, PathComparison.Differs differs) {
+  BoardTrace.PathDifference describe(
+      TestOutcome test, PathComparison.Differs differs, boolean sameOutcomes) {
     List<BoardTrace.Step> host = differs.host().stream().map(this::step).toList();
     List<BoardTrace.Step> board = differs.board().stream().map(this::step).toList();
     BoardTrace.Step onHost = host.getFirst();
@@ -99,7 +100,7 @@ final class Reference {
       onBoard = otherOutcome(onHost, board).orElse(onBoard);
     }
     return new BoardTrace.PathDifference(
-        test.number(), test.title(), differs.equalSteps(), onHost, onBoard);
+        test.number(), test.title(), differs.equalSteps(), onHost, onBoard, sameOutcomes);
   }
 
   private static Optional<BoardTrace.Step> otherOutcome(

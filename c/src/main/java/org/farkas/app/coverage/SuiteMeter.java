@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.board.ProgramRunner;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.Budget;
@@ -36,7 +38,9 @@ final class SuiteMeter {
   private final Budget budget;
 
   final List<BoardTrace.PathDifference> differences = new ArrayList<>();
-  final List<String> notes = new ArrayList<>();
+
+  /** By reason, the numbers of the tests whose paths are not compared. */
+  private final SequencedMap<String, List<String>> notCompared = new LinkedHashMap<>();
 
   private final Map<Integer, BoardPath> paths = new HashMap<>();
 
@@ -86,10 +90,13 @@ final class SuiteMeter {
     for (TestOutcome plain : outcomes) {
       ProgramRunner.TestRun run = runs.get(plain.number());
       BoardPath path = BoardPath.read(run == null ? List.of() : run.records());
-      paths.put(plain.number(), path);
+      if (run != null && run.outcome().status() == plain.status()) {
+        paths.put(plain.number(), path);
+      } else if (hasRun(plain)) {
+        note(plain, "it ends in another way with instrumentation");
+      }
       verdicts.addBoardRun(plain, run == null ? plain : run.outcome(), path);
     }
-    verdicts.untraced().forEach(notes::add);
   }
 
   private static Set<Integer> numbers(List<TestOutcome> outcomes, TestOutcome.Status... wanted) {
@@ -135,15 +142,11 @@ final class SuiteMeter {
         return;
       }
       int[] steps = host.path(test.number());
-      BitSet slots = new BitSet();
-      Arrays.stream(steps).forEach(slots::set);
-      verdicts.addHostRun(test.number(), slots);
-      BoardPath board = Objects.requireNonNull(paths.get(test.number()));
-      if (board.slots().intersects(onlyBoard)) {
-        notes.add(
-            "the path of test %d is not compared: the host's compiler sees other code on it"
-                .formatted(test.number()));
-      } else {
+      verdicts.addHostRun(test.number(), slots(steps));
+      BoardPath board = paths.get(test.number());
+      if (board != null && board.slots().intersects(onlyBoard)) {
+        note(test, "the host's compiler sees other code on it");
+      } else if (board != null) {
         compare(test, steps, board, host);
       }
     }
@@ -154,20 +157,47 @@ final class SuiteMeter {
     boolean cut = steps.length == HostPaths.MAX_STEPS;
     int[] comparable = Arrays.stream(steps).filter(marked.slots()::get).toArray();
     switch (new PathComparison(comparable, cut, window -> rerun(test, window)).compare(board)) {
-      case PathComparison.Same _ -> {}
+      case PathComparison.Same _ -> {
+        if (board.end().isEmpty()) {
+          note(test, "its trace is incomplete");
+        }
+      }
       case PathComparison.NotLocated _ ->
-          notes.add(
-              "the path of test %d differs from the host's, but further runs did not show where"
-                  .formatted(test.number()));
+          note(test, "it differs from the host's, but further runs did not show where");
       case PathComparison.Differs differs -> {
         // A timer ends a test of an idle loop, so the length of its path means nothing.
         boolean timed =
             differs.isOnlyLength() && (cut || host.path(test.number()).length != steps.length);
         if (!timed) {
-          differences.add(reference.describe(test, differs));
+          differences.add(reference.describe(test, differs, isReordered(comparable, board)));
         }
       }
     }
+  }
+
+  private static boolean isReordered(int[] host, BoardPath board) {
+    return board.end().filter(end -> end.steps() == host.length).isPresent()
+        && board.slots().equals(slots(host));
+  }
+
+  private static BitSet slots(int[] steps) {
+    BitSet slots = new BitSet();
+    Arrays.stream(steps).forEach(slots::set);
+    return slots;
+  }
+
+  private void note(TestOutcome test, String reason) {
+    notCompared
+        .computeIfAbsent(reason, _ -> new ArrayList<>())
+        .add(Integer.toString(test.number()));
+  }
+
+  Stream<String> notes() {
+    return notCompared.entrySet().stream()
+        .map(
+            each ->
+                "the path of test %s is not fully compared: %s"
+                    .formatted(String.join(", ", each.getValue()), each.getKey()));
   }
 
   private BoardPath rerun(TestOutcome test, BoardPath.Window window) {

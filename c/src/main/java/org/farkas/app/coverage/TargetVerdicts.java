@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -153,7 +152,7 @@ final class TargetVerdicts {
           test,
           new Obstacle(
               BoardTrace.Status.NOT_MEASURED,
-              "test %d passes, but not with instrumentation: %s".formatted(test, why)));
+              "its test passes, but not with instrumentation: " + why));
     } else {
       passing.credit(test, shown);
     }
@@ -162,14 +161,6 @@ final class TargetVerdicts {
   /** Adds the run of a test on the host, which explains the targets that the board misses. */
   void addHostRun(int test, BitSet slots) {
     host.credit(test, reference.read(slots));
-  }
-
-  /** Why tests that pass have no trace. */
-  Stream<String> untraced() {
-    return new TreeMap<>(obstacles)
-        .values().stream()
-            .filter(each -> each.status() == BoardTrace.Status.NOT_MEASURED)
-            .map(Obstacle::reason);
   }
 
   List<BoardTrace.Target> targets() {

@@ -1,8 +1,6 @@
 package org.farkas.report.console;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,31 +41,20 @@ public final class BoardTraceText {
       }
       suite.notes().forEach(each -> notes.add(suite.file() + ": " + each));
     }
-    Map<BoardTrace.Status, List<String>> lines = new EnumMap<>(BoardTrace.Status.class);
-    verdicts.forEach(
-        (key, verdict) -> {
-          if (verdict.required() || verdict.failed()) {
-            String place =
-                verdict.status() == BoardTrace.Status.NOT_MEASURED ? "" : titles.get(key) + ": ";
-            lines
-                .computeIfAbsent(verdict.status(), _ -> new ArrayList<>())
-                .add(place + verdict.detail());
-          }
-        });
-    Function<BoardTrace.Status, List<String>> with = each -> lines.getOrDefault(each, List.of());
+    Function<BoardTrace.Status, List<String>> with = status -> byDetail(verdicts, titles, status);
 
     BoardTraceText text = new BoardTraceText(style);
     text.list(style.attention("Paths that differ from the host"), paths, MAX_LISTED);
     text.list(
         style.attention("Not confirmed"), with.apply(BoardTrace.Status.NOT_CONFIRMED), MAX_LISTED);
-    text.list("Not measured", counted(with.apply(BoardTrace.Status.NOT_MEASURED)), MAX_LISTED);
+    text.list("Not measured", with.apply(BoardTrace.Status.NOT_MEASURED), MAX_LISTED);
     text.list("Notes", notes, MAX_LISTED);
     text.out.append('\n');
     text.paragraph(
         "Coverage on %s: %d of %d covered targets confirmed (%s)"
             .formatted(
                 trace.board(),
-                with.apply(BoardTrace.Status.CONFIRMED).size(),
+                verdicts.values().stream().filter(it -> it.required() && it.confirmed()).count(),
                 verdicts.values().stream().filter(BoardVerdict::required).count(),
                 BoardResult.describe(trace.compiler())),
         "");
@@ -78,11 +65,27 @@ public final class BoardTraceText {
     return text.out.toString();
   }
 
-  private static List<String> counted(List<String> reasons) {
-    return reasons.stream()
-        .distinct()
-        .map(each -> Phrases.count(Collections.frequency(reasons, each), "target") + ": " + each)
+  /** One line for the targets of a status that have the same reason or the same tests. */
+  private static List<String> byDetail(
+      Map<String, BoardVerdict> verdicts, Map<String, String> titles, BoardTrace.Status status) {
+    SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
+    verdicts.forEach(
+        (key, verdict) -> {
+          if (verdict.status() == status && (verdict.required() || verdict.failed())) {
+            groups
+                .computeIfAbsent(verdict.detail(), _ -> new ArrayList<>())
+                .add(titles.getOrDefault(key, key));
+          }
+        });
+    return groups.entrySet().stream()
+        .map(each -> listed(each.getValue(), status) + ": " + each.getKey())
         .toList();
+  }
+
+  private static String listed(List<String> titles, BoardTrace.Status status) {
+    return titles.size() == 1 || status == BoardTrace.Status.CONTRADICTED
+        ? String.join(", ", titles)
+        : "%s and %d more".formatted(titles.getFirst(), titles.size() - 1);
   }
 
   private void list(String heading, List<String> lines, int most) {

@@ -42,6 +42,9 @@ public record MarkedSuite(Path file, Set<Integer> decisions, Set<Integer> switch
       MeasuredSource reference, Set<Decision.Kind> marks, Path suite, String expanded, Path folder)
       throws IOException {
     SuiteIncludes includes = new SuiteIncludes(expanded, String.valueOf(suite.getFileName()));
+    if (includes.predefined("__SIZEOF_INT__").isEmpty()) {
+      throw new IOException("the preprocessed suite has no macro definitions");
+    }
     Path plain =
         Files.writeString(
             folder.resolve("expanded.txt"), includes.withoutMacros(), StandardCharsets.ISO_8859_1);
