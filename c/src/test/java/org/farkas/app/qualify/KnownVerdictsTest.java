@@ -74,9 +74,10 @@ class KnownVerdictsTest {
     String result =
         """
         {"items": [{"text": "a", "outcome": "true", "verdict": "%s", "remedy": {"kind": "%s"}}]}
-        """;
+        """
+            .formatted(verdict, remedy);
     return VerdictChecks.of(
         new KnownProgram("p", "/* expect " + expectation + " */"),
-        new ObjectMapper().readTree(result.formatted(verdict, remedy)));
+        new ObjectMapper().readTree(result));
   }
 }
