@@ -95,6 +95,7 @@ public record EvidencePages(Evidence evidence, ProjectPage project, List<OpenPoi
     HtmlReport.render(evidence.coverage(), (path, text) -> files.accept(COVERAGE + path, text));
     EvidencePages data =
         new EvidencePages(evidence, ProjectPage.of(evidence.coverage()), OpenPoints.of(evidence));
+    files.accept("evidence.css", HtmlReport.resource("evidence/evidence.css"));
     for (String page : List.of("index", "scope", "tests", "self-check")) {
       files.accept(page + ".html", HtmlReport.template("evidence/" + page).execute(data));
     }

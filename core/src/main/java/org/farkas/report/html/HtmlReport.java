@@ -64,7 +64,7 @@ public final class HtmlReport {
             new ContentHash().add(file.name()).toString().substring(0, 10));
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     try (InputStream stream = HtmlReport.class.getResourceAsStream(name)) {
       return new String(
           Objects.requireNonNull(stream, name).readAllBytes(), StandardCharsets.UTF_8);
