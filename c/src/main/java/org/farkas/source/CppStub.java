@@ -97,12 +97,15 @@ public record CppStub(
 
   /** The name of its function; of a fake's method, that of the method that it overrides. */
   public String qualifiedName() {
-    return signature.replaceFirst("\\(.*", "");
+    int open = signature.indexOf('(');
+    return open < 0 ? signature : signature.substring(0, open);
   }
 
   /** That name without its scopes. */
   public String simpleName() {
-    return qualifiedName().replaceFirst(".*::", "");
+    String name = qualifiedName();
+    int scope = name.lastIndexOf("::");
+    return scope < 0 ? name : name.substring(scope + 2);
   }
 
   /** Whether it returns nothing, and is neither a constructor nor a destructor. */
