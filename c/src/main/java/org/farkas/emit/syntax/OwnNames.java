@@ -14,7 +14,8 @@ public final class OwnNames {
   private static final String MARK = "\uE000";
   private static final Pattern MARKED = Pattern.compile(MARK + "(\\w+)");
   private static final Pattern IN_HELPERS =
-      Pattern.compile("\\b(?:farkas_|expect_|FARKAS_(?!ONE_PROCESS\\b|SECONDS\\b))\\w*");
+      Pattern.compile(
+          "\\b(?:farkas_|expect_|FARKAS_(?!(?:ONE_PROCESS|SECONDS|BOARD|FIRST|LAST|KEY|STREAMS)\\b))\\w*");
 
   private OwnNames() {}
 
