@@ -24,7 +24,8 @@ record EmittedSuite(Path file, String command, List<String> tests, Path source) 
       Pattern.compile(
           "^    (?:\\{|FARKAS_ROW\\()\".*\", (\\w+)(?:, FARKAS_\\w+, \\d+)?[})],$",
           Pattern.MULTILINE);
-  private static final Pattern INCLUDE = Pattern.compile("^#include \"(.*)\"$", Pattern.MULTILINE);
+  private static final Pattern INCLUDE =
+      Pattern.compile("^#include \"(?!board_)(.*)\"$", Pattern.MULTILINE);
 
   /**
    * Reads an emitted file; empty if all its tests are left out.
