@@ -99,6 +99,36 @@ class CppStyleTest extends CppFixture {
   }
 
   @Test
+  void earlierResultsAreComparedAndUnchangedPrivateMembersOnlyAtFirst() throws IOException {
+    String text =
+        """
+        class Lexer {
+         public:
+          int read(int c) {
+            errors_ = 0;
+            switch (c) { case 1: throw 2; case 2: throw 4; case 3: throw 8; case 4: throw 16; case 5: throw 32; }
+            return 0;
+          }
+         private:
+          int errors_ = 0;
+        };
+        class Stairs {
+         public:
+          int up() { return ++step_ == 3 ? -1 : step_; }
+         private:
+          int step_ = 0;
+        };
+        """;
+
+    assertThat(generated(text, "--budget", "1s", "--framework", "plain", "--strengthen=on"))
+        .contains(
+            "EXPECT_EQ(object.up(), 1);\n  EXPECT_EQ(object.up(), 2);\n",
+            "EXPECT_EQ(private_errors_(object), 0);")
+        .containsPattern("(?s)(void test_Lexer_read.*){5}")
+        .doesNotContainPattern("(?s)(private_errors_\\(object\\).*){5}");
+  }
+
+  @Test
   void testsAreShortWhenTheBudgetEndsFirst() throws IOException {
     String text =
         """

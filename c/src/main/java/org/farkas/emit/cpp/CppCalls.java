@@ -55,6 +55,9 @@ final class CppCalls {
   /** The id of an instance and the name of a member, for each assignment that is left out. */
   private final Set<String> unset = new HashSet<>();
 
+  /** By the index of its line, each single call whose number the entry does not return. */
+  private final Map<Integer, String> unchecked = new HashMap<>();
+
   private Optional<String> throwing = Optional.empty();
 
   /** The variable of all loops; empty before the first one. */
@@ -88,6 +91,10 @@ final class CppCalls {
 
   List<String> lines() {
     return lines;
+  }
+
+  Map<Integer, String> unchecked() {
+    return unchecked;
   }
 
   /** The fakes and callbacks that the statements name. */
@@ -228,7 +235,11 @@ final class CppCalls {
     String form = entry.procedures().contains(made.call().id()) ? "%s;" : "(void)%s;";
     if (times < LEAST_LOOP) {
       for (int round = 0; round < times; round++) {
-        lines.add(form.formatted(text(history, made, Integer.toString(round))));
+        String text = text(history, made, Integer.toString(round));
+        if (entry.earlier().containsKey(made.call().id())) {
+          unchecked.put(lines.size(), text);
+        }
+        lines.add(form.formatted(text));
       }
       return;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.farkas.emit.cpp.values.CppCheck;
 import org.farkas.emit.cpp.values.CppObjects;
@@ -156,9 +157,20 @@ final class CppScenario {
     return destroys || context.allCalls();
   }
 
-  /** The statements that precede the unit, and that of a constructor. */
-  List<String> setUp(List<String> beforeUnit) {
+  /**
+   * The statements that precede the unit, and that of a constructor.
+   *
+   * @param observed gives the statement for a call whose result only a recording has, from the name
+   *     of that result and the call; empty to ignore the result
+   */
+  List<String> setUp(
+      List<String> beforeUnit, BiFunction<String, String, Optional<String>> observed) {
     List<String> lines = new ArrayList<>(calls.lines());
+    calls
+        .unchecked()
+        .forEach(
+            (line, text) ->
+                observed.apply("earlier_" + line, text).ifPresent(it -> lines.set(line, it)));
     lines.addAll(lines.size() - (constructs ? 1 : 0), beforeUnit);
     return lines;
   }

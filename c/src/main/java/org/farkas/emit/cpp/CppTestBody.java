@@ -131,9 +131,10 @@ public final class CppTestBody {
     return withInputs(new RecordingStatements(scenario.orElseThrow()).lines());
   }
 
-  /** Its text in a suite, given the {@link #effects} of all tests of its function. */
-  SuiteStatements.Text forSuite(Set<String> watched, Map<String, CppMock> mocks) {
-    SuiteStatements.Text text = new SuiteStatements(scenario.orElseThrow()).text(watched, mocks);
+  /** Its text in a suite; see {@link SuiteStatements#text}. */
+  SuiteStatements.Text forSuite(Set<String> watched, boolean early, Map<String, CppMock> mocks) {
+    SuiteStatements.Text text =
+        new SuiteStatements(scenario.orElseThrow()).text(watched, early, mocks);
     return new SuiteStatements.Text(
         InlinedStrings.of(withInputs(text.lines()), objects.constantStrings()),
         Stream.of(

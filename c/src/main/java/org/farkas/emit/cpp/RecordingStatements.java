@@ -2,6 +2,7 @@ package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.emit.cpp.values.CppCheck;
 import org.farkas.emit.cpp.values.CppObjects;
@@ -27,7 +28,7 @@ record RecordingStatements(CppScenario test) {
     lines.addAll(stubs.isEmpty() ? List.of() : List.of(CppScenario.STUBS));
     test.plans.called().forEach(each -> lines.addAll(test.plan(each, true)));
     lines.add("{");
-    lines.addAll(test.setUp(beforeUnit(roots, stubs)));
+    lines.addAll(test.setUp(beforeUnit(roots, stubs), RecordingStatements::observed));
     lines.add(call());
     lines.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? List.of() : stubs));
     lines.addAll(each("FARKAS_VARIABLE", test.constructs ? List.of(test.call) : List.of()));
@@ -58,6 +59,11 @@ record RecordingStatements(CppScenario test) {
       lines.add(CppScenario.END_OF_SET_UP);
     }
     return lines;
+  }
+
+  private static Optional<String> observed(String name, String call) {
+    return Optional.of(
+        "{ auto farkas_value = %s; FARKAS_SEE_AS(\"%s\", farkas_value) }".formatted(call, name));
   }
 
   private String call() {

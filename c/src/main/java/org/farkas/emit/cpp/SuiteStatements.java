@@ -41,14 +41,15 @@ record SuiteStatements(CppScenario test) {
    * The statements for a suite.
    *
    * @param watched the {@link CppScenario#effects} of all tests of the function
+   * @param early whether it is one of the first tests of the function
    * @param available the mocks that may replace fakes
    */
-  Text text(Set<String> watched, Map<String, CppMock> available) {
+  Text text(Set<String> watched, boolean early, Map<String, CppMock> available) {
     List<CppCheck> result = resultChecks();
     List<CppCheck> state =
         test
             .objectChecks
-            .checks(watched, test.plans.called().stream().anyMatch(CppStub::isSpecialMember))
+            .checks(watched, early, test.plans.called().stream().anyMatch(CppStub::isSpecialMember))
             .stream()
             // The unit may be one of its object's observers.
             .filter(
@@ -90,7 +91,7 @@ record SuiteStatements(CppScenario test) {
     boolean separates = stubs.keySet().stream().anyMatch(test.checkedStubs::isCalledBefore);
     List<String> beforeUnit = new ArrayList<>(mocks.beforeUnit());
     beforeUnit.addAll(separates ? List.of(CppScenario.END_OF_SET_UP) : List.of());
-    List<String> scope = test.setUp(beforeUnit);
+    List<String> scope = test.setUp(beforeUnit, this::checked);
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
     scope.addAll(mocks.afterUnit());
     (test.checksCallsLast() ? after : scope).addAll(ofCalls);
@@ -126,6 +127,16 @@ record SuiteStatements(CppScenario test) {
     }
     lines.addAll(after);
     return new Text(lines, compares ? List.of() : List.of(excuse(checksCalls)), mocks.fakes());
+  }
+
+  private Optional<String> checked(String name, String call) {
+    return test.recorded.of(name, List.of()).stream()
+        .filter(it -> it.path().equals(name))
+        .findFirst()
+        .map(
+            it ->
+                CppCheck.statements(List.of(new CppCheck(call, it.kind(), it.expected())))
+                    .getFirst());
   }
 
   private static String excuse(boolean checksCalls) {

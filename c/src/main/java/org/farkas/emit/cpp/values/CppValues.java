@@ -32,7 +32,7 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
 
   private static final int LINE_WIDTH = 92;
 
-  /** A shorter enumerator is clearer with the name of its type. */
+  /** Enumerators that are shorter on average are clearer with the name of their type. */
   private static final int TELLING_NAME = 10;
 
   private static final Pattern INTEGER = Pattern.compile("(-?\\d+|0x\\p{XDigit}+)[ulL]*");
@@ -166,7 +166,9 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
   /** An unnamed enumeration is spelled by its first enumerator, which is in the same scope. */
   private String enumerator(CType.Enumeration type, String name) {
     String own = type.spelling().replaceFirst(".*::", "");
-    if (name.length() >= TELLING_NAME && !scoped.getOrDefault(own, true)) {
+    double length =
+        type.constants().stream().mapToInt(it -> it.name().length()).average().orElse(0);
+    if (length >= TELLING_NAME && !scoped.getOrDefault(own, true)) {
       return type.spelling().substring(0, type.spelling().length() - own.length()) + name;
     }
     return (type.spelling() + "::").replaceFirst("^decltype\\((.*::)?\\w+\\)::$", "$1") + name;

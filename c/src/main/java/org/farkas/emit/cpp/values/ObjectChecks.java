@@ -78,9 +78,11 @@ public final class ObjectChecks {
    * The checks.
    *
    * @param watched the topics that the function's tests change
+   * @param early whether it is one of the first tests of its function. Only these compare the
+   *     private members that no test changes, because the others would repeat them.
    * @param stubbed whether a stub stands for a constructor, and has set members to zero
    */
-  public List<CppCheck> checks(Set<String> watched, boolean stubbed) {
+  public List<CppCheck> checks(Set<String> watched, boolean early, boolean stubbed) {
     Set<String> changed = changed();
     List<CppCheck> checks = new ArrayList<>();
     for (Root root : roots) {
@@ -89,7 +91,8 @@ public final class ObjectChecks {
       List<String> topics = all.stream().map(CppCheck::topic).toList();
       Set<String> unchanged =
           Stream.concat(
-                  topics.stream().filter(it -> root.own() && isAffected(it)),
+                  topics.stream()
+                      .filter(it -> root.own() && isAffected(it) && (early || !isPrivate(it))),
                   topics.stream().filter(watched::contains))
               .filter(it -> !changed.contains(it))
               .distinct()
@@ -134,6 +137,10 @@ public final class ObjectChecks {
   private boolean isInStubbedPart(CppCheck check) {
     String[] steps = check.topic().split("\\.", -1);
     return steps.length > 2 && !affected.contains(steps[1].replace("[]", ""));
+  }
+
+  private static boolean isPrivate(String topic) {
+    return topic.contains(".?");
   }
 
   /** For a test that has no other check: the unit leaves its object as it is. */
