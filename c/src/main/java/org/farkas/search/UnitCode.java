@@ -1,9 +1,12 @@
 package org.farkas.search;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Value;
@@ -38,23 +41,36 @@ public record UnitCode(
 
   private static final long INSTRUCTIONS_PER_MILLI = 50;
 
+  private static final WeakIdentityCache<Module, Map<String, Long>> LARGE_FUNCTIONS =
+      new WeakIdentityCache<>(UnitCode::largeFunctions);
+
   /**
    * About how long a search takes to decode the unit's largest function and to build its graphs; 0
    * unless that function is large.
    */
   public long preparationMillis() {
     long largest =
-        functions.stream()
-            .map(module.functions()::get)
-            .filter(Objects::nonNull)
-            .mapToLong(
-                each ->
-                    each.blocks().stream()
-                        .mapToLong(block -> block.instructions().size() + 1)
-                        .sum())
+        LARGE_FUNCTIONS.get(module).entrySet().stream()
+            .filter(each -> functions.contains(each.getKey()))
+            .mapToLong(Map.Entry::getValue)
             .max()
             .orElse(0);
-    return largest <= FEW_INSTRUCTIONS ? 0 : largest / INSTRUCTIONS_PER_MILLI;
+    return largest / INSTRUCTIONS_PER_MILLI;
+  }
+
+  private static Map<String, Long> largeFunctions(Module module) {
+    Map<String, Long> sizes = new HashMap<>();
+    module
+        .functions()
+        .forEach(
+            (name, function) ->
+                sizes.put(
+                    name,
+                    function.blocks().stream()
+                        .mapToLong(block -> block.instructions().size() + 1)
+                        .sum()));
+    sizes.values().removeIf(size -> size <= FEW_INSTRUCTIONS);
+    return sizes;
   }
 
   /** The unit's input objects, with these guesses where nothing else gives a shape. */

@@ -43,6 +43,7 @@ public final class RunUnits {
   private final ModuleSlicer slicer;
   private final IdentityHashMap<Module, ModuleSlicer> slicers = new IdentityHashMap<>();
 
+  private final Map<String, Boolean> anyStates = new ConcurrentHashMap<>();
   private final Map<String, UnitReach> reaches = new ConcurrentHashMap<>();
 
   public RunUnits(Program program, CallGraph calls) {
@@ -199,7 +200,8 @@ public final class RunUnits {
   }
 
   public boolean hasAnyState(String function) {
-    return !program.module().isOutline() && AnyStateCode.exists(program, function);
+    return !program.module().isOutline()
+        && anyStates.computeIfAbsent(function, _ -> AnyStateCode.exists(program, function));
   }
 
   /** The body of a C++ function, for any values of its objects' members. */

@@ -37,6 +37,9 @@ final class ErrorNumber {
 
   /** A function is about to be called. */
   void called(String function) {
+    if (function.startsWith("_Z")) {
+      return; // no function of the C library; C++ makes such calls every few instructions
+    }
     x.program
         .errorNumber()
         .filter(_ -> LibraryModels.mayChangeErrno(function))

@@ -285,6 +285,9 @@ final class Pointers {
   /** What a declaration promises about NULL must be so, wherever the pointer leads. */
   void requirePromised(int operand) {
     Object reference = x.reference(operand);
+    if (reference instanceof MemoryObject && !isAbsolute(reference)) {
+      return;
+    }
     List<Option> options =
         reference instanceof ChoicePointer choice
             ? choice.options()

@@ -56,6 +56,9 @@ public final class StreamSeeds {
   }
 
   public static StreamSeeds of(UnitTask task, SplittableRandom random) {
+    if (task.source().functions().stream().noneMatch(StreamSeeds::givesStream)) {
+      return new StreamSeeds(List.of(), random);
+    }
     Map<String, List<Instruction.Call>> calls = new LinkedHashMap<>();
     for (String name : task.functions()) {
       Function function = task.module().functions().get(name);

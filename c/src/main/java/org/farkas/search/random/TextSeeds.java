@@ -9,10 +9,9 @@ import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.ir.Block;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
-import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
 
@@ -29,6 +28,17 @@ public final class TextSeeds {
   private static final int MOST_KEPT = 64;
   private static final int LONGEST = 512;
   private static final Pattern INTEGER = Pattern.compile("%\\*?([0-9]{0,2})[hljzt]*[duxXo]");
+
+  /** The variables that a function's instructions name. */
+  private static final WeakIdentityCache<Function, List<String>> NAMED =
+      new WeakIdentityCache<>(
+          function ->
+              function.blocks().stream()
+                  .flatMap(block -> block.instructions().stream())
+                  .flatMap(instruction -> Operands.of(instruction).stream())
+                  .flatMap(Operands::variablesIn)
+                  .distinct()
+                  .toList());
 
   private final TextWords words;
   private final TextLines structured;
@@ -68,14 +78,9 @@ public final class TextSeeds {
     Set<String> literals = new LinkedHashSet<>();
     for (Function function : module.functions().values()) {
       if (functions.contains(function.name())) {
-        for (Block block : function.blocks()) {
-          for (Instruction instruction : block.instructions()) {
-            Operands.of(instruction).stream()
-                .flatMap(Operands::variablesIn)
-                .flatMap(name -> text(module.globals().get(name)).stream())
-                .forEach(literals::add);
-          }
-        }
+        NAMED
+            .get(function)
+            .forEach(name -> text(module.globals().get(name)).ifPresent(literals::add));
       }
     }
     return List.copyOf(literals);

@@ -17,18 +17,21 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class GreedyPasses {
-  private static final long LEAST_MILLIS = 100;
+  /** A shorter pass would end before its searches have started. An easy function needs less. */
+  private static final long LEAST_MILLIS = 400;
+
   private static final long LONGEST_BASE_MILLIS = 800;
   private static final long LONGEST_FIRST_MILLIS = 10_000;
   private static final double MOST_MILLIS_PER_TARGET = 30;
 
   /** The first passes plan with this part of the time. Their tests take as long to simplify. */
-  private static final double FIRST_SHARE = 0.2;
+  private static final double FIRST_SHARE = 0.3;
 
   /** After a pass of this length, a further one needs progress. */
   private static final long PATIENCE_MILLIS = 2_400;
 
   private static final int GROWTH = 3;
+  private static final int MANY_TARGETS = 20;
 
   /** The weight of a target that only lacks a test of its own function. */
   private static final double COVERED_WEIGHT = 0.02;
@@ -83,7 +86,8 @@ public final class GreedyPasses {
   /**
    * Searches until nothing makes progress or the time is used.
    *
-   * @param spareMillis more time, only for the first passes of functions with uncovered targets
+   * @param spareMillis more time, only for a first pass with uncovered targets, and for a pass that
+   *     follows one that has decided many
    * @return the core time that is left; negative if the passes took longer
    */
   public static long run(
@@ -141,12 +145,14 @@ public final class GreedyPasses {
     double expected = wanted.stream().mapToDouble(each -> weight(unit, each, before == 0)).sum();
     long first = Math.min(baseMillis + (long) (millisPerTarget * expected), LONGEST_FIRST_MILLIS);
     long wished = Math.max(first, GROWTH * before);
-    long millis = Math.min(wished, Math.max(LEAST_MILLIS, leftMillis / 3));
-    boolean urgent = before == 0 && !wanted.stream().allMatch(unit::isCoveredByOthers);
-    if (wanted.isEmpty() || (millis <= before && gained == 0) || (leftMillis <= 0 && !urgent)) {
+    boolean urgent =
+        before == 0 ? !wanted.stream().allMatch(unit::isCoveredByOthers) : gained >= MANY_TARGETS;
+    long available = leftMillis + (urgent ? spareMillis : 0);
+    long millis = Math.min(wished, Math.max(LEAST_MILLIS, available / 3));
+    if (wanted.isEmpty() || (millis <= before && gained == 0) || available <= 0) {
       return Optional.empty();
     }
-    expected += Math.min(gained, wanted.size()) / 4.0;
+    expected += Math.min(gained, wanted.size()) / 2.0;
     double priority = (unit.isInMainFile() ? 2 : 1) * expected / (double) wished;
     return Optional.of(new Pass(unit, before, gained, millis, priority));
   }

@@ -142,15 +142,15 @@ class GreedyPassesTest {
   void callersOfTheSameHardTargetsLeaveTimeForEachOther() {
     List<Method> callers =
         IntStream.range(0, 100).mapToObj(i -> new Method("f" + i, targets("helper", 200))).toList();
-    long left = run(callers, 30_000, 0);
+    long left = run(callers, 90_000, 0);
 
     List<Long> first = callers.stream().map(each -> each.lengths.getFirst()).sorted().toList();
     assertThat(first.getLast()).isGreaterThan(10 * first.getFirst());
-    assertThat(left).isBetween(-100L, 3_000L);
+    assertThat(left).isBetween(-400L, 9_000L);
   }
 
   @Test
-  void spareTimeIsOnlyForFirstPasses() {
+  void spareTimeGoesToFirstPassesAndNotToRepetitions() {
     List<Method> methods =
         Stream.of("a", "b", "c", "d", "e").map(it -> new Method(it, targets("helper", 1))).toList();
     run(methods, 200, 10_000);

@@ -160,7 +160,7 @@ public final class ModuleRun {
   /**
    * Returns the time that is left.
    *
-   * @param reserved for strengthening, which matters less than a first test of a C++ function
+   * @param reserved for strengthening, which matters less than the coverage of a C++ module
    */
   private long search(List<FunctionSearch> all, long coreMillis, long reserved) {
     boolean limited = options.totalMillis().isPresent();
