@@ -141,6 +141,7 @@ public record MeasuredSource(
    *
    * @param file holds the text, which must not define macros
    */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral") // that lock lets one file be read at a time
   public static List<MeasuredSource> readExpanded(
       Path file, List<String> flags, Set<Decision.Kind> marks, Predicate<String> measured)
       throws IOException {
