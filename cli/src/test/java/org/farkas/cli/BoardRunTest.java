@@ -31,7 +31,9 @@ class BoardRunTest extends RunFixture {
     generateFor("cortex-m3", CLAMP, "--function", "clamp");
 
     assertThat(run("--board", "cortex-m3")).as(said()).isZero();
-    assertThat(said()).contains("On cortex-m3: 2 of 2 tests passed").doesNotContain("data model");
+    assertThat(said())
+        .contains("On cortex-m3: 2 of 2 tests passed")
+        .doesNotContain("data model", "registers");
     BoardRun passing = stored("cortex-m3");
     assertThat(passing.compiler().version()).startsWith("arm-none-eabi-gcc");
     assertThat(passing.suites().getFirst().isCurrent(results())).isTrue();
@@ -89,6 +91,18 @@ class BoardRunTest extends RunFixture {
                 .subList(0, board.equals("avr") ? 3 : 4));
     assertThat(said()).doesNotContain("listening on port");
     assertThat(said().contains("stack overflow")).isEqualTo(!board.equals("avr"));
+  }
+
+  @InTier(Tier.ALL)
+  @Test
+  void theRunSaysThatRegistersAreRam() throws IOException {
+    generateFor("cortex-m3", "int ready(void) { return *(volatile int *)0x40011000 ? 1 : 2; }\n");
+
+    assertThat(run("--board", "cortex-m3")).as(said()).isZero();
+    assertThat(stored("cortex-m3").suites().getFirst().notes())
+        .singleElement()
+        .matches(
+            note -> note.contains("device registers are ordinary RAM") && said().contains(note));
   }
 
   @InTier(Tier.ALL)

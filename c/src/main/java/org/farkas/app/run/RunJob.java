@@ -111,7 +111,7 @@ public final class RunJob {
     hashes.putAll(SourceHashes.of(out, stored.tests(), variant));
     List<String> names = TestListing.in(stored.tests(), build);
     Optional<String> changed = stored.changedOriginal(variant);
-    List<String> notes = List.of();
+    List<String> notes = new ArrayList<>();
     List<TestOutcome> tests;
     if (budget.cancelled()) {
       tests = TestListing.all(names, Status.NOT_RUN, BoardDriver.INTERRUPTED);
@@ -125,7 +125,13 @@ public final class RunJob {
     } else if (BoardDriver.titles(stored.tests(), build).orElse(List.of()).isEmpty()) {
       tests = TestListing.all(names, Status.SKIPPED, notForBoards(build));
     } else {
-      notes = driver.get().dataModelNotes(build);
+      notes.addAll(driver.get().dataModelNotes(build));
+      if (!build.redirected().isEmpty()) {
+        notes.add(
+            ("on the board, %s compiles copies of the sources in which device registers are"
+                    + " ordinary RAM, so no real device is tested")
+                .formatted(build.program()));
+      }
       tests = driver.get().run(stored.tests(), build).stream().map(TestRun::outcome).toList();
     }
     return new BoardRun.Suite(suite.folder(), suite.file(), hashes, notes, tests);
