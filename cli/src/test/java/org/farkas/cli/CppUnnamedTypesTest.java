@@ -34,6 +34,10 @@ class CppUnnamedTypesTest extends ProjectFixture {
           Position begin() const { return {0}; }
           Position end() const { return {size_}; }
           void push() { ++size_; }
+         protected:
+          int top(int fallback) const { return size_ > 0 ? size_ : fallback; }
+         public:
+          int height() const { return size_ > 0 ? top(0) : 0; }
           void erase(Position first, Position last) {
             if (first.index != last.index) size_ -= last.index - first.index;
           }
@@ -42,6 +46,7 @@ class CppUnnamedTypesTest extends ProjectFixture {
 
     assertThat(run(root(), "--framework", "plain")).as(said()).isZero();
 
+    assertThat(said()).contains("a method that is not public");
     assertThat(text("farkas-out/tests/test_unit.cpp"))
         .contains(" = the_bits.at(", ".begin(), ", ".end());");
     assertThat(shell("make -C farkas-out/tests test")).isZero();

@@ -1,19 +1,14 @@
 package org.farkas.frontend.clang.cpp.declared;
 
 import static org.bytedeco.llvm.global.clang.CXAvailability_NotAvailable;
-import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXFinalAttr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXOverrideAttr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXThisExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
-import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_EnumConstantDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
@@ -49,10 +44,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,7 +58,7 @@ import org.jspecify.annotations.NullMarked;
 /** The members, bases and derived classes of a file's classes. */
 @NullMarked
 public final class CppClasses {
-  private final PlainTypes types;
+  final PlainTypes types;
   private final List<AstNode> defined;
   private final boolean casts;
   private final Map<String, List<AstNode>> members = new HashMap<>();
@@ -312,55 +305,7 @@ public final class CppClasses {
         .toList();
   }
 
-  /**
-   * The virtual methods whose default only returns a constant. Code that tests their results needs
-   * a derived class.
-   */
-  public List<AstNode> hooks(CXType type) {
-    List<AstNode> methods =
-        hierarchy(type).stream().flatMap(each -> own(each, CXCursor_CXXMethod).stream()).toList();
-    Map<String, List<AstNode>> byName =
-        methods.stream()
-            .collect(
-                Collectors.groupingBy(AstNode::spelling, LinkedHashMap::new, Collectors.toList()));
-    return byName.values().stream()
-        .filter(all -> isHook(all.getFirst()))
-        .filter(all -> all.stream().map(CppClasses::overridable).distinct().count() == 1)
-        .map(List::getFirst)
-        .toList();
-  }
-
-  private static boolean isHook(AstNode method) {
-    if (clang_CXXMethod_isVirtual(method.cursor()) == 0
-        || clang_CXXMethod_isPureVirtual(method.cursor()) != 0
-        || method.children().stream()
-            .anyMatch(
-                each ->
-                    each.kind() == CXCursor_CXXFinalAttr
-                        || each.kind() == CXCursor_CXXOverrideAttr)) {
-      return false;
-    }
-    List<AstNode> body =
-        method.definition().stream()
-            .flatMap(each -> each.children().stream())
-            .filter(each -> each.kind() == CXCursor_CompoundStmt)
-            .flatMap(each -> each.children().stream())
-            .filter(each -> each.kind() != CXCursor_CStyleCastExpr) // as in (void)unused
-            .toList();
-    return body.size() == 1
-        && body.getFirst().kind() == CXCursor_ReturnStmt
-        && !body.getFirst().children().isEmpty()
-        && TemplateInstances.descendants(body.getFirst())
-            .noneMatch(
-                each ->
-                    each.kind() == CXCursor_CallExpr
-                        || each.kind() == CXCursor_MemberRefExpr
-                        || each.kind() == CXCursor_CXXThisExpr
-                        || (each.kind() == CXCursor_DeclRefExpr
-                            && each.referenced().kind() != CXCursor_EnumConstantDecl));
-  }
-
-  private static String overridable(AstNode method) {
+  static String overridable(AstNode method) {
     return method.spelling()
         + CppTypes.parameters(CppTypes.of(method.cursor())).stream().map(CppNames::of).toList()
         + clang_CXXMethod_isConst(method.cursor())
@@ -423,31 +368,6 @@ public final class CppClasses {
                             && clang_CXXMethod_isStatic(each.cursor()) == 0)
                 .thenComparingInt(each -> clang_Cursor_getNumArguments(each.cursor())))
         .toList();
-  }
-
-  /**
-   * The member that a method like {@code setSize(int)} probably assigns to, if another file defines
-   * the method.
-   */
-  public Optional<AstNode> memberOfSetter(AstNode method) {
-    List<CXType> parameters = CppTypes.parameters(CppTypes.of(method.cursor()));
-    if (!method.spelling().startsWith("set")
-        || parameters.size() != 1
-        || method.definition().isPresent()
-        || isConst(method)
-        || clang_CXXMethod_isStatic(method.cursor()) != 0
-        || clang_CXXMethod_isPureVirtual(method.cursor()) != 0) {
-      return Optional.empty();
-    }
-    CXType given = CppTypes.referred(parameters.getFirst());
-    String property = method.spelling().substring("set".length()).replace("_", "");
-    return own(CppTypes.of(clang_getCursorSemanticParent(method.cursor())), CXCursor_FieldDecl)
-        .stream()
-        .filter(
-            each -> each.spelling().replaceAll("^m(_|(?=[A-Z]))|_", "").equalsIgnoreCase(property))
-        .filter(each -> CppNames.of(CppTypes.of(each.cursor())).equals(CppNames.unqualified(given)))
-        .filter(_ -> types.number(given).isPresent() || CppTypes.text(given).isPresent())
-        .findFirst();
   }
 
   /** Whether a method only returns a member, so that it cannot fail. */

@@ -16,7 +16,6 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
-import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
@@ -226,25 +225,9 @@ public final class ArgumentPlan {
                     () ->
                         firstEdition
                             ? Optional.empty()
-                            : signature.attempt(() -> released(type, name, place)))
+                            : signature.attempt(
+                                () -> new ReleasedPointerPlan(file, objects).of(type, name, place)))
                 .or(() -> objects.argument(type, name, place)));
-  }
-
-  /** An object from {@code new}, for a pointer that the callee may keep and the file deletes. */
-  private Optional<CppArgument> released(CXType pointer, String name, Place place) {
-    CXType type = CppTypes.target(pointer);
-    if (pointer.kind() != CXType_Pointer
-        || !CppClasses.isUsers(type)
-        || !file.classes().isDestructible(type, false)
-        || !place.uses().callees().contains(MemberUses.keeping(type))
-        || file.classes().publicHierarchy(type).stream()
-            .noneMatch(file.stubs().context().seen()::deletes)) {
-      return Optional.empty();
-    }
-    String owner = "%s<%s>".formatted(file.stubs().uniquePointer(), CppNames.unqualified(type));
-    return objects
-        .owned(pointer, owner, name, place)
-        .map(it -> CppArgument.Composed.of("", "$0.release()", List.of(it)));
   }
 
   private Optional<CppArgument> plain(CXType type, String name) {

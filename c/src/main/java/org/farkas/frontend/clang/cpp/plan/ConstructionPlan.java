@@ -24,6 +24,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
@@ -121,7 +122,8 @@ final class ConstructionPlan {
     if (file.options().firstEdition() || !CppClasses.isUsers(type)) {
       return false;
     }
-    List<String> hooks = classes.hooks(type).stream().map(AstNode::spelling).toList();
+    List<String> hooks =
+        new MethodRoles(classes).hooks(type).stream().map(AstNode::spelling).toList();
     return hooks.stream().anyMatch(place.uses().callees()::contains)
         && !hooks.contains(arguments.unit)
         && canDerive();

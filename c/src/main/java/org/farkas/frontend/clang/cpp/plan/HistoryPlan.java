@@ -26,6 +26,7 @@ import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
+import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
@@ -218,7 +219,7 @@ final class HistoryPlan {
             .filter(_ -> !file.options().firstEdition())
             .filter(
                 each ->
-                    classes
+                    new MethodRoles(classes)
                         .memberOfSetter(each)
                         .filter(it -> place.uses().used().contains(it.spelling()))
                         .isPresent())

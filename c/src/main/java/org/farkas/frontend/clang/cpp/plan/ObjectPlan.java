@@ -46,8 +46,7 @@ public final class ObjectPlan {
   private static final int MOST_DEPTH = 3;
   private static final int MOST_CLASSES = 6;
   private static final String RECEIVER = "object";
-  private static final String OVERLAPPING =
-      "an object of type %s that is null, or overlaps another input";
+  static final String OVERLAPPING = "an object of type %s that is null, or overlaps another input";
 
   private static final String DERIVED = "an object of another class that is derived from %s";
 
@@ -231,31 +230,6 @@ public final class ObjectPlan {
         type, false, new CppArgument.Step(-1, List.of(arguments.value(value))), List.of());
   }
 
-  /** The object for a raw pointer, in a smart pointer of this type that the test will release. */
-  Optional<CppArgument> owned(CXType pointer, String owner, String name, Place place) {
-    return argument(pointer, name, "std::unique_ptr", place)
-        .map(Instance.class::cast)
-        .filter(it -> !it.recipes().isEmpty())
-        .filter(it -> it.recipes().stream().allMatch(ObjectPlan::canBeOwned))
-        .map(
-            it ->
-                new Instance(
-                    it.id(),
-                    it.name(),
-                    it.type(),
-                    new Passing(owner + " &", Use.OBJECT, owner, it.passing().nullable()),
-                    it.selector(),
-                    it.recipes(),
-                    -1,
-                    it.beyond().isEmpty() ? OVERLAPPING.formatted(it.type()) : it.beyond(),
-                    List.of()));
-  }
-
-  private static boolean canBeOwned(Recipe recipe) {
-    return recipe.construction().choices().stream()
-        .allMatch(call -> call.form().yields() == CppCall.Yield.OBJECT);
-  }
-
   /** An object of a class, or in a smart pointer; empty if none can be built. */
   public Optional<CppArgument> argument(CXType parameter, String name, Place place) {
     CXType target = CppTypes.target(parameter);
@@ -263,7 +237,7 @@ public final class ObjectPlan {
         parameter, name, CppTypes.isOwner(target) ? CppTypes.template(target) : "", place);
   }
 
-  private Optional<CppArgument> argument(CXType parameter, String name, String owner, Place place) {
+  Optional<CppArgument> argument(CXType parameter, String name, String owner, Place place) {
     CXType target = CppTypes.target(parameter);
     boolean owned = CppTypes.isOwner(target);
     boolean pointer = parameter.kind() == CXType_Pointer;

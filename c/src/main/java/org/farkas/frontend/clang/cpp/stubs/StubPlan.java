@@ -37,6 +37,7 @@ import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppDoubles;
@@ -134,7 +135,7 @@ public final class StubPlan {
     StubShape shape = StubShape.of(CppNames.qualified(cursor), function);
     boolean implicit =
         clang_CXXMethod_isVirtual(cursor) != 0
-            || ((shape.isFactory() || classes.memberOfSetter(function).isPresent())
+            || ((shape.isFactory() || new MethodRoles(classes).memberOfSetter(function).isPresent())
                 && !file.options().firstEdition());
     if (!library
         && !function.spelling().matches("main|operator (new|delete).*")
@@ -157,7 +158,7 @@ public final class StubPlan {
     return fake(type, false);
   }
 
-  /** The same, and the class may also override the {@link CppClasses#hooks}. */
+  /** The same, and the class may also override the {@link MethodRoles#hooks}. */
   public String fake(CXType type, boolean withHooks) {
     String base = CppNames.unqualified(type);
     String key = base + " " + withHooks;
@@ -174,7 +175,7 @@ public final class StubPlan {
     FakeText text = new FakeText(base, !classes.constructors(type).isEmpty());
     List<AstNode> methods = new ArrayList<>(classes.pureMethods(type));
     if (withHooks) {
-      methods.addAll(classes.hooks(type));
+      methods.addAll(new MethodRoles(classes).hooks(type));
     }
     for (AstNode method : methods) {
       CppStub stub = add(StubShape.of(name + "::" + method.spelling(), method), name);

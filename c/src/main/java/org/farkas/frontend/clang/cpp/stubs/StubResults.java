@@ -13,6 +13,7 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
@@ -147,7 +148,7 @@ final class StubResults {
   private String setter() {
     return shape
         .declaration()
-        .flatMap(plan.context().classes()::memberOfSetter)
+        .flatMap(new MethodRoles(plan.context().classes())::memberOfSetter)
         .filter(plan.context().seen()::uses)
         .map(field -> "this->%s = a0; ".formatted(field.spelling()))
         .orElse("");
