@@ -107,6 +107,9 @@ public final class ProjectSummary {
     line(String.join("; ", notes));
     directCalls();
     dataModels();
+    if (!java && report.totals().infeasible() > 0) {
+      line("Proofs ignore other tasks and interrupts; the report lists all their assumptions");
+    }
   }
 
   private void shares(ExistingTestRun run) {
