@@ -14,6 +14,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.shrink.EntryParameters;
 import org.farkas.search.shrink.EntryShrinker;
 import org.farkas.search.shrink.PlainValues;
+import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.source.CType;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
@@ -164,8 +165,9 @@ public final class NativeShrinker {
   }
 
   private InputVector shrunk(InputVector inputs, Predicate<InputVector> holds, int trials) {
-    EntryShrinker shrinker = shrinker(holds);
-    return shrinker.values(shrinker.withFewerCalls(inputs), trials).shrink();
+    InputVector shorter = shrinker(holds).withFewerCalls(inputs);
+    return new VectorShrinker(shorter, new PlainValues(task.options()), allowed(holds), trials)
+        .shrink();
   }
 
   private EntryShrinker shrinker(Predicate<InputVector> holds) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
@@ -46,8 +45,7 @@ public final class EntryParameters {
   /** All that the entry reads, also those without a choice. */
   private final Set<Integer> selectors = new HashSet<>();
 
-  /** By the selector of a call such as {@code init()}, whether the call is made and pointless. */
-  private final Map<Integer, Boolean> initialisers = new TreeMap<>();
+  private final List<Integer> pointless = new ArrayList<>();
 
   /** Inputs of other entries than those of C++ have no selectors. */
   public EntryParameters(SourceModel source, InputVector inputs) {
@@ -107,16 +105,9 @@ public final class EntryParameters {
     };
   }
 
-  /** The selectors of calls such as {@code init()}, which are made unless they are skipped. */
-  Set<Integer> initialisers() {
-    return initialisers.keySet();
-  }
-
-  /** Those of the calls that go to a fake, or repeat the unit. */
+  /** The selectors of calls such as {@code init()} that go to a fake, or repeat the unit. */
   List<Integer> pointlessCalls() {
-    return initialisers.keySet().stream()
-        .filter(it -> initialisers.getOrDefault(it, false))
-        .toList();
+    return pointless;
   }
 
   private void add(CppCall call) {
@@ -159,10 +150,10 @@ public final class EntryParameters {
       Optional<CppCall> call = step.chosen(select(step.selector(), values));
       call.ifPresent(this::add);
       String unit = entry.orElseThrow().unit().callee();
-      if (step.usual() && step.selector() >= 0) {
-        boolean pointless =
-            call.filter(it -> recipe.fake() || it.callee().equals(unit)).isPresent();
-        initialisers.put(objects.get(step.selector()), pointless);
+      if (step.usual()
+          && step.selector() >= 0
+          && call.filter(it -> recipe.fake() || it.callee().equals(unit)).isPresent()) {
+        pointless.add(objects.get(step.selector()));
       }
     }
   }

@@ -10,7 +10,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
-/** Shrinks the inputs of a test that may be one of C++: first its calls, then its values. */
+/** Removes calls from a test that may be one of C++. */
 @NullMarked
 public final class EntryShrinker {
   private final SourceModel source;
@@ -47,12 +47,6 @@ public final class EntryShrinker {
       }
     }
     return cleared.equals(inputs) || !holds.test(cleared) ? inputs : cleared;
-  }
-
-  /** A shrinker of the values, which brings back no skipped call. */
-  public VectorShrinker values(InputVector inputs, int maxTrials) {
-    return new VectorShrinker(inputs, plain, holds, maxTrials)
-        .keeping(new EntryParameters(source, inputs).initialisers());
   }
 
   /** Without the calls such as {@code init()} that go to a fake, or repeat the unit. */

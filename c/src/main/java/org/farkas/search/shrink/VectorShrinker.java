@@ -43,9 +43,6 @@ public final class VectorShrinker {
   /** Ids of the arguments that must not become NULL. */
   private final Set<Integer> arguments = new HashSet<>();
 
-  /** Ids of the objects whose numbers must stay. */
-  private final Set<Integer> kept = new HashSet<>();
-
   private InputVector best;
   private int trials;
   private boolean improved;
@@ -65,12 +62,6 @@ public final class VectorShrinker {
     this.plain = plain;
     this.holds = holds;
     this.trials = maxTrials;
-  }
-
-  /** Leaves the numbers of these objects as they are. */
-  VectorShrinker keeping(Set<Integer> objects) {
-    kept.addAll(objects);
-    return this;
   }
 
   /** The simplest vector that was found. */
@@ -275,9 +266,7 @@ public final class VectorShrinker {
     for (int id = 0; id < best.objectCount(); id++) {
       InputObject object = best.object(id);
       boolean calls = CallHistory.firstGiven(object.elementType()).isPresent(); // HistoryShrinker
-      if (!calls
-          && !kept.contains(id)
-          && !(object.origin() instanceof InputObject.InitialVariable)) {
+      if (!calls && !(object.origin() instanceof InputObject.InitialVariable)) {
         int number = id;
         ScalarCell.of(object).stream()
             .filter(cell -> cell.bitWidth() <= Long.SIZE || cell.extended())

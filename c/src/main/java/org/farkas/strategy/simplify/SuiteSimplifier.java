@@ -315,8 +315,7 @@ public final class SuiteSimplifier {
   }
 
   private VectorShrinker shrinker(InputVector inputs, Predicate<InputVector> holds) {
-    VectorShrinker shrinker =
-        new EntryShrinker(task.source(), plain, holds).values(inputs, trialsPerTest);
+    VectorShrinker shrinker = new VectorShrinker(inputs, plain, holds, trialsPerTest);
     return task.source().language().has(Language.Trait.GENERATED_ENTRIES)
         ? shrinker
         : shrinker.withValidArguments(
