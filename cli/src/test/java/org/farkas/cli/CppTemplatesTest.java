@@ -165,6 +165,18 @@ class CppTemplatesTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void theHeaderOfAFileThatIsLeftOutIsNotTested() throws Exception {
+    file("other.h", "inline int sign(int v) { return v < 0 ? -1 : 1; }\n");
+    file("other.cpp", "#include \"other.h\"\nint one() { return sign(1); }\n");
+    file("mine.cpp", "#include \"other.h\"\nint two() { return 2; }\n");
+
+    assertThat(plain(root(), "--include", "mine.cpp")).as(said()).isZero();
+
+    assertThat(project().at("/targets/total").asInt()).isOne();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void aHeaderIsCppWhenItsIncludersAreAndATemplateNamesItsInstances() throws Exception {
     Path header = file("ring.h", RING + "template class Ring<int, 1>;\n");
     file("main.cpp", "#include \"ring.h\"\n");

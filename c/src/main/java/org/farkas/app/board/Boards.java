@@ -85,7 +85,8 @@ public final class Boards {
 
   /** The error for a program that is not installed; {@code user} is what needs it. */
   public static DiagnosticException missingProgram(String user, String program) {
-    List<String> packages = Stream.ofNullable(DEBIAN_PACKAGES.get(program)).toList();
+    String name = DEBIAN_PACKAGES.get(program);
+    List<String> packages = name == null ? List.of() : List.of(name);
     return new DiagnosticException(missing(user, List.of(program), packages));
   }
 

@@ -103,7 +103,9 @@ final class ImageBuilder {
         Files.delete(old);
       }
       compile(
-          folder, alone, List.of("-save-temps=obj", "-Wp,-dD", "-DFARKAS_BOARD=1", "-DFARKAS_ONLY=1"));
+          folder,
+          alone,
+          List.of("-save-temps=obj", "-Wp,-dD", "-DFARKAS_BOARD=1", "-DFARKAS_ONLY=1"));
       for (Path file : preprocessed()) {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         if (text.lines().limit(1).anyMatch(marker -> marker.contains("part0.c\""))) {

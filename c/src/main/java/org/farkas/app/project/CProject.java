@@ -50,7 +50,6 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
-import org.farkas.source.Language;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +70,7 @@ public final class CProject implements Project, AutoCloseable {
   final Function<Path, ModuleOptions> optionsOf;
 
   final LinkedFiles linked;
+  final HeaderOwners headerOwners;
 
   /** The functions of headers that a module has claimed, by place and name. */
   final Set<String> headerFunctions = new HashSet<>();
@@ -79,9 +79,6 @@ public final class CProject implements Project, AutoCloseable {
   private final Optional<Measurement> measurement;
   private final List<CModule> modules;
   private final Set<Path> sources;
-
-  /** The names of the modules that own the header of their name. */
-  private final Set<String> headerOwners;
 
   /** Where headers are looked for; empty if the user names a single source file. */
   private final Optional<Path> tree;
@@ -190,12 +187,7 @@ public final class CProject implements Project, AutoCloseable {
             selection.callees(),
             user);
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
-    this.headerOwners =
-        chosen.stream()
-            .map(ModuleSource::file)
-            .filter(file -> Language.of(file).has(Language.Trait.OWNED_HEADERS))
-            .map(file -> ProjectSources.identifier(file.getFileName()))
-            .collect(Collectors.toSet());
+    this.headerOwners = new HeaderOwners(filter, chosen, found.files());
     this.tree = tree(selection.path());
     noteRenamed(chosen);
   }
@@ -330,7 +322,7 @@ public final class CProject implements Project, AutoCloseable {
           .unclaimed()
           .forEach(
               (key, function) -> {
-                if (isSelected(Path.of(function.file())) && accounted.add(key)) {
+                if (headerOwners.isSelected(Path.of(function.file())) && accounted.add(key)) {
                   untested.add(function);
                 }
               });
@@ -348,12 +340,6 @@ public final class CProject implements Project, AutoCloseable {
                     each.toString(), "it defines functions, but no tested file includes it"))
         .forEach(untested::add);
     return untested;
-  }
-
-  /** Whether {@code --include} names a header, or the source file of its name. */
-  private boolean isSelected(Path header) {
-    return filter.takes(header)
-        || headerOwners.contains(ProjectSources.identifier(header.getFileName()));
   }
 
   @Override
@@ -434,12 +420,5 @@ public final class CProject implements Project, AutoCloseable {
    */
   boolean isOwnHeader(Path file) {
     return !file.startsWith("..") && !filter.excludes(file) && !sources.contains(file);
-  }
-
-  /** Whether a header has the name of a C++ module but this one, which can build its objects. */
-  boolean belongsToOther(Path header, Path module) {
-    String name = ProjectSources.identifier(header.getFileName());
-    return headerOwners.contains(name)
-        && !ProjectSources.identifier(module.getFileName()).equals(name);
   }
 }

@@ -79,8 +79,7 @@ final class ModuleFunctions {
   /** Whether a module may claim a function, so that it needs an entry. */
   static Predicate<FunctionInfo> mayClaim(CProject project, ModuleSource source) {
     return function -> {
-      Path header = Path.of(function.where().file());
-      Path file = project.layout.relative(header);
+      Path file = project.layout.relative(Path.of(function.where().file()));
       // An instance has the place of its template, and the file that makes it tests it.
       return file.equals(source.file())
           || !Files.exists(project.layout.root().resolve(file))
@@ -90,7 +89,8 @@ final class ModuleFunctions {
               .filter(it -> !it.request().isEmpty())
               .isPresent()
           || (isOwnHeader(project, source, file)
-              && (function.template().isPresent() || !project.belongsToOther(header, source.file()))
+              && (function.template().isPresent()
+                  || !project.headerOwners.belongsToOther(file, source.file()))
               && !project.headerFunctions.contains(key(file, function, source)));
     };
   }
@@ -190,7 +190,7 @@ final class ModuleFunctions {
     return !Language.of(source.file()).has(Language.Trait.OWNED_HEADERS)
         || (function.helper()
             ? function.reached() || executed.contains(function.name())
-            : !project.belongsToOther(Path.of(function.where().file()), source.file()));
+            : !project.headerOwners.belongsToOther(file(function), source.file()));
   }
 
   private String obstacle(Definition function) {

@@ -48,7 +48,7 @@ public record DeliveredSuite(String folder, String file) {
         ProjectFiles.below(unit.resolve("tests"), "").stream()
             .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
             .map(file -> out.relativize(file).toString())
-            .min(Comparator.comparing(String::length))
+            .min(Comparator.comparingInt(String::length))
             .ifPresent(file -> suites.putIfAbsent(folder, new DeliveredSuite(folder, file)));
       }
     }

@@ -118,8 +118,10 @@ public final class RunJob {
     } else if (!Files.isRegularFile(out.resolve(suite.file()))) {
       tests = TestListing.all(names, Status.NOT_BUILT, "the file is missing; generate it again");
     } else if (changed.isPresent()) {
-      String cause = "the suite compiles an old copy of %s; run farkas generate again";
-      tests = TestListing.all(names, Status.NOT_BUILT, cause.formatted(changed.get()));
+      String cause =
+          "the suite compiles an old copy of %s; run farkas generate again"
+              .formatted(changed.get());
+      tests = TestListing.all(names, Status.NOT_BUILT, cause);
     } else if (driver.isEmpty()) {
       tests = host.run(stored.tests(), build);
     } else if (BoardDriver.titles(stored.tests(), build).orElse(List.of()).isEmpty()) {

@@ -8,14 +8,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PairCheckTest {
-  /** The table of {@code a && b}. */
-  private static final String RESULT =
-      """
-      {"decisions": [{"id": "d0", "conditions": ["c0", "c1"], "missingCount": %d,
-        "rows": [{"values": "F-", "outcome": false}, {"values": "TT", "outcome": true}],
-        "missing": [{"values": "TF", "outcome": false}]}]}
-      """;
-
   @Test
   void anInfeasibleRowExcludesOnlyThePairsThatNeedIt() throws IOException {
     assertThat(excluded(1, "c1", "d0.row.TF")).isTrue();
@@ -29,10 +21,16 @@ class PairCheckTest {
     assertThat(excluded(2, "c1", "c1.false")).isTrue();
   }
 
+  /** Uses the table of {@code a && b}. */
   private static boolean excluded(int missing, String condition, String claim) throws IOException {
+    String result =
+        """
+        {"decisions": [{"id": "d0", "conditions": ["c0", "c1"], "missingCount": %d,
+          "rows": [{"values": "F-", "outcome": false}, {"values": "TT", "outcome": true}],
+          "missing": [{"values": "TF", "outcome": false}]}]}
+        """
+            .formatted(missing);
     return PairCheck.excluded(
-        new ObjectMapper().readTree(RESULT.formatted(missing)),
-        condition + ".unique-cause",
-        Set.of(claim));
+        new ObjectMapper().readTree(result), condition + ".unique-cause", Set.of(claim));
   }
 }

@@ -1,17 +1,17 @@
 package org.farkas.frontend.clang.cpp.text;
 
-import java.util.List;
-import org.farkas.source.CppArgument;
-import org.farkas.source.CppCall;
-import org.farkas.source.CppEntry;
-import java.util.Optional;
 import static org.farkas.frontend.clang.cpp.text.EntryExpressions.pointer;
 import static org.farkas.frontend.clang.cpp.text.EntryExpressions.slot;
 import static org.farkas.frontend.clang.cpp.text.EntryExpressions.text;
 
+import java.util.List;
+import java.util.Optional;
+import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
 import org.jspecify.annotations.NullMarked;
 
 /** Declares the objects of an entry. They are destroyed in the reverse order. */
