@@ -64,6 +64,19 @@ class OwnBoardTest extends RunFixture {
   }
 
   @Test
+  void aTestOfOutputThatTheBoardCannotCompareDoesNotPass() throws IOException {
+    String source = "#include <stdio.h>\nvoid greet(void) { puts(\"hello\"); }\n";
+    assertThat(generate(source, "--format", "none")).as(said()).isZero();
+
+    assertThat(runOn(BUILD, "{image}")).as(said()).isOne();
+
+    assertThat(stored("mine").tests())
+        .singleElement()
+        .matches(test -> test.status() == Status.SKIPPED)
+        .matches(test -> test.cause().contains("FARKAS_STREAMS"));
+  }
+
+  @Test
   void mistakesAreNamed() throws IOException {
     assertThat(runOn("gcc {sources} -o {image}", "{image}")).isEqualTo(2);
     assertThat(said()).contains("farkas.yaml:3", "lacks {flags}");

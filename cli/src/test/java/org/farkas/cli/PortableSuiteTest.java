@@ -106,7 +106,9 @@ class PortableSuiteTest extends ProjectFixture {
 
     // The emulated board faults at every access to a device.
     succeeds(MAKE + " CC=arm-none-eabi-gcc");
-    assertThat(printed()).doesNotContain("warning: \"", "not ok").contains("all suites pass");
+    assertThat(printed())
+        .doesNotContain("warning: \"", "not ok")
+        .contains("SOME TESTS WERE SKIPPED", "all suites pass");
     assertThat(printed().lines().filter(line -> line.contains("# SKIP")))
         .isNotEmpty()
         .allMatch(line -> line.matches("ok .*hidden_cast.* registers cannot be redirected ~.*"));

@@ -128,7 +128,13 @@ final class RedirectedSuite {
     if (result.problem().isPresent() || result.refusal().isPresent()) {
       return withoutCopies(suite);
     }
-    List<OutputFile> files = sources.files(files(sources, result.failedTests().keySet()));
+    // A file without a cast can still change an address, which the copies would not redirect.
+    List<Path> watched =
+        texts.keySet().stream()
+            .filter(file -> sources.copies().headerFolder().filter(file::startsWith).isEmpty())
+            .sorted()
+            .toList();
+    List<OutputFile> files = sources.files(files(sources, result.failedTests().keySet()), watched);
     return new Result(files, flags(sources), others.apply(sources, forced));
   }
 

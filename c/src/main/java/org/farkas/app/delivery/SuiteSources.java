@@ -70,6 +70,11 @@ record SuiteSources(HostCopies copies, Path tests, Path folder) {
 
   /** The files for these texts of the folder, and their checksums. */
   List<OutputFile> files(Map<String, String> texts) {
+    return files(texts, List.copyOf(copies.copies().keySet()));
+  }
+
+  /** The same, with the checksums of these files of the user. */
+  List<OutputFile> files(Map<String, String> texts, List<Path> watched) {
     List<OutputFile> files = new ArrayList<>();
     texts.entrySet().stream()
         .map(
@@ -82,16 +87,15 @@ record SuiteSources(HostCopies copies, Path tests, Path folder) {
     if (!files.isEmpty()) {
       files.add(
           OutputFile.text(
-              "tests/" + folder.resolve(HostCopies.CHECKSUMS), checksums(texts), false));
+              "tests/" + folder.resolve(HostCopies.CHECKSUMS), checksums(texts, watched), false));
     }
     return files;
   }
 
   /** For {@code sha256sum --check}, which then notices that a copy is out of date. */
-  private String checksums(Map<String, String> texts) {
+  private String checksums(Map<String, String> texts, List<Path> watched) {
     Stream<String> originals =
-        copies.copies().keySet().stream()
-            .map(file -> StoredSuite.hashOf(file) + "  " + tests.relativize(file));
+        watched.stream().map(file -> StoredSuite.hashOf(file) + "  " + tests.relativize(file));
     // sha256sum refuses an empty list.
     Stream<String> headers =
         texts.entrySet().stream()
@@ -100,7 +104,6 @@ record SuiteSources(HostCopies copies, Path tests, Path folder) {
                     ContentHash.ofBytes(each.getValue().getBytes(StandardCharsets.ISO_8859_1))
                         + "  "
                         + folder.resolve(each.getKey()));
-    return (copies.copies().isEmpty() ? headers : originals)
-        .collect(Collectors.joining("\n", "", "\n"));
+    return (watched.isEmpty() ? headers : originals).collect(Collectors.joining("\n", "", "\n"));
   }
 }

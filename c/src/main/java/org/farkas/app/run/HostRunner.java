@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.board.BoardDriver;
 import org.farkas.app.board.Boards;
@@ -33,7 +36,7 @@ final class HostRunner {
   private final Path scratch;
   private final long timeoutMillis;
   private final Budget budget;
-  private String usedCompiler = "";
+  private final SortedSet<String> usedCompilers = new TreeSet<>();
 
   HostRunner(Path scratch, Optional<Long> timeoutMillis, Budget budget) {
     this.scratch = scratch;
@@ -41,9 +44,14 @@ final class HostRunner {
     this.budget = budget;
   }
 
-  /** The compiler of the last suite. */
+  /** All compilers that have built a suite. */
   BoardRun.Compiler compiler() {
-    return Boards.compiler(usedCompiler, Path.of(""));
+    return new BoardRun.Compiler(
+        String.join(", ", usedCompilers),
+        usedCompilers.stream()
+            .map(name -> Boards.compiler(name, Path.of("")).version())
+            .filter(version -> !version.isEmpty())
+            .collect(Collectors.joining("; ")));
   }
 
   List<TestOutcome> run(Path folder, SuiteBuild build) {
@@ -135,7 +143,8 @@ final class HostRunner {
     String usual = cpp ? variable("CXX", "g++") : variable("CC", "gcc");
     List<String> words =
         new ArrayList<>(split(build.needsClang() ? variable("CLANG", "clang") : usual));
-    usedCompiler = words.getFirst();
+    String usedCompiler = words.getFirst();
+    usedCompilers.add(usedCompiler);
     if (!usedCompiler.contains("/") && Executables.find(usedCompiler).isEmpty()) {
       throw Boards.missingProgram("the suite " + build.program(), usedCompiler);
     }

@@ -119,7 +119,7 @@ public final class RunJob {
       tests = TestListing.all(names, Status.NOT_BUILT, "the file is missing; generate it again");
     } else if (changed.isPresent()) {
       String cause =
-          "the suite compiles an old copy of %s; run farkas generate again"
+          "the suite's copies are older than %s; run farkas generate again"
               .formatted(changed.get());
       tests = TestListing.all(names, Status.NOT_BUILT, cause);
     } else if (driver.isEmpty()) {

@@ -60,5 +60,6 @@ static void farkas_expect_output(const char *name, const char *text, unsigned si
 #define farkas_give_input(text, size) \
     ((void)(text), (void)(size), farkas_skip("the board has no standard input"))
 #define farkas_capture_output() ((void)0)
-#define expect_output(text) farkas_print("# note: the output is not compared on this board\n")
+#define expect_output(text) \
+    ((void)(farkas_skip_cause = FARKAS_TEXT("its output is compared only with FARKAS_STREAMS")))
 #endif

@@ -20,7 +20,7 @@ final class BoardEntries {
       List.of("build", "run", "compiler", "flash", "ram", "timeout");
   private static final long DEFAULT_TIMEOUT_MILLIS = 30_000;
   private static final Pattern SIZE = Pattern.compile("(?i)([1-9]\\d{0,9}) ?(?:([KM])(?:i?B)?)?");
-  private static final Pattern COMPILER = Pattern.compile("[\\w./+-]*(cc|clang)(-[\\d.]+)?");
+  private static final Pattern COMPILER = Pattern.compile("(?!-)[\\w./+-]*(cc|clang)(-[\\d.]+)?");
 
   private BoardEntries() {}
 

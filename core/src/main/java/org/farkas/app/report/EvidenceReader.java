@@ -163,8 +163,10 @@ final class EvidenceReader {
     for (Evidence.Run each : runs) {
       BoardRun run = each.stored();
       if (run.board().equals(check.board())) {
-        // The host's compiler depends on the language, and the programs are in C.
+        // The host has a compiler for each language, and the programs are in C.
+        List<String> versions = List.of(run.compiler().version().split("; ", -1));
         if (!run.compiler().equals(check.compiler())
+            && !(each.onHost() && versions.contains(check.compiler().version()))
             && (!each.onHost() || run.suites().stream().anyMatch(it -> it.file().endsWith(".c")))) {
           differences.add("another compiler than the run");
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record CommandTemplate(String text) {
   private static final Pattern TOKEN =
-      Pattern.compile("\\\\[\"\\\\]|['\"]|\\\\'|(?<!\\$)\\{([a-z]+)}");
+      Pattern.compile("\\\\[\"\\\\]|['\"]|\\\\'|(?<!\\S)#|\n|(?<!\\$)\\{([a-z]+)}");
 
   public boolean has(String placeholder) {
     return TOKEN.matcher(text).results().anyMatch(token -> placeholder.equals(token.group(1)));
@@ -57,10 +57,13 @@ public record CommandTemplate(String text) {
     return arguments;
   }
 
-  /** A backslash escapes nothing between single quotes. */
+  /** A comment counts as a quote. A backslash escapes nothing between single quotes. */
   private static String quoteAfter(String quote, String token) {
     if (quote.isEmpty()) {
-      return token.length() == 1 ? token : "";
+      return token.length() == 1 && !token.equals("\n") ? token : "";
+    }
+    if (quote.equals("#")) {
+      return token.equals("\n") ? "" : quote;
     }
     return token.equals(quote) || (quote.equals("'") && token.equals("\\'")) ? "" : quote;
   }

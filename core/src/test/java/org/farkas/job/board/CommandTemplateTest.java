@@ -30,6 +30,11 @@ class CommandTemplateTest {
   }
 
   @Test
+  void anApostropheInACommentIsNoQuote() throws Exception {
+    assertThat(printed("'a #' # don't\nprintf '<%s>' {image}")).isEqualTo("<a #><" + AWKWARD + ">");
+  }
+
+  @Test
   void otherBracesBelongToTheCommand() throws Exception {
     assertThat(printed("{reset} x${image}")).isEqualTo("<{reset}><x>");
   }

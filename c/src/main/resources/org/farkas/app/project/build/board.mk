@@ -20,12 +20,14 @@ all: $(IMAGES)
 test: all
 	@test -n "$(RUN)" || { echo "set RUN to a command that runs an image on your board"; exit 1; }
 	@test -n "$(IMAGES)" || { echo "there are no plain C suites"; exit 1; }
-	@failed=; for image in $(IMAGES); do \
+	@failed=; skipped=; for image in $(IMAGES); do \
 	    echo "== $$image"; $(RUN) $$image </dev/null 2>&1 | tee $(OBJ)/output; \
 	    grep -aq '^# end ~' $(OBJ)/output && ! grep -aq '^not ok .* ~' $(OBJ)/output \
 	        || failed="$$failed $$image"; \
+	    if grep -aq '^ok .*# SKIP .* ~' $(OBJ)/output; then skipped="$$skipped $$image"; fi; \
 	done; \
 	if [ -n "$(HOST_ONLY)" ]; then echo "NOT RUN, since only plain C suites run on boards: $(HOST_ONLY)"; fi; \
+	if [ -n "$$skipped" ]; then echo "SOME TESTS WERE SKIPPED:$$skipped"; fi; \
 	if [ -n "$$failed" ]; then echo "FAILED:$$failed"; fi; \
 	test -z "$$failed$(HOST_ONLY)" && echo "all suites pass"
 
