@@ -204,8 +204,13 @@ public record CallHistory(Step step, int length, NavigableMap<Integer, CType> ro
         .findFirst();
   }
 
-  /** Whether a call moves from a variable. Then only its first occurrence is made. */
+  /** Whether a call moves from a variable or releases it. Only its first occurrence is made. */
   public static boolean isSingleUse(CppCall call) {
-    return call.instances().anyMatch(each -> each.passing().use() == CppArgument.Use.MOVED);
+    return call.instances().anyMatch(each -> each.passing().use() == CppArgument.Use.MOVED)
+        || call.arguments().stream()
+            .anyMatch(
+                each ->
+                    each instanceof CppArgument.Composed it
+                        && it.forms().contains(CppArgument.RELEASED));
   }
 }

@@ -19,6 +19,9 @@ public sealed interface CppArgument {
   /** The bound of an argument that the unit's own container gives it. */
   String OTHER_POSITION = "an iterator or handle that the container does not return by itself";
 
+  /** The form of a pointer that its owner gives away. */
+  String RELEASED = "$0.release()";
+
   /** A number, pointer or plain structure. */
   record Value(int parameter, String type) implements CppArgument {}
 

@@ -44,6 +44,8 @@ public record CppCall(
     OWNER_METHOD(Yield.OWNER, true),
     /** Assigns the second argument to a member of the first. */
     ASSIGNMENT(Yield.OBJECT, true),
+    /** The same for a member that may overlap others, so the order of assignments matters. */
+    UNION_ASSIGNMENT(Yield.OBJECT, true),
     CONSTRUCTOR(Yield.OBJECT, false),
     /** Initialises an aggregate. */
     BRACES(Yield.OBJECT, false),
@@ -92,7 +94,7 @@ public record CppCall(
           callee + parenthesised(values);
       case METHOD, REFERENCE_METHOD, POINTER_METHOD, OWNER_METHOD ->
           member(values) + parenthesised(values.subList(1, values.size()));
-      case ASSIGNMENT -> member(values) + " = " + values.getLast();
+      case ASSIGNMENT, UNION_ASSIGNMENT -> member(values) + " = " + values.getLast();
       case CONSTRUCTOR, BRACES -> callee + initialiser(values);
       case VALUE -> values.getFirst();
     };

@@ -145,6 +145,15 @@ public record CppEntry(
     return new ContentHash().add(unit.toString()).add(result.toString()).toString();
   }
 
+  /** Whether it may assign members that overlap. */
+  public boolean assignsToUnion() {
+    return instances().stream()
+        .flatMap(object -> object.recipes().stream())
+        .flatMap(recipe -> recipe.preparation().stream())
+        .flatMap(step -> step.choices().stream())
+        .anyMatch(call -> call.form() == CppCall.Form.UNION_ASSIGNMENT);
+  }
+
   /** The objects that it may build, each after those that it needs. */
   public List<CppArgument.Instance> instances() {
     return unit.instances().toList();

@@ -51,4 +51,32 @@ class CppUnnamedTypesTest extends ProjectFixture {
         .contains(" = the_bits.at(", ".begin(), ", ".end());");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
   }
+
+  @Test
+  @InTier(Tier.ALL)
+  void theEndOfAnIntervalIsAValueAndAnEmptyStringDeclaresNoFunction() throws Exception {
+    file(
+        "unit.cpp",
+        """
+        #include <string>
+        struct Time { explicit Time(int s) : seconds(s) {} const int seconds; };
+        class Interval {
+         public:
+          Time end() const { return Time(10); }
+          int isNoon(Time t) const { return t.seconds == 43200 ? 1 : 0; }
+        };
+        class Name {
+          bool empty_ = false;
+         public:
+          explicit Name(const std::string &text) { if (text.empty()) empty_ = true; }
+          Name(const Name &) = default;
+          bool empty() const { return empty_; }
+        };
+        """);
+
+    assertThat(run(root(), "--framework", "plain")).as(said()).isZero();
+
+    assertThat(project().at("/targets/notInSuite").asInt()).as(said()).isZero();
+    assertThat(text("farkas-out/tests/test_unit.cpp")).doesNotContain("object(std::string());");
+  }
 }

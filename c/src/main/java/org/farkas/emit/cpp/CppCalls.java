@@ -316,13 +316,19 @@ final class CppCalls {
         switch (call.form().yields()) {
           case OBJECT ->
               call.form() == CppCall.Form.CONSTRUCTOR || call.form() == CppCall.Form.BRACES
-                  ? "%s %s%s;".formatted(type, name, initialiser)
+                  ? "%s %s%s;".formatted(type, name, unambiguous(initialiser))
                   : call.form() == CppCall.Form.VALUE
                       ? expressions.declaration(type, name, call.arguments().getFirst())
                       : "auto %s = %s;".formatted(name, source);
           case REFERENCE -> "%s &%s = %s;".formatted(type, name, source);
           case POINTER, OWNER -> "%s &%s = *%s;".formatted(type, name, source);
         });
+  }
+
+  /** Without further parentheses, {@code Name object(std::string());} declares a function. */
+  private static String unambiguous(String initialiser) {
+    String empty = "[\\w:]+(?:<[^()]*>)?\\(\\)";
+    return initialiser.replaceFirst("^\\((%1$s)(?=(?:, %1$s)*\\)$)".formatted(empty), "(($1)");
   }
 
   String text(CppCall call) {

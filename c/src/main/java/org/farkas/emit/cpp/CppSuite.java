@@ -245,7 +245,11 @@ public record CppSuite(
         new SharedAssignments(
             IntStream.range(0, tests.size())
                 .mapToObj(
-                    i -> new SharedAssignments.Body(texts.get(i).lines(), tests.get(i).locals()))
+                    i ->
+                        new SharedAssignments.Body(
+                            texts.get(i).lines(),
+                            tests.get(i).locals(),
+                            tests.get(i).assignsToUnion()))
                 .toList());
     StringBuilder out = new StringBuilder();
     add(ACCESSORS, accessors(texts), out, parts);

@@ -71,6 +71,10 @@ public final class CppTestBody {
     return entry.effects().observers();
   }
 
+  boolean assignsToUnion() {
+    return entry.assignsToUnion();
+  }
+
   public EmissionTest test() {
     return test;
   }

@@ -31,8 +31,9 @@ final class SharedAssignments {
    * The statements of a test.
    *
    * @param locals the names of its variables
+   * @param ordered whether its assignments may overlap, and must therefore stay as they are
    */
-  record Body(List<String> lines, Set<String> locals) {}
+  record Body(List<String> lines, Set<String> locals, boolean ordered) {}
 
   /** Consecutive assignments to one variable, or to the global ones. */
   private record Block(int test, int start, String root, String indent, List<String> targets) {}
@@ -47,8 +48,10 @@ final class SharedAssignments {
     Map<List<String>, List<Block>> alike = new LinkedHashMap<>();
     for (int test = 0; test < tests.size(); test++) {
       replaced.add(new HashMap<>());
-      blocks(test)
-          .forEach(it -> alike.computeIfAbsent(it.targets(), _ -> new ArrayList<>()).add(it));
+      if (!tests.get(test).ordered()) {
+        blocks(test)
+            .forEach(it -> alike.computeIfAbsent(it.targets(), _ -> new ArrayList<>()).add(it));
+      }
     }
     alike.values().forEach(this::share);
   }

@@ -20,7 +20,7 @@ class SharedAssignmentsTest {
         """
             .formatted(mode);
     return new SharedAssignments.Body(
-        text.replace("@", name).lines().toList(), Set.of(name, "other"));
+        text.replace("@", name).lines().toList(), Set.of(name, "other"), false);
   }
 
   @Test
@@ -37,6 +37,18 @@ class SharedAssignmentsTest {
             "pump_2.mode = 5;",
             "pump_2.next = &other;",
             "EXPECT_EQ(pump_2.run(), 0);");
+  }
+
+  @Test
+  void assignmentsThatMayOverlapKeepTheirOrder() {
+    SharedAssignments.Body usual = test("pump", 0);
+    SharedAssignments.Body union =
+        new SharedAssignments.Body(test("pump", 5).lines(), usual.locals(), true);
+
+    SharedAssignments shared = new SharedAssignments(List.of(usual, usual, usual, union));
+
+    assertThat(shared.lines(0)).contains("farkas_set_up_pump(pump);");
+    assertThat(shared.lines(3)).isEqualTo(union.lines());
   }
 
   @Test

@@ -118,17 +118,8 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
   /** A scalar by the source's name for it, if there is one. */
   public String literal(Leaf leaf, ObjectValue value) {
     return named(leaf, value)
-        .map(
-            name ->
-                leaf.type() instanceof CType.Enumeration || isScoped(name)
-                    ? cast(leaf.type(), name)
-                    : name)
+        .map(name -> leaf.type() instanceof CType.Enumeration ? cast(leaf.type(), name) : name)
         .orElseGet(() -> numeral(leaf, value));
-  }
-
-  /** Such an enumerator does not convert to a number by itself. */
-  private boolean isScoped(String name) {
-    return scoped.getOrDefault(name.replaceFirst("^(?:.*::)?(\\w+)::\\w+$", "$1"), false);
   }
 
   /** The name has the type of its constant, not that of the leaf. */

@@ -89,7 +89,8 @@ final class CppUnits {
     definitions.forEach(
         (name, node) -> {
           Unplanned each = describe(name, node, original.whereNamed(node), file, instances);
-          own.add(isOfSystemMacro(node, original) ? each.ofSystemHeader() : each);
+          boolean foreign = !file.options().firstEdition() && isOfSystemMacro(node, original);
+          own.add(foreign ? each.ofSystemHeader() : each);
         });
     fixedMemory =
         file.options().firstEdition()

@@ -60,7 +60,7 @@ record PositionPlan(CppFile file, ArgumentPlan arguments, CXType container, CppA
             .filter(each -> CppNames.unqualified(CppTypes.result(each.cursor())).equals(name))
             .toList();
     List<String> forms = new ArrayList<>();
-    if (isIterator(function, index, type)) {
+    if (!sources.isEmpty() && isIterator(function, index, type)) {
       boolean follows = index > 0 && has(types.get(index - 1), name);
       boolean leads = index + 1 < types.size() && has(types.get(index + 1), name);
       // The end is no element, and does not start a range.
@@ -105,13 +105,22 @@ record PositionPlan(CppFile file, ArgumentPlan arguments, CXType container, CppA
   }
 
   /** Only its declaration tells an iterator from another pointer. A template takes any range. */
-  private static boolean isIterator(CXCursor function, int index, CXType type) {
+  private boolean isIterator(CXCursor function, int index, CXType type) {
     String declared =
         clang_getTypeSpelling(clang_getCursorType(clang_Cursor_getArgument(function, index)))
             .getString();
     return ITERATOR.matcher(declared).matches()
         || (type.kind() == CXType_Record
-            && (!TemplateArguments.areTakenBy(function) || !CppTypes.isSpellable(type)));
+            && (!CppTypes.isSpellable(type)
+                || (!TemplateArguments.areTakenBy(function) && looksLikeIterator(type))));
+  }
+
+  /** The {@code end()} of an interval returns an ordinary value. */
+  private boolean looksLikeIterator(CXType type) {
+    return CppNames.unqualified(type).matches("(?i).*iterator.*")
+        || file.classes().publicMethods(type).stream()
+            .filter(each -> clang_Cursor_getNumArguments(each.cursor()) == 0)
+            .anyMatch(each -> each.spelling().matches("operator(\\*|->)"));
   }
 
   /** The call of a method with such a name; one that needs no cast is preferred. */

@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.cpp.plan;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
@@ -11,6 +12,7 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import java.util.ArrayList;
@@ -198,6 +200,11 @@ final class RecipePlan {
     boolean aggregate = classes.constructors(type).isEmpty();
     List<AstNode> fields = classes.visible(type, CXCursor_FieldDecl);
     List<CppCall> calls = new ArrayList<>();
+    CppCall.Form form =
+        clang_getTypeDeclaration(type).kind() == CXCursor_UnionDecl
+                && !file.options().firstEdition()
+            ? CppCall.Form.UNION_ASSIGNMENT
+            : CppCall.Form.ASSIGNMENT;
     building.add(CppNames.unqualified(type));
     for (AstNode field : fields) {
       boolean wanted =
@@ -209,6 +216,7 @@ final class RecipePlan {
           && !field.spelling().isEmpty()) {
         int first = calls.size();
         assign(
+            form,
             self,
             field.spelling(),
             CppTypes.within(type, CppTypes.of(field.cursor())),
@@ -225,7 +233,7 @@ final class RecipePlan {
       if (place.uses().used().contains(each.field().spelling())
           && isAssignable(each.field())
           && file.types().read(own).isPresent()) {
-        assign(self, each.path(), own, place.within(name, 0), calls);
+        assign(CppCall.Form.UNION_ASSIGNMENT, self, each.path(), own, place.within(name, 0), calls);
       }
     }
     building.remove(CppNames.unqualified(type));
@@ -234,23 +242,21 @@ final class RecipePlan {
     return calls.stream().map(each -> new Step(selector, List.of(each))).toList();
   }
 
-  private void assign(CppArgument self, String member, CXType type, Place place, List<CppCall> to) {
+  private void assign(
+      CppCall.Form form,
+      CppArgument self,
+      String member,
+      CXType type,
+      Place place,
+      List<CppCall> to) {
     if (type.kind() == CXType_ConstantArray) {
       for (int i = 0; i < Math.min(MOST_ELEMENTS, clang_getNumElements(type)); i++) {
-        assign(self, member + "[" + i + "]", clang_getArrayElementType(type), place, to);
+        assign(form, self, member + "[" + i + "]", clang_getArrayElementType(type), place, to);
       }
     } else if (signature.hasRoom()) {
       arguments
           .of(type, CppNames.identifier(member), place)
-          .map(
-              value ->
-                  new CppCall(
-                      signature.id(),
-                      CppCall.Form.ASSIGNMENT,
-                      member,
-                      List.of(self, value),
-                      false,
-                      ""))
+          .map(value -> new CppCall(signature.id(), form, member, List.of(self, value), false, ""))
           .ifPresent(to::add);
     }
   }

@@ -36,7 +36,7 @@ record ReleasedPointerPlan(CppFile file, ObjectPlan objects) {
     }
     String owner = "%s<%s>".formatted(file.stubs().uniquePointer(), CppNames.unqualified(type));
     return owned(pointer, owner, name, place)
-        .map(it -> CppArgument.Composed.of("", "$0.release()", List.of(it)));
+        .map(it -> CppArgument.Composed.of("", CppArgument.RELEASED, List.of(it)));
   }
 
   /** The object for a raw pointer, in a smart pointer of this type that the test will release. */
