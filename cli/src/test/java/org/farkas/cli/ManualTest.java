@@ -113,7 +113,7 @@ class ManualTest extends CommandLineFixture {
     }
     arguments.replaceAll(
         word ->
-            word.endsWith("-out") || Files.exists(folder.resolve(word))
+            word.matches("\\w+-out") || Files.exists(folder.resolve(word))
                 ? folder.resolve(word).toString()
                 : word);
     int status = farkas(arguments);

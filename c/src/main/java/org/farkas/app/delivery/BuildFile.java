@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /** The file in which the folder of one function keeps the build of its suite. */
 @NullMarked
 public final class BuildFile {
-  private static final String NAME = "build.json";
+  static final String NAME = "build.json";
 
   private BuildFile() {}
 

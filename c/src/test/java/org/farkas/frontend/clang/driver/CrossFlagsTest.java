@@ -25,7 +25,8 @@ class CrossFlagsTest {
 
   private static String host(String command) {
     return String.join(" ", CrossFlags.forHost(flags(command)))
-        .replace(" -Ulinux -Uunix -Ui386", "");
+        .replace(" -Ulinux -Uunix -Ui386", "")
+        .replace(" -idirafter /usr/lib/avr/include", ""); // only if avr-libc is installed
   }
 
   @ParameterizedTest
