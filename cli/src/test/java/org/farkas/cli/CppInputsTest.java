@@ -118,7 +118,8 @@ class CppInputsTest extends CppFixture {
     String text =
         """
         #include <memory>
-        struct Shape { virtual ~Shape() = default; virtual int area() const { return 0; } };
+        inline int none() { return 0; } // a default with a plain constant would be stubbed
+        struct Shape { virtual ~Shape() = default; virtual int area() const { return none(); } };
         class Square : public Shape {
          public:
           explicit Square(short side) : side_(side) {}

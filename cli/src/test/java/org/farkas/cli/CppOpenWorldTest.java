@@ -14,9 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CppOpenWorldTest extends CppFixture {
   private static final String SOURCE =
       """
+      inline bool never() { return false; } // a default with a plain constant would be stubbed
       struct Command {
         virtual int run() = 0;
-        virtual bool undoable() const { return false; }
+        virtual bool undoable() const { return never(); }
         int priority() const { return undoable() ? 1 : 0; }
       };
       int hooked(Command &c) { return c.undoable() ? 1 : 0; }
