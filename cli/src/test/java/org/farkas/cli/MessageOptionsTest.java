@@ -24,7 +24,7 @@ class MessageOptionsTest {
   private static final Pattern OTHER_PROGRAMS =
       Pattern.compile(
           "pkg-config|ctest |cmake --build|meson test --|sha256sum|--gtest_|compile it with"
-              + " --release|--driver-mode|-- --target=");
+              + " --release|--driver-mode|--specs=|-- --target=");
 
   /** The string constants with several words, and the templates of the report. */
   private static final List<String> TEXTS = new ArrayList<>();
