@@ -1,69 +1,94 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.farkas.cli.Programs.CHECKOUT;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.cli.ManualPage.Block;
+import org.farkas.cli.ManualPage.Step;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the {@code console} blocks of a page in order, next to a copy of {@code examples}.
+ * Runs the blocks of the README, the tutorial and each guide in order, next to a copy of {@code
+ * examples}. {@code -Dfarkas.page=WORD} selects the pages whose path contains the word.
  *
- * <p>A line that starts with {@code $} is a command, and the lines after it are its standard
- * output. A line {@code ...} stands for any text. Durations and white space are not compared. A
- * command must exit with 0 unless {@code echo $?} follows it.
+ * <p>In a {@code console} block, a line that starts with {@code $} is a command for {@code sh}, and
+ * the lines after it are its standard output. A line {@code ...} stands for any text. Durations and
+ * white space are not compared. A command must exit with 0 unless {@code echo $?} follows it.
+ *
+ * <p>A block whose first line is {@code # PATH} or {@code // PATH} is written to that file.
  */
-class ManualTest extends CommandLineFixture {
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\\n(.*?)^```$");
+@InTier(Tier.GATE)
+class ManualTest {
   private static final Pattern DURATION = Pattern.compile("\\b(\\d+ min )?\\d+(\\.\\d)? m?s\\b");
   private static final String SHOW_STATUS = "echo $?";
 
-  private record Step(String command, String output) {}
+  /** Starts the classes under test with the launcher's options, and makes searches repeatable. */
+  private static final String LAUNCHER =
+      """
+      #!/usr/bin/env bash
+      root=$MANUAL_CHECKOUT
+      . "$root/scripts/environment.sh"
+      if [ "$1" = generate ] && [[ " $* " != *" --deterministic "* ]]; then
+        set -- generate --deterministic "${@:2}"
+      fi
+      exec "$MANUAL_JDK/bin/java" "${java_options[@]}" -cp "$MANUAL_CLASSES" org.farkas.cli.Main "$@"
+      """;
 
-  private record Result(int status, String output) {}
+  private record Result(int status, String output, String errors) {}
 
-  @Override
-  boolean strengthens() {
-    return true;
+  @TempDir Path folder;
+  @TempDir Path tools;
+
+  @BeforeEach
+  void install() throws Exception {
+    Programs.run(folder, "cp", "-r", CHECKOUT + "/examples", ".");
+    Path launcher = Files.writeString(tools.resolve("farkas"), LAUNCHER);
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+  }
+
+  static List<String> pages() throws IOException {
+    String word = System.getProperty("farkas.page", "");
+    return ManualPage.withCommands().stream().filter(name -> name.contains(word)).toList();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/getting-started.md"})
-  void everyCommandPrintsWhatThePageShows(String page) throws Exception {
-    String examples = Path.of("../examples").toRealPath().toString();
-    assertThat(process("cp", "-r", examples, ".").status()).isZero();
-    List<Step> steps = steps(Files.readString(Path.of("..", page)));
-    assertThat(steps).hasSizeGreaterThan(2);
+  @MethodSource("pages")
+  void everyCommandPrintsWhatThePageShows(String name) throws Exception {
+    ManualPage page = ManualPage.read(name);
+    assertThat(page.blocks()).flatMap(Block::steps).as(name).isNotEmpty();
+    follow(page);
+  }
 
-    int status = 0;
-    for (Step step : steps) {
-      Result result;
-      if (step.command().equals(SHOW_STATUS)) {
-        result = new Result(0, String.valueOf(status));
-      } else {
-        assertThat(status).as("exit code before: %s%n%s", step.command(), said()).isZero();
-        result = run(step.command());
-      }
-      // Progress lines come first, and their number depends on the load.
-      String progress = step.command().startsWith("./farkas ") ? "...\n" : "";
-      assertThat(shows(progress + step.output(), result.output()))
-          .as(
-              "%s%nprints%n%s%nbut the page has%n%s",
-              step.command(), result.output(), step.output())
-          .isTrue();
-      status = result.status();
+  @Test
+  void aPageWritesItsFilesInOrderAndMustShowEveryFailure() throws Exception {
+    String file = "```c\n// src/a.c\nint a;\n```\n";
+    String read = "```console\n$ grep -n 'int a' src/a.c\n2:int a;\n```\n";
+    assertThatThrownBy(() -> follow(new ManualPage("early", read + file)))
+        .hasMessageContaining("No such file");
+    follow(new ManualPage("in order", file + read));
+    follow(new ManualPage("shown", "```console\n$ false\n$ echo $?\n1\n```\n"));
+    for (String hidden : List.of("$ false\n", "$ false\n$ true\n")) {
+      assertThatThrownBy(() -> follow(new ManualPage("hidden", "```console\n" + hidden + "```\n")))
+          .hasMessageContaining("exit code");
     }
-    assertThat(status).as("exit code of the last command").isZero();
   }
 
   @Test
@@ -75,16 +100,35 @@ class ManualTest extends CommandLineFixture {
     assertThat(shows("", printed)).isFalse();
   }
 
-  private static List<Step> steps(String page) {
-    List<Step> steps = new ArrayList<>();
-    for (MatchResult block : BLOCK.matcher(page).results().toList()) {
-      assertThat(block.group(1)).startsWith("$ ");
-      for (String step : block.group(1).substring(2).split("(?m)^\\$ ", -1)) {
-        int end = step.indexOf('\n');
-        steps.add(new Step(step.substring(0, end), step.substring(end + 1)));
+  private void follow(ManualPage page) throws IOException, InterruptedException {
+    Result last = new Result(0, "", "");
+    String context = "";
+    for (Block block : page.blocks()) {
+      Optional<Path> file = block.file().map(folder::resolve);
+      if (file.isPresent()) {
+        Files.createDirectories(file.get().getParent());
+        Files.writeString(file.get(), block.text());
+      }
+      for (Step step : block.steps()) {
+        String command = step.command().replaceFirst("^\\./farkas ", "farkas ");
+        if (command.equals(SHOW_STATUS)) {
+          last = new Result(0, String.valueOf(last.status()), "");
+        } else {
+          assertThat(last.status()).as("exit code in %s", context).isZero();
+          last = run(command);
+        }
+        context =
+            "%s: %s%nprints%n%s%nand on standard error%n%s"
+                .formatted(page.name(), command, last.output(), last.errors());
+        assertThat(last.errors()).as("%s", context).doesNotContain("[step-failed]");
+        // Progress lines come first, and their number depends on the load.
+        String progress = command.startsWith("farkas ") ? "...\n" : "";
+        assertThat(shows(progress + step.output(), last.output()))
+            .as("%s%nbut the page has%n%s", context, step.output())
+            .isTrue();
       }
     }
-    return steps;
+    assertThat(last.status()).as("exit code in %s", context).isZero();
   }
 
   private static boolean shows(String page, String printed) {
@@ -99,31 +143,33 @@ class ManualTest extends CommandLineFixture {
     return DURATION.matcher(text).replaceAll("TIME").replaceAll("\\s+", "");
   }
 
-  /**
-   * Farkas runs in this process, which cannot change its folder, so its paths are made absolute.
-   */
   private Result run(String command) throws IOException, InterruptedException {
-    if (!command.startsWith("./farkas ")) {
-      return process("sh", "-c", command);
+    Path output = tools.resolve("output");
+    Path errors = tools.resolve("errors");
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-c", command)
+            .directory(folder.toFile())
+            .redirectOutput(output.toFile())
+            .redirectError(errors.toFile());
+    Map<String, String> environment = shell.environment();
+    environment.put("PATH", tools + ":" + System.getenv("PATH"));
+    environment.put("MANUAL_CHECKOUT", CHECKOUT.toString());
+    environment.put("MANUAL_JDK", System.getProperty("java.home"));
+    environment.put("MANUAL_CLASSES", System.getProperty("java.class.path"));
+    Process process = shell.start();
+    try {
+      process.getOutputStream().close();
+      assertThat(process.waitFor(CountedWork.HANG_GUARD_MILLIS, TimeUnit.MILLISECONDS))
+          .as("%s ends", command)
+          .isTrue();
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
     }
-    List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
-    arguments.removeFirst();
-    if (arguments.getFirst().matches("generate|measure") && !arguments.contains("--out")) {
-      arguments.addAll(1, List.of("--out", "farkas-out"));
-    }
-    arguments.replaceAll(
-        word ->
-            word.matches("\\w+-out") || Files.exists(folder.resolve(word))
-                ? folder.resolve(word).toString()
-                : word);
-    int status = farkas(arguments);
-    return new Result(status, out.toString().replace(folder + "/", ""));
+    return new Result(process.exitValue(), withoutFolder(output), withoutFolder(errors));
   }
 
-  private Result process(String... command) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Result(process.waitFor(), output);
+  private String withoutFolder(Path printed) throws IOException {
+    return Files.readString(printed).replace(folder.toRealPath() + "/", "");
   }
 }
