@@ -15,10 +15,3 @@ programs=$root/benchmarks/src
 launch() {
   exec "$jdk/bin/java" -cp "$class_path" "-Dcheckout=$root" "$@"
 }
-
-# make_scratch: sets `scratch` to a folder that is deleted when the shell exits. Call launch in a
-# subshell then.
-make_scratch() {
-  scratch=$(mktemp -d "${TMPDIR:-/tmp}/farkas-benchmark.XXXXXX")
-  trap 'rm -rf "$scratch"' EXIT
-}

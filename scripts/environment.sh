@@ -102,7 +102,7 @@ java_options=(
 )
 
 # With two processors the optimising compiler takes as much from the search as it gives back, and
-# twice the processor's time (benchmarks/strategies --compilers compares). With more it works beside.
+# twice the processor's time. With more it works beside.
 few_processors() {
   [ "$processors" -le 2 ]
 }

@@ -27,7 +27,7 @@ public final class AllPaths {
   private AllPaths() {}
 
   public static void main(String[] arguments) throws Exception {
-    Arguments given = new Arguments("allpaths --only=NAME,... --write", arguments);
+    Arguments given = new Arguments("allpaths --only=NAME,...", arguments);
     Path root = Arguments.ROOT;
     List<String> prefixes = given.list("--only");
     StringBuilder text = new StringBuilder();
@@ -35,7 +35,7 @@ public final class AllPaths {
         """
         ## All paths
 
-        By `benchmarks/allpaths --write` on %s, %d processors. An independent gcc build also runs the tests.
+        By `benchmarks/allpaths` on %s, %d processors. An independent gcc build also runs the tests.
         *Native* counts the distinct sequences of basic blocks that the tests take, and *all inputs* those that
         all inputs of a small domain take. *Printed* is the published figure. Engine times exclude native runs.
 
@@ -54,9 +54,6 @@ public final class AllPaths {
       }
     }
     System.out.println(text);
-    if (given.has("--write")) {
-      Results.writeSection(root, "all paths", text.toString());
-    }
     if (!right) {
       System.err.println("counts differ");
       System.exit(1);

@@ -18,47 +18,24 @@ import org.jspecify.annotations.NullMarked;
 public final class Campaigns {
   private static final int WORKERS = 2;
 
-  /** The size of the Hadoop study of the thesis: its files, and the seconds for each. */
-  private static final int STUDY_FILES = 3_545;
-
-  private static final double STUDY_SECONDS = 600;
-
   private final Path root;
   private final Path scratch;
   private final LoopbackCluster cluster;
-  private final List<CampaignModel.Work> stored;
   private final StringBuilder runs = new StringBuilder();
-  private final StringBuilder efficiencies = new StringBuilder();
   private boolean failed;
 
-  private Campaigns(
-      Path root, Path scratch, LoopbackCluster cluster, List<CampaignModel.Work> stored) {
+  private Campaigns(Path root, Path scratch, LoopbackCluster cluster) {
     this.root = root;
     this.scratch = scratch;
     this.cluster = cluster;
-    this.stored = stored;
-    Results.header(
-        runs,
-        "project | local run | campaign | ratio | files that differ | driver, per module |"
-            + " reading, per module | overhead per task | overhead per campaign");
-    Results.header(efficiencies, "modules | 100 executors | 1,000 executors");
+    Results.header(runs, "project | local run | campaign | ratio | files that differ");
   }
 
   public static void main(String[] arguments) throws Exception {
-    Arguments given =
-        new Arguments(
-            "campaign --modules=N --classes=N --times=FOLDER --keep=FOLDER --write", arguments);
+    Arguments given = new Arguments("campaign --modules=N --classes=N --keep=FOLDER", arguments);
     Path root = Arguments.ROOT;
-    int modules = given.number("--modules", 30);
-    int classes = given.number("--classes", 30);
-    List<CampaignModel.Work> stored = new ArrayList<>();
-    try {
-      if (given.has("--times")) {
-        stored.addAll(CampaignModel.storedRun(given.path("--times").orElseThrow()));
-      }
-    } catch (IOException e) {
-      given.refuse("--times needs a folder that benchmarks/library has kept: " + e.getMessage());
-    }
+    int modules = given.number("--modules", 8);
+    int classes = given.number("--classes", 2);
     Optional<Path> keep = given.path("--keep");
     Path scratch =
         keep.isPresent()
@@ -68,13 +45,10 @@ public final class Campaigns {
     String text;
     try (LoopbackCluster cluster =
         new LoopbackCluster(root.resolve("spark/target/jars"), scratch)) {
-      benchmark = new Campaigns(root, scratch, cluster, stored);
+      benchmark = new Campaigns(root, scratch, cluster);
       text = benchmark.measure(modules, classes);
     }
     System.out.println(text);
-    if (given.has("--write")) {
-      Results.writeSectionOf(root.resolve("docs/campaigns.md"), "figures", text);
-    }
     if (keep.isEmpty() && !benchmark.failed) {
       new ProcessBuilder("rm", "-rf", scratch.toString()).start().waitFor();
     }
@@ -99,13 +73,12 @@ public final class Campaigns {
         CampaignProjects.java(scratch.resolve("java-local"), classes),
         CampaignProjects.java(scratch.resolve("java-spark"), classes));
     String kills = kills(modules, local, CampaignProjects.c(scratch.resolve("c-killed"), modules));
-    return "One run each, on %d processors with a load average of %.1f at the end. Times are in seconds.\n\n%s\n%s\n\n%s"
+    return "One run each, on %d processors with a load average of %.1f at the end. Times are in seconds.\n\n%s\n%s"
         .formatted(
             Runtime.getRuntime().availableProcessors(),
             ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
             runs,
-            kills,
-            efficiencies);
+            kills);
   }
 
   private WatchedCampaign start(Path project, String... more) throws Exception {
@@ -147,60 +120,18 @@ public final class Campaigns {
                     remote,
                     "--spark-conf=spark.farkas.staging=" + scratch.resolve("staging").toUri()))
             .whole();
-    List<Double> readings =
-        run.readings().stream().map(WatchedCampaign.Task::seconds).sorted().toList();
     if (language.equals("C")) {
       String first = run.firstSearched();
-      failed |= readings.size() != modules || (modules >= 6 && !CampaignProjects.isLargest(first));
+      failed |=
+          run.readings().size() != modules || (modules >= 6 && !CampaignProjects.isLargest(first));
     }
-    // The first task of an executor also unpacks clang, which is a cost of the campaign.
-    double reading = readings.isEmpty() ? 0 : readings.get(readings.size() / 2);
-    double files = (double) CampaignModel.filesIn(remote.resolve("farkas-out")) / modules;
-    CampaignModel model =
-        new CampaignModel(
-            run.preparing() / modules,
-            Math.max(0, (run.span() - alone) * WORKERS / modules),
-            run.storing() / modules / files,
-            run.seconds() - run.preparing() - run.span() - reading * modules / WORKERS);
     Results.row(
         runs,
         name,
         alone,
         run.seconds(),
         decimals(run.seconds() / alone),
-        differences(local, remote),
-        decimals((run.preparing() + run.storing()) / modules),
-        decimals(reading),
-        decimals(model.perTask()),
-        model.perCampaign());
-    // The work of each module: the time of a local run, divided as the times of the tasks are.
-    double total = run.searches().stream().mapToDouble(WatchedCampaign.Task::seconds).sum();
-    List<CampaignModel.Work> measured =
-        run.searches().stream()
-            .map(
-                it ->
-                    new CampaignModel.Work(reading, it.seconds() / total * alone * WORKERS, files))
-            .toList();
-    if (language.equals("C") && !stored.isEmpty()) {
-      efficiency("C, of the stored run", model, stored, STUDY_FILES);
-      efficiency("C, the stored run alone", model, stored, stored.size());
-    }
-    efficiency(language + ", generated", model, measured, STUDY_FILES);
-    efficiency(
-        language + ", as in the study",
-        model,
-        List.of(new CampaignModel.Work(reading, STUDY_SECONDS, files)),
-        STUDY_FILES);
-  }
-
-  private void efficiency(
-      String name, CampaignModel model, List<CampaignModel.Work> sample, int modules) {
-    double mean = sample.stream().mapToDouble(CampaignModel.Work::seconds).average().orElse(0);
-    Results.row(
-        efficiencies,
-        String.format(Locale.ROOT, "%,d in %s (mean %.1f s)", modules, name, mean),
-        model.efficiency(sample, modules, 100),
-        model.efficiency(sample, modules, 1_000));
+        differences(local, remote));
   }
 
   private String kills(int modules, Path local, Path project) throws Exception {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
 
-/** Measures the figures of {@code docs/cpp-figures.md}. Run through {@code benchmarks/cpp}. */
+/** Checks the verdicts of C++ programs. Run through {@code benchmarks/cpp}. */
 @NullMarked
 public final class CppFigures {
   private static final double LIMIT_SECONDS = 30;
@@ -25,7 +25,6 @@ public final class CppFigures {
   private final List<String> only;
   private final int hierarchies;
   private final int states;
-  private final boolean write;
   private boolean missed;
 
   private record Generation(Path folder, JsonNode result, double seconds) {
@@ -48,9 +47,8 @@ public final class CppFigures {
   private CppFigures(Arguments given) throws IOException {
     root = Arguments.ROOT;
     only = given.list("--only");
-    hierarchies = given.number("--hierarchies", 200);
-    states = given.number("--states", 20);
-    write = given.has("--write");
+    hierarchies = given.number("--hierarchies", 20);
+    states = given.number("--states", 5);
     scratch = Files.createTempDirectory("farkas-cpp");
   }
 
@@ -58,7 +56,7 @@ public final class CppFigures {
     Locale.setDefault(Locale.ROOT);
     CppFigures figures =
         new CppFigures(
-            new Arguments("cpp --only=SUBJECT,... --hierarchies=N --states=N --write", arguments));
+            new Arguments("cpp --only=SUBJECT,... --hierarchies=N --states=N", arguments));
     figures.run();
     System.exit(figures.missed ? 1 : 0);
   }
@@ -72,14 +70,11 @@ public final class CppFigures {
                 LocalDate.now(ZoneOffset.UTC),
                 Runtime.getRuntime().availableProcessors(),
                 System.getProperty("os.arch")));
-    table("The five programs of the thesis:", expected.required("thesis"), true);
+    table("The five programs of Lapierre (1998):", expected.required("thesis"), true);
     table("The twelve own subjects:", expected.required("own"), false);
     differential();
     verdicts();
     System.out.println(text);
-    if (write) {
-      Results.writeSectionOf(root.resolve("docs/cpp-figures.md"), "cpp", text.toString());
-    }
   }
 
   private void table(String title, JsonNode subjects, boolean trees) throws Exception {

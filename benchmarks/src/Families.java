@@ -1,8 +1,6 @@
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,58 +9,13 @@ import java.util.stream.Stream;
 /**
  * Programs of k copies of one loop each, with its own array and length: {@code scan} has a check in
  * the loop that never fires, {@code valves_rep} counts items and tests the count, {@code
- * valves_nest} has each copy inside the last test of the one before. Branch criterion. Run through
- * {@code benchmarks/families}.
+ * valves_nest} has each copy inside the last test of the one before. Branch criterion.
  */
 public final class Families {
   static final List<String> NAMES = List.of("scan", "valves_rep", "valves_nest");
   static final List<Integer> COPIES = List.of(1, 2, 5, 10, 20, 50, 100);
 
   private Families() {}
-
-  public static void main(String[] arguments) throws Exception {
-    Arguments given =
-        new Arguments(
-            "families --budget=TIME --strategy=NAME,... --copies=K,... --write", arguments);
-    Path root = Arguments.ROOT;
-    String budget = given.text("--budget").orElse("30s");
-    List<String> strategies = given.list("--strategy", "explore", "bounded", "portfolio");
-    List<Integer> copies = copies(given);
-    StringBuilder text =
-        new StringBuilder(
-            "By `benchmarks/families` on %s, at most %s of search each; seconds are those of the whole run.%n%n"
-                .formatted(LocalDate.now(), budget));
-    Results.header(
-        text,
-        "program | branches | "
-            + strategies.stream()
-                .map(each -> each + ": decided | tests | seconds | MiB")
-                .collect(Collectors.joining(" | ")));
-    Path scratch = Files.createTempDirectory("farkas-families");
-    for (String family : NAMES) {
-      for (int k : copies) {
-        List<Generated> runs = new ArrayList<>();
-        for (String strategy : strategies) {
-          runs.add(
-              run(root, scratch, family, k, List.of("--budget", budget, "--strategy", strategy)));
-        }
-        List<Object> cells = new ArrayList<>(List.of(family + k, runs.getFirst().targets("total")));
-        runs.forEach(
-            run ->
-                cells.addAll(
-                    List.of(
-                        run.targets("total") - run.targets("open"),
-                        run.tests(),
-                        run.seconds(),
-                        run.peakMebibytes())));
-        Results.row(text, cells.toArray());
-      }
-    }
-    System.out.println(text);
-    if (given.has("--write")) {
-      Results.writeSection(root, "families", "## Programs of k equal loops\n\n" + text);
-    }
-  }
 
   /** Writes a program and runs it. */
   static Generated run(Path root, Path scratch, String family, int k, List<String> options)

@@ -32,23 +32,17 @@ record Generated(Path root, Path folder, JsonNode result, double seconds) {
           "NOT_NULL",
           "CALLS");
 
-  static Generated of(Path root, Path scratch, Path file, String function, List<String> options)
-      throws IOException, InterruptedException {
-    return of(root, scratch, file, function, options, "");
-  }
-
   /**
    * @throws IOException if the command fails: the time of such a run is no figure
    */
-  static Generated of(
-      Path root, Path scratch, Path file, String function, List<String> options, String javaOptions)
+  static Generated of(Path root, Path scratch, Path file, String function, List<String> options)
       throws IOException, InterruptedException {
     Path out = Files.createTempDirectory(scratch, "out");
     List<String> arguments =
         new ArrayList<>(
             List.of("generate", file.toString(), "--function", function, "--out", out.toString()));
     arguments.addAll(options);
-    Measured run = farkas(root, arguments, javaOptions, scratch);
+    Measured run = farkas(root, arguments, scratch);
     if (run.exit() > 1) {
       throw new IOException("%s: exit code %d: %s".formatted(function, run.exit(), run.output()));
     }
@@ -57,13 +51,9 @@ record Generated(Path root, Path folder, JsonNode result, double seconds) {
         root, folder, ResultReader.tree(folder.resolve("result.json")), run.seconds());
   }
 
-  private static Measured farkas(
-      Path root, List<String> arguments, String javaOptions, Path scratch)
+  private static Measured farkas(Path root, List<String> arguments, Path scratch)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    if (!javaOptions.isEmpty()) {
-      command.addAll(List.of("env", "FARKAS_JAVA_OPTS=" + javaOptions));
-    }
     command.add(root.resolve("farkas").toString());
     command.addAll(arguments);
     return Measured.timed(command, scratch);
@@ -78,10 +68,6 @@ record Generated(Path root, Path folder, JsonNode result, double seconds) {
   String verdicts() {
     return "%d | %d | %d | %d"
         .formatted(targets("total"), targets("covered"), targets("infeasible"), targets("open"));
-  }
-
-  int tests() {
-    return result.required("tests").size();
   }
 
   long peakMebibytes() {
@@ -107,7 +93,7 @@ record Generated(Path root, Path folder, JsonNode result, double seconds) {
       }
     }
     kinds.retainAll(BOUNDS);
-    int code = farkas(root, List.of("certify", folder.toString()), "", folder.getParent()).exit();
+    int code = farkas(root, List.of("certify", folder.toString()), folder.getParent()).exit();
     return (kinds.isEmpty() ? "none" : String.join(", ", kinds))
         + " | "
         + switch (code) {

@@ -19,7 +19,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** {@code benchmarks/java}: the tables of {@code docs/java-figures.md}. */
+/** {@code benchmarks/java}: repeats the experiments of Sakti (2014) on Java libraries. */
 @NullMarked
 final class JavaClasses {
   private final Path root;
@@ -39,57 +39,16 @@ final class JavaClasses {
   public static void main(String[] arguments) throws Exception {
     Arguments given =
         new Arguments(
-            "java --table=NAME --budget=TIME --jobs=N --only=NAME,... --folder=DIR --resume=yes"
-                + " --millis=N --seeds=N --write",
+            "java --table=NAME --budget=TIME --jobs=N --only=NAME,... --folder=DIR --millis=N"
+                + " --seeds=N",
             arguments);
     JavaClasses benchmark = new JavaClasses(Arguments.ROOT, given);
-    switch (given.text("--table").orElse("coverage")) {
-      case "coverage" -> benchmark.coverage();
+    switch (given.text("--table").orElse("components")) {
       case "components" -> benchmark.components();
       case "hadoop" -> benchmark.hadoop();
-      case "mutation" -> benchmark.mutation();
-      case "hybrids" -> benchmark.hybrids(given.has("--write"));
-      default -> given.refuse("--table is coverage, components, hadoop, mutation or hybrids");
+      case "hybrids" -> benchmark.hybrids();
+      default -> given.refuse("--table is components, hadoop or hybrids");
     }
-  }
-
-  private void coverage() throws Exception {
-    System.out.println(
-        "| class | branches | covered | only by findings | JaCoCo's agent | tests | passes |\n"
-            + "|---|---|---|---|---|---|---|");
-    List<JavaRun> all = new ArrayList<>();
-    StringBuilder totals =
-        new StringBuilder(
-            "\n| library | covered | in the suites | JTExpert as printed |\n|---|---|---|---|\n");
-    List<JavaRun> runs = generate(manifest.get("libraries"), List.of(), "coverage", "30s");
-    List<JavaSuite.Outcome> checks = check(runs);
-    for (int i = 0; i < runs.size(); i++) {
-      JavaRun run = runs.get(i);
-      System.out.printf(
-          "| %s | %d | %d | %d | %d | %d | %s |%n",
-          run.simpleName(),
-          run.targets("total"),
-          run.targets("covered"),
-          run.targets("notInSuite"),
-          checks.get(i).branches(),
-          run.result().get("tests").size() - run.result().get("findings").size(),
-          checks.get(i).failure().isEmpty() ? "yes" : "NO");
-    }
-    for (JsonNode library : manifest.get("libraries")) {
-      List<JavaRun> own =
-          runs.stream().filter(run -> texts(library.get("classes")).contains(run.name())).toList();
-      totals.append(
-          "| %s | %s | %s %% |\n"
-              .formatted(library.get("name").asText(), shares(own), library.get("printed")));
-      all.addAll(own);
-    }
-    System.out.println(totals + "| all | " + shares(all) + " | 75.0 % |");
-  }
-
-  private static String shares(List<JavaRun> runs) {
-    return percent(runs, run -> run.targets("covered"))
-        + " | "
-        + percent(runs, run -> run.targets("covered") - run.targets("notInSuite"));
   }
 
   private static String percent(List<JavaRun> runs, ToIntFunction<JavaRun> part) {
@@ -103,11 +62,6 @@ final class JavaClasses {
   private void components() throws Exception {
     Map<String, String> printed = new LinkedHashMap<>();
     printed.put("", "75.2 %");
-    printed.put("sequences", "65.9 %");
-    printed.put("seeding", "69.7 %");
-    printed.put("seeding-rate", "74.1 %");
-    printed.put("diversification", "73.9 %");
-    printed.put("anonymous", "74.8 %");
     printed.put("sequences,seeding,diversification,anonymous", "about 61 %");
     System.out.println("| `--without` | covered | as printed |\n|---|---|---|");
     for (Map.Entry<String, String> variant : printed.entrySet()) {
@@ -116,7 +70,6 @@ final class JavaClasses {
       List<JavaRun> runs =
           generate(
               manifest.get("libraries"),
-              texts(manifest.get("components")),
               "without-" + variant.getKey(),
               "10s",
               Stream.concat(Stream.of("--strategy", "jtexpert"), without.stream())
@@ -131,7 +84,7 @@ final class JavaClasses {
 
   private void hadoop() throws Exception {
     List<JavaRun> runs =
-        generate(manifest.get("hadoop"), List.of(), "hadoop", "10s", "--criterion", "exceptions");
+        generate(manifest.get("hadoop"), "hadoop", "10s", "--criterion", "exceptions");
     Map<String, List<JsonNode>> byType = new TreeMap<>();
     runs.forEach(
         run ->
@@ -164,25 +117,10 @@ final class JavaClasses {
         check(runs).stream().filter(each -> each.failure().isEmpty()).count());
   }
 
-  private void mutation() throws Exception {
-    JavaTools tools = JavaTools.fetch(root);
-    List<JavaRun> runs =
-        generate(manifest.get("libraries"), texts(manifest.get("mutation")), "mutation", "10s");
-    check(runs);
-    System.out.println("| class | mutants killed | score |\n|---|---|---|");
-    inParallel(
-            runs.stream()
-                .<Callable<String>>map(
-                    run ->
-                        () -> "| %s | %s |".formatted(run.simpleName(), run.mutationScore(tools)))
-                .toList())
-        .forEach(System.out::println);
-  }
-
-  private void hybrids(boolean write) throws Exception {
+  private void hybrids() throws Exception {
     Map<String, List<Path>> classes = new LinkedHashMap<>();
     for (JsonNode library : manifest.get("hybrids")) {
-      for (String name : selected(library, List.of())) {
+      for (String name : selected(library)) {
         classes.put(name, jars(library));
       }
     }
@@ -193,22 +131,18 @@ final class JavaClasses {
                 options.number("--seeds", 3))
             .table(classes);
     System.out.println(table);
-    if (write) {
-      Results.writeSectionOf(root.resolve("docs/java-figures.md"), "hybrids", table);
-    }
   }
 
-  /** The classes of a library that {@code --only} names, or else {@code names}; all for none. */
-  private List<String> selected(JsonNode library, List<String> names) {
-    List<String> only = options.has("--only") ? options.list("--only") : names;
+  /** The classes of a library that {@code --only} names, or all. */
+  private List<String> selected(JsonNode library) {
+    List<String> only = options.list("--only");
     return texts(library.get("classes")).stream()
         .filter(name -> only.isEmpty() || only.contains(name.substring(name.lastIndexOf('.') + 1)))
         .toList();
   }
 
-  /** Runs the classes of some libraries; with {@code names}, only those with these simple names. */
-  private List<JavaRun> generate(
-      JsonNode libraries, List<String> names, String table, String budget, String... more)
+  /** Runs the classes of some libraries. */
+  private List<JavaRun> generate(JsonNode libraries, String table, String budget, String... more)
       throws Exception {
     List<String> arguments =
         Stream.concat(
@@ -217,25 +151,13 @@ final class JavaClasses {
     List<Callable<JavaRun>> tasks = new ArrayList<>();
     for (JsonNode library : libraries) {
       List<Path> jars = jars(library);
-      selected(library, names)
+      selected(library)
           .forEach(
               name ->
                   tasks.add(
                       () ->
-                          options.has("--resume")
-                                  && Files.exists(
-                                      folder.resolve(Path.of(table, name, name, "result.json")))
-                              ? new JavaRun(
-                                  name,
-                                  jars,
-                                  folder.resolve(Path.of(table, name, name)),
-                                  new Measured(0, 0, 0, ""))
-                              : JavaRun.of(
-                                  root,
-                                  name,
-                                  jars,
-                                  folder.resolve(Path.of(table, name)),
-                                  arguments)));
+                          JavaRun.of(
+                              root, name, jars, folder.resolve(Path.of(table, name)), arguments)));
     }
     List<JavaRun> runs = inParallel(tasks);
     runs.stream()

@@ -44,11 +44,6 @@ record JavaHybrids(Path folder, long budgetMillis, int seeds) {
           "evolve --hybrid " + each.label(),
           JavaStrategy.evolve(FitnessFunction.DIFFICULTY_LEVEL, each));
     }
-    variants.put(
-        BASELINE + " --fitness al",
-        JavaStrategy.evolve(FitnessFunction.APPROACH_LEVEL, Hybrid.NONE));
-    variants.put("portfolio without the model", JavaStrategy.portfolio(Hybrid.NONE));
-    variants.put("portfolio with the model", JavaStrategy.portfolio(Hybrid.BOTH));
     return variants;
   }
 

@@ -15,10 +15,7 @@ import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * One run of Farkas on a class, and checks of its suite with javac, JUnit 5, JaCoCo's agent and
- * PIT.
- */
+/** One run of Farkas on a class, and checks of its suite with javac, JUnit 5 and JaCoCo's agent. */
 @NullMarked
 record JavaRun(String name, List<Path> jars, Path out, Measured run) {
   private static final Duration LIMIT = Duration.ofHours(1);
@@ -42,10 +39,6 @@ record JavaRun(String name, List<Path> jars, Path out, Measured run) {
     return new JavaRun(name, jars, out.resolve(name), Measured.timed(command, out));
   }
 
-  String simpleName() {
-    return name.substring(name.lastIndexOf('.') + 1);
-  }
-
   JsonNode result() {
     return ResultReader.tree(out.resolve("result.json"));
   }
@@ -60,20 +53,6 @@ record JavaRun(String name, List<Path> jars, Path out, Measured run) {
     try (Stream<Path> files = Files.walk(tests)) {
       return suite(tools).test(files.filter(Files::isRegularFile).toList(), LIMIT);
     }
-  }
-
-  /** PIT's summary for the suite without the findings; {@link #check} has compiled it. */
-  String mutationScore(JavaTools tools) throws Exception {
-    return suite(tools)
-        .mutate(Integer.MAX_VALUE, LIMIT)
-        .map(
-            mutants ->
-                "%d of %d | %.0f %%"
-                    .formatted(
-                        mutants.killed(),
-                        mutants.total(),
-                        100.0 * mutants.killed() / mutants.total()))
-        .orElse("PIT failed |");
   }
 
   private JavaSuite suite(JavaTools tools) throws Exception {

@@ -55,7 +55,6 @@ public final class Proofs {
   private final String strategy;
   private final List<Integer> copies;
   private final List<String> only;
-  private final boolean write;
 
   private Proofs(Arguments given) throws IOException {
     root = Arguments.ROOT;
@@ -64,11 +63,10 @@ public final class Proofs {
     strategy = given.text("--strategy").orElse("portfolio");
     copies = Families.copies(given);
     only = given.list("--only");
-    write = given.has("--write");
   }
 
   public static void main(String[] arguments) throws Exception {
-    String usage = "proofs --budget=TIME --strategy=NAME --copies=K,... --only=NAME,... --write";
+    String usage = "proofs --budget=TIME --strategy=NAME --copies=K,... --only=NAME,...";
     new Proofs(new Arguments(usage, arguments)).run();
   }
 
@@ -85,9 +83,6 @@ public final class Proofs {
     units("Searches, advisory and week of the year", AS_IN_THE_PAPER);
     units("Dead code", DEAD_CODE);
     System.out.println(text);
-    if (write) {
-      Results.writeSection(root, "proofs", "## Proofs\n\n" + text);
-    }
   }
 
   private boolean wanted(String name) {

@@ -7,12 +7,9 @@ import java.security.MessageDigest;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.report.json.ResultReader;
 
@@ -52,7 +49,7 @@ public final class Run {
   }
 
   public static void main(String[] arguments) throws Exception {
-    String usage = "run --budget=TIME --only=NAME,... --public=DIR --figures --write";
+    String usage = "run --budget=TIME --only=NAME,...";
     System.exit(new Run(Arguments.ROOT, new Arguments(usage, arguments)).run() ? 0 : 1);
   }
 
@@ -76,28 +73,8 @@ public final class Run {
         rows.add(subject(folder, expected, name));
       }
     }
-    if (options.path("--public").isPresent()) {
-      JsonNode units = JSON.readTree(root.resolve("benchmarks/manifest.json").toFile());
-      for (JsonNode unit : units.get("units")) {
-        if (wanted(unit.get("function").asText())) {
-          rows.add(publicUnit(unit, options.path("--public").get()));
-        }
-      }
-    }
     table(rows, text);
-    if (options.has("--figures")) {
-      new Figures(root, scratch).write(text);
-    }
     System.out.println(text);
-    if (options.has("--write")) {
-      Results.writeFirst(
-          root,
-          "# Results\n\nWritten by `benchmarks/run "
-              + (options.has("--figures") ? "--figures " : "")
-              + "--write`. Times are from one run on a shared machine, so compare ratios."
-              + " [README.md](README.md) describes the benchmarks.\n\n"
-              + text);
-    }
     return rows.stream().allMatch(row -> row.wrong.isEmpty());
   }
 
@@ -141,30 +118,6 @@ public final class Run {
       }
     }
     return generate(name, file, expected, (key, _) -> verdicts.getOrDefault(key, List.of()));
-  }
-
-  private Row publicUnit(JsonNode unit, Path folder) throws Exception {
-    String name = unit.get("repository").asText() + " " + unit.get("function").asText();
-    Path file = folder.resolve(unit.get("repository").asText()).resolve(unit.get("path").asText());
-    if (!Files.exists(file)) {
-      return missing(name, "no copy at " + file);
-    }
-    String digest =
-        HexFormat.of()
-            .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-    if (!digest.equals(unit.get("sha256").asText())) {
-      return missing(name, "another version of the file");
-    }
-    Set<String> infeasible = new TreeSet<>();
-    for (JsonNode label : unit.get("infeasible")) {
-      infeasible.add(
-          key(
-              label.get("line").asInt(),
-              label.get("text").asText(),
-              label.get("outcome").asText()));
-    }
-    return generate(
-        name, file, unit, (key, _) -> List.of(infeasible.contains(key) ? "infeasible" : "covered"));
   }
 
   private static Row missing(String name, String why) {

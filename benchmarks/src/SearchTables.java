@@ -29,13 +29,11 @@ record SearchTables(int perShape, int seeds) {
           FitnessFunction.DIFFICULTY_COEFFICIENT,
           FitnessFunction.DIFFICULTY_LEVEL);
 
-  /** Coverage against evaluations for each fitness function: figures 6.2 and 6.3. */
+  /** Coverage against evaluations for each fitness function: simulated annealing. */
   void hardness(StringBuilder text) throws IOException {
     try (NestSearch nests = open(text, SMALL_BOUND)) {
       text.append("`--algorithm annealing --disable extra-steps,seeding`:\n\n");
       curves(text, nests, "annealing", List.of(3_000L, 10_000L, 30_000L, 100_000L));
-      text.append("\n`--algorithm ea --disable extra-steps,seeding`:\n\n");
-      curves(text, nests, "ea", List.of(1_000L, 3_000L, 10_000L, 25_000L));
     }
   }
 
@@ -62,7 +60,7 @@ record SearchTables(int perShape, int seeds) {
     }
   }
 
-  /** DCS-ET against EGAF: table 7.2 and the ablation of figure 7.3. */
+  /** DCS-ET against EGAF: table 7.2. */
   void genetic(StringBuilder text) throws IOException {
     try (NestSearch nests = open(text, LARGE_BOUND)) {
       text.append("With `--disable extra-steps,seeding`:\n\n");
@@ -77,21 +75,6 @@ record SearchTables(int perShape, int seeds) {
           row(text, label, nests, options(algorithm, function, ADDITIONS));
         }
       }
-      text.append("\nFrom `dcs-et` to `egaf`, with `rr`; each row enables one more part:\n\n");
-      header(text, "part");
-      Set<Adaptation> disabled = EnumSet.allOf(Adaptation.class);
-      for (Adaptation part : Adaptation.values()) {
-        disabled.remove(part);
-        row(
-            text,
-            "`" + part.label() + "`",
-            nests,
-            options("egaf", FitnessFunction.ROYAL_ROAD, disabled));
-      }
-      text.append("\nWith all parts:\n\n");
-      header(text, "`--algorithm`");
-      row(text, "`avm`", nests, options("avm", FitnessFunction.SYMBOLICALLY_ENHANCED, Set.of()));
-      row(text, "none given", nests, EvolutionOptions.DEFAULT);
     }
   }
 

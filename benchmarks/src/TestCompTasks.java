@@ -1,5 +1,6 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,8 +29,7 @@ public final class TestCompTasks {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Arguments given =
         new Arguments(
-            "testcomp --folder=DIR --manifest=FILE --all --only=NAME --seconds=N --keep=FOLDER"
-                + " --write",
+            "testcomp --folder=DIR --manifest=FILE --all --only=NAME --seconds=N --keep=FOLDER",
             arguments);
     int seconds = Math.max(1, given.number("--seconds", 5));
     List<JsonNode> tasks = chosen(given);
@@ -46,8 +46,7 @@ public final class TestCompTasks {
         }
         Path work = given.path("--keep").orElse(scratch.path()).resolve(name(task));
         TestCompRun.Result result =
-            new TestCompRun(file(given, task), CountedRuns.flagsOf(copy(given, task)), work)
-                .compare(seconds);
+            new TestCompRun(file(given, task), flagsOf(copy(given, task)), work).compare(seconds);
         byCategory
             .computeIfAbsent(task.path("category").asText(), _ -> new ArrayList<>())
             .add(result);
@@ -70,9 +69,6 @@ public final class TestCompTasks {
                 + " branches that the tests take, and the second one their number.\n\n%s\n%s")
             .formatted(seconds, summary(byCategory), rows);
     System.out.println(text);
-    if (given.has("--write")) {
-      Results.writeSection(Arguments.ROOT, "test-comp", "## Test-Comp\n\n" + text);
-    }
   }
 
   /**
@@ -108,6 +104,14 @@ public final class TestCompTasks {
 
   private static Path copy(Arguments given, JsonNode task) {
     return given.path("--folder").orElseThrow().resolve(task.path("repository").asText());
+  }
+
+  /** Reads the compiler flags that are kept beside a working copy, if it needs any. */
+  private static List<String> flagsOf(Path copy) throws IOException {
+    Path file = Path.of(copy + ".flags");
+    return Files.exists(file)
+        ? Files.readString(file).replace("{copy}", copy.toString()).lines().toList()
+        : List.of();
   }
 
   private static Path file(Arguments given, JsonNode task) {

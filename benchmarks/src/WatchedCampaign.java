@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/** A run of {@code farkas generate}. With {@code --verbose}, its log shows where the time went. */
+/** A run of {@code farkas generate}. With {@code --verbose}, its log shows the tasks. */
 @NullMarked
 final class WatchedCampaign {
   private static final long POLL_MILLIS = 50;
-  private static final String TASK = "a task took (\\d+) ms for (.*)";
+  private static final String TASK = "a task took \\d+ ms for (.*)";
   private static final String STARTED = "Spark has started a task with ";
   private static final String SEARCH_ROUND = "round starts: .* done";
 
@@ -19,7 +19,7 @@ final class WatchedCampaign {
   private RunLog log = new RunLog(List.of());
 
   /** A finished task, with the time at which the driver took its result. */
-  record Task(String file, double seconds, double received) {}
+  record Task(String file, double received) {}
 
   WatchedCampaign(List<String> command, Path project) throws IOException {
     this.output = project.resolve("output.txt");
@@ -82,37 +82,8 @@ final class WatchedCampaign {
 
   private List<Task> tasks() {
     return log.matching(TASK).stream()
-        .map(
-            line ->
-                new Task(
-                    line.text().replaceFirst(TASK, "$2"),
-                    Long.parseLong(line.text().replaceFirst(TASK, "$1")) / 1e3,
-                    line.seconds()))
+        .map(line -> new Task(line.text().replaceFirst(TASK, "$1"), line.seconds()))
         .toList();
-  }
-
-  /** The driver's time for finding changes, collecting sources and sharing out functions. */
-  double preparing() {
-    double opening = time("opening .*");
-    if (readings().isEmpty()) {
-      return time("starting Spark") - opening;
-    }
-    return (time("found \\d+ changed modules") - time("looking for changed modules"))
-        + (time("starting Spark") - time("collecting the sources"))
-        + (time(SEARCH_ROUND) - opening);
-  }
-
-  /** The driver's time for storing results. */
-  double storing() {
-    List<RunLog.Line> finished = log.matching("finished .*");
-    return finished.stream().mapToDouble(RunLog.Line::seconds).sum()
-        - searches().stream().mapToDouble(Task::received).sum();
-  }
-
-  /** From the start of the first search to the result of the last. */
-  double span() {
-    double round = time(SEARCH_ROUND);
-    return searches().getLast().received() - Math.max(round, time(STARTED + ".*"));
   }
 
   private double time(String pattern) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @NullMarked
 @CommandLine.Command(
     name = "benchmarks/field",
-    description = "Measures Farkas with default options; see benchmarks/FIELD.md.",
+    description = "Measures Farkas with default options; see docs/internals/benchmarks.md.",
     sortOptions = false,
     showDefaultValues = true)
 public final class Field implements Callable<Integer> {
@@ -58,14 +58,6 @@ public final class Field implements Callable<Integer> {
 
   @Option(names = "--fixes", description = "undo the fixes of fixes.json; count the faults found")
   boolean fixes;
-
-  @Option(
-      names = "--time-ratio",
-      description = "also generate with --strengthen off; compare times")
-  boolean timeRatio;
-
-  @Option(names = "--own-tests", description = "also run the projects' own tests on the mutants")
-  boolean ownTests;
 
   @Option(names = "--existing", description = "start from the projects' own tests")
   boolean existing;
@@ -118,19 +110,12 @@ public final class Field implements Callable<Integer> {
     for (CodeBase base : selected) {
       check(base);
     }
-    if (ownTests
-        && (language.equals("java") || blind() || selected.stream().noneMatch(this::hasOwnTests))) {
-      throw new IOException(
-          "--own-tests needs a C or C++ code base of the work set with a field-tests folder");
-    }
-    if (fixes && (!language.equals("c") || blind() || ownTests || timeRatio || choose)) {
-      throw new IOException(
-          "--fixes needs the work set of C, without --own-tests, --time-ratio and --choose");
+    if (fixes && (!language.equals("c") || blind() || choose)) {
+      throw new IOException("--fixes needs the work set of C, without --choose");
     }
     checkExisting(selected);
-    if (board != null && (fixes || existing || ownTests || timeRatio || choose)) {
-      throw new IOException(
-          "--board does not go with --fixes, --existing, --own-tests, --time-ratio and --choose");
+    if (board != null && (fixes || existing || choose)) {
+      throw new IOException("--board does not go with --fixes, --existing and --choose");
     }
     List<String> options = new ArrayList<>();
     if (strengthen != null) {
@@ -139,12 +124,11 @@ public final class Field implements Callable<Integer> {
     if (callees != null) {
       options.add("--callees=" + callees);
     }
-    Generator generator = new Generator(launcher, options, timeRatio);
-    OwnTests comparison = new OwnTests(ownTests);
+    Generator generator = new Generator(launcher, options);
     Measure measure =
         language.equals("java")
             ? new JavaMeasure(CHECKOUT, generator)
-            : new NativeMeasure(generator, comparison);
+            : new NativeMeasure(generator);
     Path scratch = Files.createTempDirectory("farkas-field").toRealPath();
     Path results = keep == null ? scratch : keep.toAbsolutePath();
     try {
@@ -178,8 +162,6 @@ public final class Field implements Callable<Integer> {
           table.add(base, measure.measure(base, project(base), folderFor(base, results)));
         }
         table.finish();
-        generator.timeTable(blind()).forEach(System.out::println);
-        comparison.table().forEach(System.out::println);
       }
     } finally {
       Command.run(folder, Duration.ofMinutes(1), List.of("rm", "-rf", scratch.toString()));
@@ -191,9 +173,8 @@ public final class Field implements Callable<Integer> {
     if (!existing && (baseline != null || !skip.isEmpty())) {
       throw new IOException("--skip and --baseline need --existing");
     }
-    if (existing && (language.equals("java") || fixes || ownTests || timeRatio || choose)) {
-      throw new IOException(
-          "--existing needs C or C++, without --fixes, --own-tests, --time-ratio and --choose");
+    if (existing && (language.equals("java") || fixes || choose)) {
+      throw new IOException("--existing needs C or C++, without --fixes and --choose");
     }
     if (!ExistingMeasure.PARTS.containsAll(skip)) {
       throw new IOException("--skip takes " + String.join(" and ", ExistingMeasure.PARTS));
@@ -244,16 +225,12 @@ public final class Field implements Callable<Integer> {
     return set.equals("blind");
   }
 
-  private boolean hasOwnTests(CodeBase base) {
-    Path project = folder.resolve(base.repository());
-    return base.files().stream().anyMatch(file -> Files.exists(OwnTests.makefile(project, file)));
-  }
-
   /** A missing code base stops the run, because totals without it would not be comparable. */
   private void check(CodeBase base) throws IOException {
     Path project = folder.resolve(base.repository());
     if (!Files.isDirectory(project)) {
-      throw new IOException(project + " is missing; prepare it as benchmarks/FIELD.md describes");
+      throw new IOException(
+          project + " is missing; prepare it as docs/internals/benchmarks.md describes");
     }
     List<String> diff = List.of("git", "diff", "--quiet", "--diff-filter=AM", base.commit(), "--");
     if (!Command.run(project, Duration.ofMinutes(1), diff).passed()) {

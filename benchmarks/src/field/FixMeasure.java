@@ -36,8 +36,7 @@ final class FixMeasure {
     LlvmCoverage source = LlvmCoverage.ofSource(fix.undo(project, copy), false, scratch);
     Path results = scratch.resolve("out");
     List<String> words = List.of(".", "--include=" + fix.file(), "--total-budget=" + BUDGET);
-    Command run =
-        generator.generate(base, copy, LIMIT_OF_ALL_RUNS.minus(elapsed()), words, results);
+    Command run = generator.generate(copy, LIMIT_OF_ALL_RUNS.minus(elapsed()), words, results);
     Optional<JsonNode> best =
         NativeResults.json(results.resolve("project.json"))
             .path("findings")

@@ -6,52 +6,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.farkas.job.board.Board;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs {@code farkas generate}, and optionally compares its time with {@code --strengthen off}. */
+/** Runs {@code farkas generate} and other commands, and keeps their output. */
 @NullMarked
 public final class Generator {
-  private record Times(String repository, double seconds, double secondsOff) {
-    double ratio() {
-      return seconds / secondsOff;
-    }
-  }
 
   private final Path launcher;
   private final List<String> options;
-  private final boolean compareTimes;
-  private final List<Times> times = new ArrayList<>();
-  private int failedComparisons;
 
   /** The options are added to the measured run. */
-  Generator(Path launcher, List<String> options, boolean compareTimes) {
+  Generator(Path launcher, List<String> options) {
     this.launcher = launcher.toAbsolutePath();
     this.options = options;
-    this.compareTimes = compareTimes;
   }
 
   /** Returns the measured run, which writes {@code out} and {@code generate.txt} beside it. */
-  public Command generate(
-      CodeBase base, Path folder, Duration limit, List<String> arguments, Path out)
+  public Command generate(Path folder, Duration limit, List<String> arguments, Path out)
       throws IOException {
-    Command run = run("generate", folder, limit, arguments, options, out, "generate.txt");
-    if (compareTimes) {
-      Path second = out.resolveSibling("out-off");
-      List<String> optionsOff = new ArrayList<>(options);
-      optionsOff.removeIf(option -> option.startsWith("--strengthen="));
-      optionsOff.add("--strengthen=off");
-      Command off =
-          run("generate", folder, limit, arguments, optionsOff, second, "generate-off.txt");
-      if (finished(run) && finished(off)) {
-        times.add(new Times(base.repository(), run.seconds(), off.seconds()));
-      } else {
-        failedComparisons++;
-      }
-    }
-    return run;
+    return run("generate", folder, limit, arguments, options, out, "generate.txt");
   }
 
   public static boolean finished(Command run) {
@@ -95,36 +70,5 @@ public final class Generator {
     Command run = Command.run(folder, limit, words);
     Files.writeString(log, String.join(" ", words) + "\n" + run.output());
     return run;
-  }
-
-  /** Returns a Markdown table of the times, or no lines if they were not compared. */
-  List<String> timeTable(boolean totalsOnly) {
-    List<String> lines = new ArrayList<>();
-    if (!times.isEmpty()) {
-      lines.addAll(List.of("", "| code base | seconds | with `--strengthen off` | ratio |"));
-      lines.add("|---|---|---|---|");
-      if (!totalsOnly) {
-        times.forEach(each -> lines.add(row(each)));
-      }
-      double seconds = times.stream().mapToDouble(Times::seconds).sum();
-      lines.add(
-          row(new Times("sum", seconds, times.stream().mapToDouble(Times::secondsOff).sum())));
-      double mean = times.stream().mapToDouble(Times::ratio).average().orElseThrow();
-      lines.add(String.format(Locale.ROOT, "| **mean of the code bases** | | | **%.2f** |", mean));
-    }
-    if (failedComparisons > 0) {
-      lines.add("\nCode bases without a ratio, because a run did not finish: " + failedComparisons);
-    }
-    return lines;
-  }
-
-  private static String row(Times times) {
-    return String.format(
-        Locale.ROOT,
-        "| %s | %.0f | %.0f | %.2f |",
-        times.repository(),
-        times.seconds(),
-        times.secondsOff(),
-        times.ratio());
   }
 }

@@ -55,11 +55,7 @@ final class JavaMeasure implements Measure {
             JavaTools.fetch(checkout), prepared.testClassPath(), folder.resolve("out"));
     Command run =
         generator.generate(
-            base,
-            folder,
-            GENERATE_LIMIT,
-            arguments(prepared, chosen.values(), folder),
-            check.out());
+            folder, GENERATE_LIMIT, arguments(prepared, chosen.values(), folder), check.out());
     Instant deadline = Instant.now().plus(TOTAL_LIMIT).minusMillis((long) (1000 * run.seconds()));
     List<Score> files = scores(check, chosen, folder, deadline);
 

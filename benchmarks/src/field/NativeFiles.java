@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The rule that chooses the files of a C or C++ code base; benchmarks/FIELD.md states it. */
+/**
+ * The rule that chooses the files of a C or C++ code base; docs/internals/benchmarks.md states it.
+ */
 @NullMarked
 final class NativeFiles {
   /** The default budget of this many functions is all that the time limit of a set allows. */

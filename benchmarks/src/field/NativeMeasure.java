@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Measures C and C++: one project run, then the delivered suites with gcc, clang and llvm-cov. */
 @NullMarked
-record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure {
+record NativeMeasure(Generator generator) implements Measure {
   private static final int MUTANTS_PER_CODE_BASE = 60;
 
   @Override
@@ -23,7 +23,7 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
     Map<MeasuredFile, CompileEntry> files = scope.files();
     Path out = scratch.resolve("out");
     List<String> remarks = scope.remarks();
-    Command run = generator.generate(base, project, NativeScope.LIMIT, scope.arguments(), out);
+    Command run = generator.generate(project, NativeScope.LIMIT, scope.arguments(), out);
     if (!Generator.finished(run)) {
       remarks.add(run.failure());
     }
@@ -42,10 +42,7 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
     }
     // Mutants run after all builds have ended, because a timeout counts as a kill.
     for (NativeFileCheck check : checks) {
-      Score score = check.score(results.targets(check.source(), check.passes()), scratch);
-      String file = project.relativize(check.source().path()).toString();
-      ownTests.compare(project, file, check.schema().get(), score.mutants().part(), scratch);
-      sum = sum.plus(score);
+      sum = sum.plus(check.score(results.targets(check.source(), check.passes()), scratch));
     }
     return sum;
   }

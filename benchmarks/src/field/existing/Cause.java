@@ -2,7 +2,10 @@ package field.existing;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Why Farkas and llvm-cov differ at a place; benchmarks/FIELD.md gives the evidence for each. */
+/**
+ * Why Farkas and llvm-cov differ at a place; docs/internals/benchmarks.md gives the evidence for
+ * each.
+ */
 @NullMarked
 enum Cause {
   LABEL_NOT_TAKEN("label not taken"),

@@ -67,7 +67,7 @@ public final class ExistingMeasure {
     List<String> words = scope.arguments();
     words.addAll(List.of("--existing", "--run=" + commands.joined(instrumented)));
     Command run =
-        generator.generate(base, project, NativeScope.LIMIT.plus(TestCommands.LIMIT), words, out);
+        generator.generate(project, NativeScope.LIMIT.plus(TestCommands.LIMIT), words, out);
     OptionalDouble seconds = TestCommands.seconds(instrumented);
     if (!Generator.finished(run)) {
       remarks.add(run.failure());
@@ -147,7 +147,7 @@ public final class ExistingMeasure {
     Path folder = baselines.orElseThrow().toAbsolutePath().resolve(base.repository());
     Path out = Files.createDirectories(folder).resolve("out");
     if (!Files.exists(folder.resolve("generate.txt"))) {
-      generator.generate(base, project, NativeScope.LIMIT, scope.arguments(), out);
+      generator.generate(project, NativeScope.LIMIT, scope.arguments(), out);
     }
     return NativeResults.read(project, out).tests();
   }

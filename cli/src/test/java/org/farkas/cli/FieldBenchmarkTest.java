@@ -75,36 +75,6 @@ class FieldBenchmarkTest {
         .doesNotContain("acme");
   }
 
-  /** The launcher records its arguments, and fails from its fourth call on. */
-  @Test
-  void theTimeRatioNeedsASecondRunThatFinishes() throws Exception {
-    Path calls = folder.resolve("calls.txt");
-    Path launcher =
-        script("echo \"$*\" >>'" + calls + "'; exit $(($(wc -l <'" + calls + "') / 4 * 2))");
-    assertThat(field("blind", launcher, "--time-ratio"))
-        .contains("| with `--strengthen off` | ratio |")
-        .doesNotContain("acme");
-    assertThat(Files.readAllLines(calls))
-        .map(call -> call.contains("--strengthen=off"))
-        .containsExactly(false, true);
-    assertThat(field("blind", launcher, "--time-ratio"))
-        .contains("because a run did not finish: 1")
-        .doesNotContain("| ratio |");
-  }
-
-  @Test
-  void ownTestsMeetTheSameMutants() throws Exception {
-    Path project = folder.resolve("acme/same");
-    Files.writeString(
-        project.resolve("test.c"),
-        "#include \"same.c\"\nint main(void) { return same(1, 2) != 1; }\n");
-    Files.writeString(
-        Files.createDirectories(project.resolve("field-tests/same.c")).resolve("Makefile"),
-        "same:\n\t$(CC) $(CFLAGS) '%s/test.c' $(LDFLAGS) -o $@\n".formatted(project.toRealPath()));
-    assertThat(field("work", Path.of("/bin/false"), "--own-tests"))
-        .contains("| `same/same.c` | 3 | 0 | 1 |", "more mutants in 0 of 1 files");
-  }
-
   @Test
   void theKeptFolderListsSurvivorsAndSanitizerErrors() throws Exception {
     Path tests = Files.createDirectories(folder.resolve("delivered/tests"));

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.farkas.base.ContentHash;
 
 /**
  * A function for which the cross-check generates a suite.
@@ -38,34 +37,6 @@ record CheckedFunction(
           }
         }
       }
-    }
-    return all;
-  }
-
-  /**
-   * The functions of {@code benchmarks/public.json}.
-   *
-   * @param copies holds each repository as {@code owner/name}
-   */
-  static List<CheckedFunction> ofManifest(Path root, Path copies) throws IOException {
-    List<CheckedFunction> all = new ArrayList<>();
-    for (JsonNode unit : JSON.readTree(root.resolve("benchmarks/public.json").toFile())) {
-      String repository = unit.get("repository").asText();
-      String function = unit.get("function").asText();
-      Path copy = copies.resolve(repository);
-      Path file = copy.resolve(unit.get("path").asText());
-      if (Files.exists(file)
-          && !ContentHash.ofBytes(Files.readAllBytes(file)).equals(unit.get("sha256").asText())) {
-        throw new IOException(file + " is not the version that benchmarks/public.json names");
-      }
-      List<String> arguments = new ArrayList<>(List.of("--config", "none", "--"));
-      Path flags = Path.of(copy + ".flags");
-      if (Files.exists(flags)) {
-        Files.readAllLines(flags)
-            .forEach(flag -> arguments.add(flag.replace("{copy}", copy.toString())));
-      }
-      all.add(
-          new CheckedFunction(function, repository + " " + function, file, function, arguments));
     }
     return all;
   }

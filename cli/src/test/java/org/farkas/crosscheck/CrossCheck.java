@@ -29,18 +29,12 @@ public final class CrossCheck {
   }
 
   private record Options(
-      String budget,
-      List<String> criteria,
-      boolean explain,
-      boolean suites,
-      Optional<Path> copies,
-      List<String> names) {
+      String budget, List<String> criteria, boolean explain, boolean suites, List<String> names) {
     static Options parse(List<String> arguments) {
       String budget = "30s";
       List<String> criteria = List.of("mcdc");
       boolean explain = false;
       boolean suites = false;
-      Optional<Path> copies = Optional.empty();
       List<String> names = new ArrayList<>();
       for (int i = 0; i < arguments.size(); i++) {
         switch (arguments.get(i)) {
@@ -48,11 +42,10 @@ public final class CrossCheck {
           case "--criterion" -> criteria = List.of(arguments.get(++i).split(","));
           case "--explain" -> explain = true;
           case "--suites" -> suites = true;
-          case "--folder" -> copies = Optional.of(Path.of(arguments.get(++i)).toAbsolutePath());
           default -> names.add(arguments.get(i));
         }
       }
-      return new Options(budget, criteria, explain, suites, copies, names);
+      return new Options(budget, criteria, explain, suites, names);
     }
   }
 
@@ -147,9 +140,6 @@ public final class CrossCheck {
   /** The named functions, or all. */
   private List<CheckedFunction> functions() throws IOException {
     List<CheckedFunction> all = new ArrayList<>(CheckedFunction.shipped(root));
-    if (options.copies.isPresent()) {
-      all.addAll(CheckedFunction.ofManifest(root, options.copies.get()));
-    }
     all.removeIf(each -> !options.names.isEmpty() && !options.names.contains(each.name()));
     return all;
   }

@@ -14,7 +14,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One replay server lasts for many runs. {@code benchmarks/replay} measures their speed. */
+/** One replay server lasts for many runs. */
 @InTier(Tier.ALL)
 class NativeReplaySpeedTest {
   private static final int RUNS = 3_500;

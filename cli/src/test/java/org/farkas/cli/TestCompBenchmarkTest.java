@@ -12,9 +12,9 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** The benchmarks that take public code, on code of our own. */
-@InTier(value = Tier.ALL, rotates = false) // their budgets are in real time
-class ScaleBenchmarksTest extends ProjectFixture {
+/** Runs {@code benchmarks/testcomp} on a task of our own. */
+@InTier(value = Tier.ALL, rotates = false) // its budget is in real time
+class TestCompBenchmarkTest extends ProjectFixture {
   @Test
   void testCompMeasuresAllThreeGeneratorsWithGcov() throws Exception {
     Assumptions.assumeTrue(Executables.find("clang-19").isPresent());
@@ -53,19 +53,5 @@ class ScaleBenchmarksTest extends ProjectFixture {
     edit("own/tasks/key.c", "return 2", "return 3");
     assertThat(shell(command)).isEqualTo(2);
     assertThat(folder.resolve("shell.txt")).content().contains("key.c is missing, or is not that");
-  }
-
-  @Test
-  void aLibraryRunRecordsItsVerdictsItsPeakAndItsModuleTimes() throws Exception {
-    file("a.c", "int a(unsigned char x) { return x > 300 ? 1 : 0; }\n");
-    String command =
-        "'%s/benchmarks/library' --project . --keep ../run --time 2m".formatted(CHECKOUT);
-
-    assertThat(shell(command)).isZero();
-    assertThat(folder.resolve("run/figures.md"))
-        .content()
-        .containsPattern("\\| 1 \\| 0 \\| 3 \\| 2 \\| 1 \\| 100.0 % \\| [1-9]\\d+ \\| 0 \\| 0 \\|");
-    assertThat(folder.resolve("run/log.txt")).content().contains("opened a.c", "finished a.c");
-    assertThat(shell(command)).isEqualTo(2);
   }
 }
