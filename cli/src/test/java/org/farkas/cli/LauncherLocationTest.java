@@ -28,27 +28,29 @@ class LauncherLocationTest {
         .matches("farkas \\d\\S*\n");
   }
 
-  /** The clone has the last commit, without uncommitted changes. */
+  /** The origin is a new repository with the files as they are, so no Git history is needed. */
   @Test
-  @InTier(Tier.ALL)
-  void aFreshCloneBuildsItselfAndGeneratesASuite() throws Exception {
-    assumeThat(CHECKOUT.resolve(".git")).exists();
-    run(folder, "git", "clone", "--quiet", "--depth=1", "file://" + CHECKOUT, "my clone");
-    Files.createSymbolicLink(folder.resolve("farkas"), Path.of("my clone/farkas"));
+  @InTier(value = Tier.ALL, rotates = false)
+  void aFreshCloneBuildsItselfAndTestsProjectsOutsideIt() throws Exception {
+    Path origin = folder.resolve("origin.git");
+    run(folder, "git", "init", "--quiet", "--bare", origin.toString());
+    String commit =
+        """
+        export GIT_DIR=$1 GIT_WORK_TREE=$PWD GIT_INDEX_FILE=$1/index
+        git add --all
+        git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -qm all
+        """;
+    run(CHECKOUT, "bash", "-ec", commit, "commit", origin.toString());
+    Path home = Files.createDirectory(folder.resolve("my home"));
+    Path work = Files.createDirectory(folder.resolve("work"));
+    String steps = ManualPage.read("docs/tutorial.md").script("git clone");
+    run(work, "env", "HOME=" + home, "REPOSITORY=file://" + origin, "bash", "-ec", steps);
 
-    String output =
-        run(
-            folder,
-            "env",
-            "--unset=FARKAS_NO_BUILD",
-            "./farkas",
-            "generate",
-            "my clone/examples/pump/pump.c",
-            "--function=pump_step",
-            "--deterministic");
+    MainJobs.Shell shell = MainJobs.shell(work, home);
+    assertThat(shell.run("farkas --version")).contains("building Farkas (first use)");
+    MainJobs.testCProject(shell);
+    MainJobs.testMavenProject(shell);
 
-    assertThat(output).contains("building Farkas");
-    assertThat(folder.resolve("farkas-out/pump_step/tests/test_pump_step.c")).isNotEmptyFile();
-    assertThat(run(folder.resolve("my clone"), "git", "status", "--porcelain")).isEmpty();
+    assertThat(run(home.resolve(".local/opt/farkas"), "git", "status", "--porcelain")).isEmpty();
   }
 }

@@ -20,6 +20,9 @@ import picocli.CommandLine;
 
 /** Every option and command that a text of the tool names exists on its command line. */
 class MessageOptionsTest {
+  static final String OPTION = "(?<![^\\s'`(>])(--[a-z][a-z0-9-]*)";
+  static final String COMMAND = "(?:^|[\\s'`>])farkas ([a-z]+)";
+
   /** Texts that run another program, or give advice about one. */
   private static final Pattern OTHER_PROGRAMS =
       Pattern.compile(
@@ -45,25 +48,35 @@ class MessageOptionsTest {
   }
 
   /** The texts in which the pattern's group matches an unknown word. */
-  private static List<String> unknown(String regex, Set<String> known) {
+  static List<String> unknown(List<String> texts, String regex, Set<String> known) {
     Pattern pattern = Pattern.compile(regex);
-    assertThat(TEXTS).anyMatch(pattern.asPredicate());
-    return TEXTS.stream()
+    assertThat(texts).anyMatch(pattern.asPredicate());
+    return texts.stream()
         .filter(OTHER_PROGRAMS.asPredicate().negate())
         .filter(
             text -> pattern.matcher(text).results().anyMatch(it -> !known.contains(it.group(1))))
         .toList();
   }
 
-  @Test
-  void everyOptionExists() throws ReflectiveOperationException {
+  static Set<String> options() throws ReflectiveOperationException {
     CommandLine program = CommandDocuments.program();
     Set<String> options = new HashSet<>(program.getCommandSpec().optionsMap().keySet());
     program
         .getSubcommands()
         .values()
         .forEach(each -> options.addAll(each.getCommandSpec().optionsMap().keySet()));
-    assertThat(unknown("(?<![^\\s'`(>])(--[a-z][a-z0-9-]*)", options)).isEmpty();
+    return options;
+  }
+
+  static Set<String> commands() throws ReflectiveOperationException {
+    Set<String> commands = new HashSet<>(CommandDocuments.program().getSubcommands().keySet());
+    commands.add("help");
+    return commands;
+  }
+
+  @Test
+  void everyOptionExists() throws ReflectiveOperationException {
+    assertThat(unknown(TEXTS, OPTION, options())).isEmpty();
   }
 
   /** Messages say "run 'farkas replay'", so that must be a whole command. */
@@ -77,8 +90,6 @@ class MessageOptionsTest {
 
   @Test
   void everyCommandExists() throws ReflectiveOperationException {
-    Set<String> commands = new HashSet<>(CommandDocuments.program().getSubcommands().keySet());
-    commands.add("help");
-    assertThat(unknown("(?:^|[\\s'`>])farkas ([a-z]+)", commands)).isEmpty();
+    assertThat(unknown(TEXTS, COMMAND, commands())).isEmpty();
   }
 }

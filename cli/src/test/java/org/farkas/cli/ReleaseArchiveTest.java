@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds the release archive, unpacks it read-only, and runs it through a symbolic link as a user
- * who is not root and has neither Java nor Maven on the path.
+ * Builds the release archive, installs it by the tutorial's steps, and makes it read-only. The user
+ * is not root, has a space in the home folder's name, and has neither Java nor Maven on the path.
  */
 @InTier(Tier.ALL)
 class ReleaseArchiveTest {
@@ -29,30 +29,29 @@ class ReleaseArchiveTest {
   private static Path installation;
   private static Path home;
   private static Path bin;
+  private static Path work;
 
   @BeforeAll
   static void install() throws Exception {
     String archive = run(folder, CHECKOUT + "/scripts/package", "dist").lines().toList().getLast();
     assertThat(archive).matches(".*/dist/farkas-\\d[^/]*-linux-x64\\.tar\\.gz");
     run(folder.resolve("dist"), "sha256sum", "--check", archive + ".sha256");
-    installation = Files.createDirectory(folder.resolve("my tools"));
-    run(installation, "tar", "--strip-components=1", "-xzf", archive);
 
-    String spark =
-        run(folder, CHECKOUT + "/scripts/package", "--spark", "dist").lines().toList().getLast();
-    run(installation, "tar", "--strip-components=1", "-xzf", spark);
-    home = Files.createDirectory(folder.resolve("home"));
+    home = Files.createDirectory(folder.resolve("my home"));
+    work = Files.createDirectory(folder.resolve("work"));
     bin = Files.createDirectory(folder.resolve("bin"));
-    Files.createSymbolicLink(bin.resolve("farkas"), Path.of("../my tools/bin/farkas"));
     for (Path program : list(Path.of("/usr/bin"))) {
       String name = program.getFileName().toString();
       if (!name.matches("j.*|mvn.*|farkas")) {
         Files.createSymbolicLink(bin.resolve(name), program);
       }
     }
-    run(folder, "chmod", "a+rx", ".", "bin", "my tools");
-    run(folder, "chmod", "a+rwx", "home");
-    run(folder, "chmod", "-R", "a-w", "my tools");
+    run(work, "mv", archive, ".");
+    run(folder, "chmod", "a+rx", ".", "bin");
+    run(folder, "chmod", "-R", "a+rwX", "my home", "work");
+    asUser(ManualPage.read("docs/tutorial.md").script("tar -xzf"));
+    installation = list(home.resolve(".local/opt")).getFirst();
+    run(installation, "chmod", "-R", "a-w", ".");
   }
 
   /** JUnit would log a warning for each link that leaves the temporary folder. */
@@ -66,14 +65,38 @@ class ReleaseArchiveTest {
   void theUserIsNotRootHasNoJavaAndCannotWriteToTheInstallation() throws Exception {
     assertThat(asUser("id -u").strip()).isNotEqualTo("0");
     assertThat(asUser("command -v java javac mvn || true")).isEmpty();
-    assertThat(asUser("find '../my tools' -writable")).isEmpty();
+    assertThat(asUser("find ~/.local/opt/* -writable")).isEmpty();
   }
 
   @Test
-  void theCExampleGetsSuitesThatPassAndCertificatesThatAreConfirmed() throws Exception {
-    asUser("farkas generate '../my tools/examples/greenhouse' --deterministic --out c");
-    assertThat(asUser("make -C c/tests test")).contains("ok 1").doesNotContain("not ok");
-    assertThat(asUser("farkas certify c")).contains("confirmed");
+  void aCProjectGetsSuitesThatPassAndCertificatesThatAreConfirmed() throws Exception {
+    MainJobs.testCProject(ReleaseArchiveTest::asUser);
+  }
+
+  /** Maven needs the local repository and the settings of the user who runs this test. */
+  @Test
+  void aMavenProjectGetsInstalledSuitesThatItsBuildRuns() throws Exception {
+    Path own = Files.createDirectory(folder.resolve("maven"));
+    run(own, "cp", "-r", work + "/examples", ".");
+    MainJobs.testMavenProject(MainJobs.shell(own, home));
+  }
+
+  @Test
+  void theReadmeHasStepsThatWorkInTheUnpackedFolder() throws Exception {
+    String text = Files.readString(installation.resolve("README.md"));
+    assertThat(text).doesNotContain("./farkas", "./test").contains("$ farkas generate");
+    String steps = new ManualPage("README.md", text).script("PATH");
+    assertThat(asUser("PATH='%s'; cd '%s'%n%s".formatted(bin, installation, steps)))
+        .contains("Farkas works here");
+  }
+
+  @Test
+  void theManualHasNoDeadLinks() throws IOException {
+    assertThat(ManualPage.all(installation))
+        .filteredOn(page -> !page.name().matches("(runtime|share|spark)/.*"))
+        .isNotEmpty()
+        .flatMap(page -> page.deadLinks(installation))
+        .isEmpty();
   }
 
   @Test
@@ -88,7 +111,7 @@ class ReleaseArchiveTest {
 
     asUser("farkas generate --class com.acme.Account --class-path ../classes --deterministic");
 
-    Path out = home.resolve("farkas-out/com.acme.Account");
+    Path out = work.resolve("farkas-out/com.acme.Account");
     assertThat(out.resolve("tests/com/acme/AccountTest.java")).content().contains("@Test");
     assertThat(
             new ObjectMapper()
@@ -101,9 +124,15 @@ class ReleaseArchiveTest {
 
   @Test
   void theSparkArchiveRunsACampaign() throws Exception {
+    String spark =
+        run(folder, CHECKOUT + "/scripts/package", "--spark", "dist").lines().toList().getLast();
+    run(installation, "chmod", "u+w", ".");
+    run(installation.getParent(), "tar", "-xzf", spark);
+    run(installation, "chmod", "-R", "a-w", ".");
+
     assertThat(
             asUser(
-                "farkas generate '../my tools/examples/pump' --spark 'local[1]' --deterministic"
+                "farkas generate examples/pump --spark 'local[1]' --deterministic"
                     + " --budget 5s --out s"))
         .contains("pump.c");
     assertThat(asUser("make -C s/tests test")).contains("all suites pass");
@@ -147,8 +176,9 @@ class ReleaseArchiveTest {
     if (run(folder, "id", "-u").strip().equals("0")) {
       command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
     }
-    command.addAll(List.of("env", "-i", "HOME=" + home, "PATH=" + bin, "bash", "-c", script));
-    return run(home, command.toArray(String[]::new));
+    String path = "PATH=" + home + "/.local/bin:" + bin;
+    command.addAll(List.of("env", "-i", "HOME=" + home, path, "bash", "-ec", script));
+    return run(work, command.toArray(String[]::new));
   }
 
   private static List<Path> list(Path directory) throws IOException {
