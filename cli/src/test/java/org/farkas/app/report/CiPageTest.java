@@ -20,7 +20,8 @@ class CiPageTest {
 
   @Test
   void eachJobIsYamlAndPublishesOnlyFilesThatItsFormatsWrite() throws IOException {
-    List<String> jobs = all("(?s)```yaml\n(.*?)```", Files.readString(Path.of("../docs/ci.md")));
+    String page = Files.readString(Path.of("../docs/guides/projects-and-ci.md"));
+    List<String> jobs = all("(?s)```yaml\n(.*?)```", page.substring(page.indexOf("## Run in CI")));
     assertThat(jobs).hasSize(2);
     for (String job : jobs) {
       assertThat(new YAMLMapper().readTree(job).findValue("farkas")).isNotEmpty();
