@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.Category;
+import org.farkas.job.ExitStatus;
 import org.farkas.testing.Modules;
 import org.junit.jupiter.api.Test;
 
-/** Every code of a problem is explained in docs/errors.md, and nothing else is. */
+/** Every code of a problem is explained in docs/reference/errors.md, and nothing else is. */
 class ErrorPageTest {
-  private static final Path PAGE = Path.of("../docs/errors.md");
+  private static final Path PAGE = Path.of("../docs/reference/errors.md");
 
   /** Where a code stands in the source: behind a factory, a category, or clang's messages' kind. */
   private static final Pattern CODE =
@@ -45,7 +48,23 @@ class ErrorPageTest {
   void everyCodeIsExplained() throws IOException {
     Set<String> missing = all(CODE, sources());
     missing.removeAll(all(ROW, Files.readString(PAGE)));
-    assertThat(missing).as("codes that need a row in docs/errors.md").isEmpty();
+    assertThat(missing).as("codes that need a row in docs/reference/errors.md").isEmpty();
+  }
+
+  @Test
+  void noCodeStandsUnderTheWrongExitCode() throws IOException {
+    String sources = sources().replace("new Kind(", ""); // a kind has no category
+    String page = Files.readString(PAGE);
+    for (Category category : Category.values()) {
+      String ofCategory =
+          "(?:\\.%s\\(|Category\\.%s,)\\s*\"([a-z0-9-]+)\""
+              .formatted(category.name().toLowerCase(Locale.ROOT), category);
+      Set<String> others = all(CODE, sources);
+      others.removeAll(all(Pattern.compile(ofCategory), sources));
+      int start = page.indexOf("give exit code " + ExitStatus.of(category).code());
+      String section = page.substring(start).split("\n## ", 2)[0];
+      assertThat(all(ROW, section)).isNotEmpty().doesNotContainAnyElementsOf(others);
+    }
   }
 
   @Test

@@ -79,13 +79,11 @@ class InterfaceCompatibilityTest extends CompatibilityFixture {
 
   @Test
   void everyErrorCodeAndExitCodeIsDocumented() throws IOException {
-    String errorCodes = Files.readString(Path.of("../docs/errors.md"));
+    String page = Files.readString(Path.of("../docs/reference/errors.md"));
     assertThat(Files.readAllLines(RELEASE.resolve("error-codes.txt")))
         .isNotEmpty()
-        .allMatch(code -> errorCodes.contains("| `" + code + "` |"));
-    String exitCodes = Files.readString(Path.of("../docs/exit-codes.md"));
-    assertThat(List.of(0, 1, 2, 3, 4, 5, 130))
-        .allMatch(code -> exitCodes.contains("| " + code + " |"));
+        .allMatch(code -> page.contains("| `" + code + "` |"));
+    assertThat(List.of(0, 1, 2, 3, 4, 5, 130)).allMatch(code -> page.contains("| " + code + " |"));
   }
 
   private int run(String line) {

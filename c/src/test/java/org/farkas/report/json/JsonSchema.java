@@ -14,7 +14,7 @@ import java.util.Set;
  * never ignored.
  */
 public final class JsonSchema {
-  private static final Set<String> ANNOTATIONS = Set.of("$schema", "title", "$defs");
+  private static final Set<String> ANNOTATIONS = Set.of("$schema", "title", "description", "$defs");
 
   private final JsonNode root;
   private final List<String> errors = new ArrayList<>();

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.model.Assumption;
@@ -112,6 +113,24 @@ class ResultReaderTest {
   @Test
   void aFolderMayHaveNoResult() {
     assertThat(ResultReader.read(folder)).isEmpty();
+  }
+
+  /** The schemas are the only documentation of most members. */
+  @ParameterizedTest
+  @ValueSource(strings = {"result", "project"})
+  void theSchemaDescribesEveryMember(String name) throws IOException {
+    Path file = Path.of("../docs/formats/" + name + ".schema.json");
+    assertThat(objectsIn(new ObjectMapper().readTree(file.toFile())))
+        .flatMap(JsonNode::properties)
+        .isNotEmpty()
+        .allMatch(member -> member.getValue().hasNonNull("description"));
+  }
+
+  /** The {@code properties} of all objects in a schema, at any depth. */
+  private static List<JsonNode> objectsIn(JsonNode schema) {
+    return schema.findValues("properties").stream()
+        .flatMap(each -> Stream.concat(Stream.of(each), objectsIn(each).stream()))
+        .toList();
   }
 
   @Test
