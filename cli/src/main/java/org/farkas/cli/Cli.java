@@ -13,6 +13,7 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.Interruption;
 import org.farkas.job.Suggestions;
 import org.farkas.job.output.OutputLock;
+import org.farkas.report.console.Style;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParseResult;
@@ -27,7 +28,9 @@ final class Cli {
     List<String> arguments = VerboseLog.without(given);
     try {
       if (arguments.equals(List.of("help", StrategyHelp.TOPIC))) {
-        console.print(StrategyHelp.text());
+        CommandLine generate =
+            new CommandLine(new GenerateCommand(new Session(console, engines, budget, List.of())));
+        console.print(StrategyHelp.text(generate.getCommandSpec(), helpStyle(console)));
         return ExitStatus.DECIDED;
       }
       int end = arguments.indexOf("--");
@@ -79,7 +82,7 @@ final class Cli {
     CommandLine program = program(session);
     program.setExpandAtFiles(false);
     program.setPosixClusteredShortOptionsAllowed(false);
-    program.setUsageHelpWidth(Math.min(100, session.console().style().columns()));
+    program.setUsageHelpWidth(helpStyle(session.console()).columns());
     try {
       ParseResult parsed = program.parseArgs(arguments.toArray(String[]::new));
       while (parsed.hasSubcommand()
@@ -88,9 +91,8 @@ final class Cli {
         parsed = parsed.subcommand();
       }
       CommandLine chosen = parsed.commandSpec().commandLine();
-      Ansi ansi = session.console().style().ansi() ? Ansi.ON : Ansi.OFF;
       if (parsed.isUsageHelpRequested()) {
-        session.console().print(help(chosen, arguments, ansi));
+        session.console().print(help(chosen, arguments, helpStyle(session.console())));
         return ExitStatus.DECIDED;
       }
       if (parsed.isVersionHelpRequested()) {
@@ -117,13 +119,17 @@ final class Cli {
     }
   }
 
-  private static String help(CommandLine command, List<String> arguments, Ansi ansi) {
+  private static Style helpStyle(TerminalConsole console) {
+    return new Style(console.style().ansi(), Math.min(100, console.style().columns()));
+  }
+
+  private static String help(CommandLine command, List<String> arguments, Style style) {
     if (!(command.getCommandSpec().userObject() instanceof GenerateCommand)) {
-      return command.getUsageMessage(ansi);
+      return command.getUsageMessage(style.ansi() ? Ansi.ON : Ansi.OFF);
     }
     return arguments.contains("-h")
-        ? GenerateHelp.brief(command, ansi)
-        : GenerateHelp.full(command, ansi);
+        ? GenerateHelp.brief(command, style)
+        : GenerateHelp.full(command, style);
   }
 
   private static String message(CommandLine.ParameterException e) {

@@ -14,6 +14,9 @@ import picocli.CommandLine.ScopeType;
     description =
         "Generates unit tests for C, C++ and Java that reach every reachable coverage target,"
             + " and proves which targets no input can reach.",
+    footer =
+        "%nThe options of a command: farkas help COMMAND%nOptions for research: farkas help"
+            + " strategies",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)

@@ -11,7 +11,7 @@ final class FileArguments {
       arity = "0..1",
       paramLabel = "FILE",
       description =
-          "A C or Java file, or a jar; for generate and measure also a folder or a"
+          "A source file, a jar or a folder; for generate and measure also a"
               + " compile_commands.json.")
   String file;
 

@@ -1,55 +1,41 @@
 package org.farkas.cli;
 
-import org.farkas.job.options.Option;
+import org.farkas.cli.manual.OptionTable;
 import org.farkas.job.options.Option.Group;
+import org.farkas.report.console.Style;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** The help of {@code farkas generate}: the common options first, then the others by topic. */
 @NullMarked
 final class GenerateHelp {
-  /** Longer option names get a line of their own. */
-  private static final int NAME_COLUMNS = 22;
-
   private GenerateHelp() {}
 
   /** Only the first screen of {@link #full}. */
-  static String brief(CommandLine command, Ansi ansi) {
-    Help help = help(command, ansi);
-    return head(help) + section(help, Group.COMMON) + "\nAll options: farkas help generate\n";
+  static String brief(CommandLine command, Style style) {
+    return firstScreen(command, style) + "\nAll options: farkas help generate\n";
   }
 
-  static String full(CommandLine command, Ansi ansi) {
-    Help help = help(command, ansi);
-    StringBuilder text = new StringBuilder(head(help));
+  /** All options but those for research. */
+  static String full(CommandLine command, Style style) {
+    StringBuilder text = new StringBuilder(firstScreen(command, style));
     for (Group group : Group.values()) {
-      text.append(section(help, group));
-    }
-    return text.toString();
-  }
-
-  private static Help help(CommandLine command, Ansi ansi) {
-    command.setUsageHelpLongOptionsMaxWidth(NAME_COLUMNS);
-    return new Help(command.getCommandSpec(), Help.defaultColorScheme(ansi));
-  }
-
-  private static String head(Help help) {
-    return help.synopsisHeading()
-        + help.synopsis(help.synopsisHeadingLength())
-        + help.description();
-  }
-
-  /** The options that all commands have are in the last group. */
-  private static String section(Help help, Group group) {
-    Help.Layout layout = help.createDefaultLayout();
-    for (OptionSpec spec : help.commandSpec().options()) {
-      if (group == (spec.userObject() instanceof Option<?> option ? option.group() : Group.OTHER)) {
-        layout.addOption(spec, help.parameterLabelRenderer());
+      if (group != Group.COMMON && !group.isForResearch()) {
+        text.append(OptionTable.of(command.getCommandSpec(), group, style));
       }
     }
-    return "\n" + group.title + ":\n" + layout;
+    return text
+        + "\nDetails: docs/reference/commands.md. Strategies and paths: farkas help strategies\n";
+  }
+
+  private static String firstScreen(CommandLine command, Style style) {
+    Help help = new Help(command.getCommandSpec(), Help.defaultColorScheme(Ansi.OFF));
+    return help.synopsisHeading()
+        + help.synopsis(help.synopsisHeadingLength())
+        + help.description()
+        + "The second column gives the languages that an option is for.\n"
+        + OptionTable.of(command.getCommandSpec(), Group.COMMON, style);
   }
 }

@@ -21,8 +21,8 @@ import picocli.CommandLine.Model.CommandSpec;
 @Command(
     name = "list",
     description = {
-      "Lists the functions, decisions, conditions and targets of a C file, or the methods of a Java"
-          + " class.",
+      "Lists the functions, decisions, conditions and targets of a C or C++ file, or the methods of"
+          + " a Java class.",
       "For a Java project, lists its classes with their targets.",
       "Everything after -- goes to clang."
     },
@@ -40,11 +40,12 @@ final class ListCommand implements Callable<ExitStatus> {
       OptionSpecs.of(
           List.of(Options.CLASS, Options.CLASS_PATH, Options.FUNCTION, Options.CONFIG),
           Map.of(
+              Options.CLASS,
+              "List only this class, such as com.acme.Account.",
               Options.FUNCTION,
               "List only this function (repeatable).",
               Options.CONFIG,
-              "Also read flags for clang, or the class path, from this file (default: farkas.yaml"
-                  + " next to the source or above it)."));
+              "Read flags for clang, or the class path, from FILE."));
 
   /** What any criterion asks for, to be counted. */
   private static final Set<Decision.Kind> ALL =

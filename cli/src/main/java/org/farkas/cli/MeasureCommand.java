@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
     name = "measure",
     description = {
       "Runs the project's own tests on an instrumented copy, and reports what they cover.",
-      "The test command is your own code. It runs outside the container, with your rights."
+      "The test command is your own code. It runs outside the sandbox, with your rights."
     },
     customSynopsis = "farkas measure [OPTION]... PATH [-- CLANG-FLAG...]",
     sortOptions = false,
@@ -63,7 +63,7 @@ final class MeasureCommand implements Callable<ExitStatus> {
               Options.REQUIRE_EXISTING,
               "The same as --require.",
               Options.JOBS,
-              "The number of files to read in parallel (default: all processors)."));
+              "Files to read in parallel (default: all processors)."));
 
   MeasureCommand(Session session) {
     this.session = session;

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.cli.manual.OptionTable;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
@@ -30,7 +31,7 @@ final class OptionSpecs {
     for (Option<?> option : options) {
       OptionSpec.Builder spec =
           OptionSpec.builder(option.flag(), option.aliases().toArray(String[]::new))
-              .description(help.getOrDefault(option, option.help()))
+              .description(languages(option) + help.getOrDefault(option, option.help()))
               .userObject(option);
       if (option.form() == Option.Form.SWITCH) {
         spec.type(boolean.class);
@@ -40,6 +41,11 @@ final class OptionSpecs {
       mixin.addOption(spec.build());
     }
     return mixin;
+  }
+
+  private static String languages(Option<?> option) {
+    List<String> languages = option.languages();
+    return languages.equals(Option.ALL_LANGUAGES) ? "" : "(" + OptionTable.label(languages) + ") ";
   }
 
   /**

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
     name = "report",
     description =
         "Writes an HTML report of stored results, and files for CI servers, into OUT/report.",
-    customSynopsis = "farkas report [OPTION]... OUT",
+    customSynopsis = "farkas report [OPTION]... [OUT]",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)

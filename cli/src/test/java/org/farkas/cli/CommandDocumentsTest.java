@@ -25,13 +25,16 @@ class CommandDocumentsTest {
   void bashCompletesCommandsAndTheirOptions() throws Exception {
     assertThat(completions("ce")).isEqualTo("certify");
     assertThat(completions("generate --precond")).isEqualTo("--precondition");
+    assertThat(completions("generate --top-p")).isEqualTo("--top-paths");
     assertThat(completions("certify --tru")).isEqualTo("--trust-flags");
   }
 
   @Test
   void theManPageHasEveryOptionOfEveryCommand() throws Exception {
     String page = rendered();
-    assertThat(page).contains("FARKAS GENERATE", "FARKAS DOCTOR").doesNotContain("warning:");
+    assertThat(page)
+        .contains("FARKAS GENERATE", "FARKAS DOCTOR", "FARKAS_CACHE")
+        .doesNotContain("warning:");
     for (CommandLine command : CommandDocuments.program().getSubcommands().values()) {
       assertThat(page).contains(command.getCommandSpec().optionsMap().keySet());
     }

@@ -26,6 +26,37 @@ class ConfigurationTest extends CommandLineFixture {
       int g(const int *p, int n) { if (!p) return -1; return p[0] > n ? 1 : 0; }
       """;
 
+  /** The file that the example of the reference configures. */
+  private static final String RING =
+      """
+      struct ring { int items[8]; unsigned head, count; };
+      static struct ring ring;
+
+      int ring_ok(int value)
+      {
+          return ring.count <= 8;
+      }
+
+      int ring_put(int value)
+      {
+          if (ring.count > 8) return -2;
+          if (ring.count == 8) return -1;
+          if (ring.head > 7) return -3;
+          ring.items[(ring.head + ring.count++) % 8] = value;
+          if (value > 100) return -4;
+          return 0;
+      }
+
+      int ring_sum(const int *weights)
+      {
+          int sum = 0;
+          if (!weights) return -1;
+          for (unsigned i = 0; i < 4; i++)
+              if (weights[i] > 0) sum++;
+          return sum;
+      }
+      """;
+
   private int generateWith(String... options) throws IOException {
     return generate(TEXT, options);
   }
@@ -45,17 +76,17 @@ class ConfigurationTest extends CommandLineFixture {
     return texts;
   }
 
-  private static String block(String page, String language) {
-    Matcher block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL).matcher(page);
+  private static String firstYaml(String page) {
+    Matcher block = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(page);
     assertThat(block.find()).isTrue();
     return block.group(1);
   }
 
   @Test
   void theExampleOfTheDocumentationDoesWhatItSays() throws IOException {
-    String page = Files.readString(Path.of("../docs/configuration.md"));
-    Files.writeString(folder.resolve("farkas.yaml"), block(page, "yaml"));
-    Path source = Files.writeString(folder.resolve("ring.c"), block(page, "c"));
+    String page = Files.readString(Path.of("../docs/reference/configuration.md"));
+    Files.writeString(folder.resolve("farkas.yaml"), firstYaml(page));
+    Path source = Files.writeString(folder.resolve("ring.c"), RING);
     int code =
         farkas(List.of("generate", source.toString(), "--out", folder.resolve("out").toString()));
     assertThat(code).as(said()).isZero();

@@ -3,21 +3,31 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.RunOptions;
+import org.farkas.job.options.Settings;
+import org.farkas.job.project.SearchTime;
+import org.farkas.report.console.Style;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.OptionSpec;
 
 @InTier(Tier.FAST)
 class GenerateHelpTest extends CommandLineFixture {
   private static final int SCREEN_LINES = 24;
 
+  private String help(String topic) {
+    assertThat(farkasInRealTime(List.of("help", topic))).isZero();
+    return said();
+  }
+
   @Test
   void theCommonOptionsComeFirstAndFitOnOneScreen() {
-    assertThat(farkas("help", "generate")).isZero();
-    String common = said().substring(0, said().indexOf("\n\nCode under test:"));
+    String help = help("generate");
+    String common = help.substring(0, help.indexOf("\n\nCode under test:"));
     assertThat(common).contains("Common options:", "--function=", "--criterion=", "--budget=");
     assertThat(common.lines()).hasSizeLessThanOrEqualTo(SCREEN_LINES);
 
@@ -26,16 +36,70 @@ class GenerateHelpTest extends CommandLineFixture {
   }
 
   @Test
-  void everyOptionIsListedOnceEvenWithoutAGroup() {
+  void bothHelpsFitInAHundredLinesOfAHundredColumns() {
+    for (String topic : List.of("generate", "strategies")) {
+      assertThat(help(topic).lines())
+          .hasSizeLessThanOrEqualTo(100)
+          .allMatch(line -> line.length() <= 100);
+    }
+  }
+
+  @Test
+  void everyFlagIsListedOnceInOneOfTheHelps() {
+    String generate = help("generate");
+    String strategies = help("strategies");
+    CommandLine command = CommandDocuments.program().getSubcommands().get("generate");
+    for (String flag : command.getCommandSpec().optionsMap().keySet()) {
+      String entry = " {2}(-\\S+, )*" + flag + "([=, ].*)?";
+      assertThat((generate + strategies).lines().filter(line -> line.matches(entry)))
+          .as(flag)
+          .hasSize(1);
+    }
+    assertThat(generate)
+        .contains("farkas help strategies")
+        .doesNotContain("--top-paths", "--oracle");
+  }
+
+  @Test
+  void anOptionWithoutAGroupIsListed() {
     CommandLine command = new CommandLine(new GenerateCommand(null));
     command.getCommandSpec().addOption(OptionSpec.builder("--ungrouped").build());
 
-    String help = GenerateHelp.full(command, Ansi.OFF);
+    String help = GenerateHelp.full(command, Style.PLAIN);
 
     assertThat(help.substring(help.indexOf("Other options:"))).contains("--ungrouped");
-    for (OptionSpec option : command.getCommandSpec().options()) {
-      String entry = " {2,6}(-\\S+, )*" + option.longestName() + "([= ].*)?";
-      assertThat(help.lines().filter(line -> line.matches(entry))).as(entry).hasSize(1);
+  }
+
+  @Test
+  void everyOptionNamesItsLanguages() {
+    String both = help("generate") + help("strategies");
+    for (Option<?> option : Options.declared()) {
+      String languages = String.join("/", option.languages()).replace("C/C++/Java", "all");
+      assertThat(both)
+          .containsPattern("(?m)^  %s(=\\S+|, .*)?\\s+\\Q%s\\E ".formatted(option, languages));
     }
+    assertThat(both.replaceAll(" +", " "))
+        .contains(
+            "--wrap C/C++ ",
+            "--calls=N C ",
+            "--private-access C++ ",
+            "--install Java ",
+            "--force all ");
+    assertThat(help("list")).contains("(Java) List only this class");
+  }
+
+  @Test
+  void theBudgetStatesBothDefaults() {
+    String text = help("generate").replaceAll("\\s+", " ");
+    assertThat(text.substring(text.indexOf("--budget="), text.indexOf("--framework=")))
+        .contains(
+            Settings.NONE.get(Options.BUDGET) / 1000 + "s with --function",
+            " " + SearchTime.MILLIS_PER_FUNCTION / 1000 + "s per function");
+  }
+
+  @Test
+  void everyCriterionIsNamed() {
+    assertThat(help("strategies").split("[\\s,;]+", -1))
+        .containsAll(RunOptions.criterionNames().toList());
   }
 }

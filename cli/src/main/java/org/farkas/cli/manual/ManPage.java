@@ -3,7 +3,6 @@ package org.farkas.cli.manual;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -28,10 +27,11 @@ public final class ManPage {
     man.request(".SH DESCRIPTION");
     man.text(program.getCommandSpec().usageMessage().description());
     program.getSubcommands().values().forEach(man::command);
+    Topic.ALL.forEach(man::topic);
     man.request(".SH SEE ALSO");
     man.text(
-        "The folder docs of the installation holds the manual. See docs/exit-codes.md for exit"
-            + " codes, and docs/install.md for environment variables and the cache.");
+        "The folder docs of the installation holds the manual. See docs/reference/errors.md for"
+            + " exit codes, and docs/reference/configuration.md for farkas.yaml.");
     return man.page.toString();
   }
 
@@ -41,10 +41,10 @@ public final class ManPage {
     synopsis(command);
     request(".PP");
     text(spec.usageMessage().description());
-    spec.positionalParameters().forEach(each -> argument(each.paramLabel(), each));
+    spec.positionalParameters().forEach(each -> entry(each.paramLabel(), each.description()));
     for (OptionSpec option : spec.options()) {
       String value = option.arity().max() == 0 ? "" : " " + option.paramLabel();
-      argument(String.join(", ", option.names()) + value, option);
+      entry(String.join(", ", option.names()) + value, option.description());
     }
   }
 
@@ -54,10 +54,19 @@ public final class ManPage {
     request(".fi");
   }
 
-  private void argument(String name, ArgSpec argument) {
+  private void topic(Topic topic) {
+    request(".SH " + topic.title().toUpperCase(Locale.ROOT));
+    for (String paragraph : topic.text().split("\n\n", -1)) {
+      request(".PP");
+      text(paragraph);
+    }
+    topic.entries().forEach(each -> entry(each.term(), each.text()));
+  }
+
+  private void entry(String name, String... description) {
     request(".TP\n.B");
     text(name);
-    text(argument.description());
+    text(description);
   }
 
   private void request(String line) {

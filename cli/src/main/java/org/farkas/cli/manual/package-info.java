@@ -1,2 +1,2 @@
-/** Renders the command line as a man page for the release archive. */
+/** Renders the commands and options as help, as a man page and as the pages of the reference. */
 package org.farkas.cli.manual;

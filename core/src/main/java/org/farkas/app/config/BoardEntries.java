@@ -16,8 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /** Reads the {@code boards} of a {@code farkas.yaml}. */
 @NullMarked
 final class BoardEntries {
-  private static final List<String> KEYS =
-      List.of("build", "run", "compiler", "flash", "ram", "timeout");
+  private static final List<String> KEYS = FileKey.BOARDS.memberNames();
   private static final long DEFAULT_TIMEOUT_MILLIS = 30_000;
   private static final Pattern SIZE = Pattern.compile("(?i)([1-9]\\d{0,9}) ?(?:([KM])(?:i?B)?)?");
   private static final Pattern COMPILER = Pattern.compile("(?!-)[\\w./+-]*(cc|clang)(-[\\d.]+)?");

@@ -1,11 +1,8 @@
 package org.farkas.app.config;
 
-import static org.farkas.app.config.ConfigurationFile.BOARDS;
-import static org.farkas.app.config.ConfigurationFile.DATABASE;
 import static org.farkas.app.config.ConfigurationFile.FILES;
 import static org.farkas.app.config.ConfigurationFile.FLAGS;
 import static org.farkas.app.config.ConfigurationFile.FUNCTIONS;
-import static org.farkas.app.config.ConfigurationFile.JUSTIFY;
 import static org.farkas.app.config.ConfigurationFile.wrong;
 
 import java.io.IOException;
@@ -76,11 +73,10 @@ final class ConfigurationCheck {
   /** The options of a level, and the keys that have no flag. */
   static List<String> keys(Level level) {
     List<String> keys = new ArrayList<>(ConfigurationFile.names(level));
-    if (level == Level.PROJECT) {
-      keys.addAll(List.of(FLAGS, FILES, DATABASE, JUSTIFY, BOARDS));
-    } else if (level == Level.FILE) {
-      keys.addAll(List.of(FLAGS, FUNCTIONS));
-    }
+    FileKey.ALL.stream()
+        .filter(key -> key.levels().contains(level))
+        .map(FileKey::name)
+        .forEach(keys::add);
     return keys;
   }
 

@@ -9,8 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /** Reads the {@code justify} list of a {@code farkas.yaml}. */
 @NullMarked
 final class Justifications {
-  private static final List<String> KEYS =
-      List.of("function", "file", "text", "outcome", "reason", "reviewed");
+  private static final List<String> KEYS = FileKey.JUSTIFY.memberNames();
 
   private Justifications() {}
 

@@ -13,10 +13,19 @@ import org.jspecify.annotations.NullMarked;
  * @param label stands for the value in the help; empty for a switch
  * @param parser throws {@link IllegalArgumentException} if a text is not of the type
  * @param traits its group, and how it differs from one value, for any function in any language
+ * @param summary for {@code farkas help generate}, if possible in one line
+ * @param details what the man page and the reference add to the summary; may be empty
  */
 @NullMarked
 public record Option<T>(
-    String name, String label, Function<String, T> parser, List<Trait> traits, String help) {
+    String name,
+    String label,
+    Function<String, T> parser,
+    List<Trait> traits,
+    String summary,
+    String details) {
+  public static final List<String> ALL_LANGUAGES = List.of("C", "C++", "Java");
+
   /** A property of an option; it has at most one of each type. */
   public sealed interface Trait {}
 
@@ -26,9 +35,10 @@ public record Option<T>(
     CODE("Code under test"),
     RUN("The whole run"),
     OWN_TESTS("The project's own tests"),
-    INPUTS("Inputs (C)"),
-    SEARCH("Search"),
-    ENUMERATION("With --criterion paths or k-paths (C)"),
+    INPUTS("Inputs"),
+    SEARCH("Search and suites"),
+    STRATEGY_CHOICE("Strategies"),
+    ENUMERATION("With the criteria paths and k-paths"),
     TUNING("Tuning of single strategies"),
     OTHER("Other options");
 
@@ -37,12 +47,26 @@ public record Option<T>(
     Group(String title) {
       this.title = title;
     }
+
+    /** Whether it is in {@code farkas help strategies} instead of {@code farkas help generate}. */
+    public boolean isForResearch() {
+      return this == STRATEGY_CHOICE || this == ENUMERATION || this == TUNING;
+    }
   }
 
   /** The only language that it is for; C includes C++. */
   public enum Language implements Trait {
     C,
     JAVA
+  }
+
+  /**
+   * Narrows {@link Language#C} for the help. A project may mix C and C++, so the option is accepted
+   * for both, and a file of the other language refuses or ignores it.
+   */
+  enum Dialect implements Trait {
+    NOT_CPP,
+    ONLY_CPP
   }
 
   /** The innermost place where it may be given. PROJECT is the top level of the file. */
@@ -103,12 +127,31 @@ public record Option<T>(
     return label.isEmpty() ? Form.SWITCH : trait(Form.class).orElse(Form.VALUE);
   }
 
+  public Level level() {
+    return trait(Level.class).orElse(Level.FUNCTION);
+  }
+
   public boolean isAllowedAt(Level place) {
-    return place.compareTo(trait(Level.class).orElse(Level.FUNCTION)) <= 0;
+    return place.compareTo(level()) <= 0;
   }
 
   public boolean isFor(Language code) {
     return trait(Language.class).orElse(code) == code;
+  }
+
+  /** The names of the languages in which it has an effect. */
+  public List<String> languages() {
+    if (isFor(Language.JAVA)) {
+      return isFor(Language.C) ? ALL_LANGUAGES : List.of("Java");
+    }
+    return trait(Dialect.class)
+        .map(each -> List.of(each == Dialect.ONLY_CPP ? "C++" : "C"))
+        .orElse(List.of("C", "C++"));
+  }
+
+  /** The summary and the details. */
+  public String help() {
+    return (summary + " " + details).strip();
   }
 
   /** The error for code that it {@linkplain #isFor is not for}. */

@@ -1,5 +1,7 @@
 package org.farkas.job.options;
 
+import static org.farkas.job.options.Option.Dialect.NOT_CPP;
+import static org.farkas.job.options.Option.Dialect.ONLY_CPP;
 import static org.farkas.job.options.Option.Effect.SAME_RESULTS;
 import static org.farkas.job.options.Option.Form.BY_NAME;
 import static org.farkas.job.options.Option.Form.LIST;
@@ -15,6 +17,7 @@ import static org.farkas.job.options.Option.Group.OTHER;
 import static org.farkas.job.options.Option.Group.OWN_TESTS;
 import static org.farkas.job.options.Option.Group.RUN;
 import static org.farkas.job.options.Option.Group.SEARCH;
+import static org.farkas.job.options.Option.Group.STRATEGY_CHOICE;
 import static org.farkas.job.options.Option.Group.TUNING;
 import static org.farkas.job.options.Option.Language.C;
 import static org.farkas.job.options.Option.Language.JAVA;
@@ -52,27 +55,29 @@ public final class Options {
           .help("Test every function of one file, each in its own suite.");
   public static final Option<String> CLASS =
       text("class", "NAME", COMMON, COMMAND_LINE, JAVA, SAME_RESULTS)
-          .help("Java: the class to test, such as com.acme.Account.");
+          .help("Test only this class, such as com.acme.Account.");
   public static final Option<String> CLASS_PATH =
       text("class-path", "PATH[:PATH...]", COMMON, PATHS, PROJECT, JAVA, CLASS_PATH_FLAGS)
-          .help("Java: jars and class folders of the code and its dependencies.");
+          .help("Jars and class folders of the code and its dependencies.");
   public static final Option<String> CRITERION =
       text("criterion", "NAMES", COMMON)
           .help(
-              "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause,"
-                  + " statement, branch, condition, condition-decision, multiple-condition, values,"
-                  + " unconstrained-edges, boundary, mutation, all-defs, all-uses, all-du-paths and"
-                  + " other all-... data-flow criteria; or alone: paths, k-paths=K. Java: branch"
-                  + " (default), exceptions, mutation.");
+              "What to cover; separate several with commas. C and C++: mcdc (default), branch,"
+                  + " statement, condition, mutation and more (farkas help strategies). Java:"
+                  + " branch (default), exceptions or mutation.");
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
-          .help("Search time per function or class, such as 2m (default: 30s).");
+          .help(
+              "Search time per function or class. Default: 30s with --function, --all or a single"
+                  + " class; otherwise a share of --total-budget, which is 3s per function.",
+              "In a Java project, no class gets more than --budget.");
   public static final Option<String> FRAMEWORK =
       text("framework", "NAME", COMMON, SAME_RESULTS)
           .help(
-              "C: plain (default), cmocka, check, unity (also Ceedling), googletest, cpputest or"
-                  + " test-comp. C++: googletest (default if installed) or plain. Java: junit4,"
-                  + " junit5 or junit6 (default: the project's).");
+              "C: plain (default), cmocka, check, unity, googletest, cpputest or test-comp. C++:"
+                  + " googletest (default if installed) or plain. Java: junit4, junit5 or junit6"
+                  + " (default: the project's).",
+              "Use unity for Ceedling.");
   public static final Option<Path> OUT =
       declare("out", "FOLDER", Values::path, COMMON, PATH, PROJECT, SAME_RESULTS, DEFAULT_OUT)
           .help("Output folder (default: farkas-out).");
@@ -80,29 +85,26 @@ public final class Options {
   public static final Option<Path> WITH =
       declare("with", "FILE", Values::path, CODE, PATHS, FILE, C)
           .help(
-              "Link another file of the program, compiled with the same flags (repeatable). Its"
-                  + " functions and variables replace stubs and inputs. Its decisions are not"
-                  + " targets.");
+              "Link another source file instead of stubs (repeatable).",
+              "It gets the same flags, and has no targets.");
   public static final Option<String> SCOPE =
       text("scope", "function|static|all", CODE, C)
           .help(
-              "Which functions have targets: only the tested function; also the static functions"
-                  + " that it calls (default); or all called functions with source (default for"
-                  + " test-comp).");
+              "Cover only the function, or also its static callees (default), or all callees with"
+                  + " source.",
+              "For test-comp, the default is all.");
   public static final Option<String> POSTCONDITION =
-      text("postcondition", "FUNCTION", CODE, C)
+      text("postcondition", "FUNCTION", CODE, C, NOT_CPP)
           .help(
-              "A function of the file that returns 0 if a call has a wrong result. Farkas finds an"
-                  + " input that violates it, or proves that none does. Its parameters are those of"
-                  + " --oracle.");
+              "Prove a condition on each call's result, or find a violation.",
+              "FUNCTION is in the same file, has parameters as for --oracle, and returns 0 for a"
+                  + " wrong result.");
   public static final Option<Boolean> WRAP =
       toggle("wrap", CODE, FILE, C)
-          .help("Let signed overflow wrap around (-fwrapv) instead of reporting it as a fault.");
+          .help("Let signed overflow wrap (-fwrapv), so that it is no fault.");
   public static final Option<String> CONFIG =
       text("config", "FILE|none", CODE, COMMAND_LINE, SAME_RESULTS)
-          .help(
-              "Read options from FILE (default: farkas.yaml next to the source or above it)."
-                  + " Options on the command line take precedence.");
+          .help("Read options from FILE (default: the nearest farkas.yaml).");
 
   public static final Option<String> INCLUDE =
       text("include", "GLOB", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
@@ -113,48 +115,50 @@ public final class Options {
   public static final Option<String> CALLEES =
       text("callees", "stub|auto|real", RUN, PROJECT, C, new Default("stub"))
           .help(
-              "Which functions of the project's other files run for real: none (stub, the default),"
-                  + " constructors, accessors and small helpers (auto), or all (real).");
+              "Stub the functions of other files (default), or run them.",
+              "With auto, only constructors, accessors and small helpers run. With real, all do.");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT)
-          .help("Time for the whole run (default for a project: 3s per function).");
-  public static final Option<String> REQUIRE =
-      text("require", "CRITERION=PERCENT[,...]", RUN, PAIRS, PROJECT, SAME_RESULTS)
           .help(
-              "Exit with 1 unless the suites cover this percentage of the feasible targets, such as"
-                  + " mcdc=100,branch=95.");
+              "Time for the whole run (default for a project: 3s per function).",
+              "For C and C++, the default is at least 30s.");
+  public static final Option<String> REQUIRE =
+      text("require", "NAME=PERCENT", RUN, PAIRS, PROJECT, SAME_RESULTS)
+          .help(
+              "Exit with 1 below this coverage, such as mcdc=100,branch=95.",
+              "Infeasible and justified targets do not count.");
   public static final Option<Boolean> ACCEPT =
       toggle("accept", RUN, PROJECT, SAME_RESULTS)
-          .help("Update the expected values of stored tests whose results have changed.");
+          .help("Update the expected values of tests whose results have changed.");
   public static final Option<Boolean> INSTALL =
       toggle("install", RUN, PROJECT, JAVA, SAME_RESULTS)
-          .help(
-              "Java: also write the suites into the test folders of the Maven or Gradle project.");
+          .help("Also write the suites into the Maven or Gradle project.");
   public static final Option<String> FORMAT =
-      text("format", "NAME[,NAME...]", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
+      text("format", "NAMES", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(
-              "Reports to write into OUT/report: html, lcov, lcov-mcdc, cobertura, sarif, junit,"
-                  + " evidence. Each includes html. Project runs write html unless this is none.");
+              "Reports for OUT/report, separated by commas: html, lcov, lcov-mcdc, cobertura,"
+                  + " sarif, junit, evidence or none.",
+              "Each includes html, which is the default for a project.");
   public static final Option<Boolean> ALL_FINDINGS =
-      toggle("all-findings", RUN, PROJECT, SAME_RESULTS)
-          .help("Also list the less likely faults in the summary, in SARIF and in JUnit XML.");
+      toggle("all-findings", RUN, PROJECT, SAME_RESULTS).help("Also list the less likely faults.");
   public static final Option<String> SPARK =
       text("spark", "MASTER", RUN, PROJECT, SAME_RESULTS)
-          .help("Run the modules as tasks of Apache Spark: local[N] or spark://HOST:PORT.");
+          .help("Run on Apache Spark: local[N] or spark://HOST:PORT.");
   public static final Option<String> SPARK_CONF =
       text("spark-conf", "KEY=VALUE", RUN, BY_NAME, PROJECT, SAME_RESULTS)
-          .help("Set a property of Spark, such as spark.cores.max=100 (repeatable).");
+          .help("Set a Spark property, such as spark.cores.max=100 (repeatable).");
 
   public static final Option<Boolean> EXISTING =
       toggle("existing", OWN_TESTS, PROJECT, SAME_RESULTS)
-          .help("Measure the project's own tests first, and cover or prove only what they miss.");
+          .help("Measure the project's tests first; cover only what they miss.");
 
   public static final Option<String> TEST_COMMAND =
       text("run", "COMMAND|none", OWN_TESTS, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(
-              "The shell command that builds and runs the tests (repeatable; default: ctest, meson"
-                  + " test, make check or make test, mvn test or gradle test). It runs in a copy of"
-                  + " the project, outside the container, with your rights.");
+              "The shell command that builds and runs the tests (repeatable). It runs outside the"
+                  + " sandbox, with your rights.",
+              "It works in a copy of the project. The default is the test command of CMake, Meson,"
+                  + " Make, Maven or Gradle. Use 'none' with --merge.");
 
   public static final Option<Long> RUN_TIMEOUT =
       declare(
@@ -165,20 +169,18 @@ public final class Options {
               PROJECT,
               SAME_RESULTS,
               new Default("60m"))
-          .help("Time limit for that command (default: 60m).");
+          .help("Time limit for the test command (default: 60m).");
 
   public static final Option<String> RECORD_CALLS =
       text("record-calls", "on|off", OWN_TESTS, PROJECT, C, new Default("on"))
-          .help(
-              "on (default): with --existing, record some calls that those tests make, and start"
-                  + " the searches from them. off: only measure the tests.");
+          .help("Start the search from calls that the tests make (default: on).");
 
   public static final Option<Path> MERGE =
       declare("merge", "FOLDER", Values::path, OWN_TESTS, PATHS, PROJECT, SAME_RESULTS)
-          .help("Add the measurement in the output folder of another run (repeatable).");
+          .help("Add the measurement in another output folder (repeatable).");
 
   public static final Option<String> REQUIRE_EXISTING =
-      text("require-existing", "CRITERION=PERCENT[,...]", OWN_TESTS, PAIRS, PROJECT, SAME_RESULTS)
+      text("require-existing", "NAME=PERCENT", OWN_TESTS, PAIRS, PROJECT, SAME_RESULTS)
           .help("Like --require, but only the project's own tests count.");
 
   /** The options that mean something only with {@link #EXISTING}. */
@@ -187,21 +189,20 @@ public final class Options {
 
   /** Set by {@code farkas measure}; users cannot give it. */
   public static final Option<Boolean> ONLY_MEASURE =
-      new Option<>("only-measure", "", Boolean::valueOf, List.of(OWN_TESTS, SAME_RESULTS), "");
+      new Option<>("only-measure", "", Boolean::valueOf, List.of(OWN_TESTS, SAME_RESULTS), "", "");
 
   public static final Option<String> RANGE =
       text("range", "X=LOW..HIGH", INPUTS, BY_NAME, C)
           .help(
-              "Limit the scalar X to LOW..HIGH, inclusive (x=0..100, list->next.level=-5..5,"
-                  + " table[*].id=1..9, table[2].id=7..7).");
+              "Limit the number X, such as x=0..100 or 'table[*].id=1..9'.",
+              "Both bounds are included.");
   public static final Option<String> LENGTH =
-      text("length", "P=N", INPUTS, BY_NAME, C)
-          .help("The pointer P points to exactly N elements (p=8, m->rows[0].data=4).");
+      text("length", "P=N", INPUTS, BY_NAME, C).help("The pointer P points to exactly N elements.");
   public static final Option<String> STRING =
       text("string", "S=N", INPUTS, BY_NAME, C)
           .help(
-              "The string S has room for N characters plus the NUL (s=16, cfg.name=12). S is a"
-                  + " pointer to char or an array of char.");
+              "The string S has room for N characters and the NUL.",
+              "S is a char pointer or a char array.");
   public static final Option<String> BUFFER =
       text("buffer", "P", INPUTS, LIST, C)
           .help("The char pointer P is a plain buffer, not a string.");
@@ -210,81 +211,75 @@ public final class Options {
   public static final Option<String> ALIAS =
       text("alias", "P,Q|P=Q", INPUTS, LIST, C)
           .help(
-              "P,Q: the pointers P and Q may alias, and this is tried from the start. Q may also be"
-                  + " a file-scope variable. P=Q: the pointers are equal.");
+              "The pointers may alias (P,Q), or are always equal (P=Q).",
+              "In the first form, Q may be a file-scope variable.");
   public static final Option<String> GLOBALS =
       text("globals", "input|initial", INPUTS, C, new Default("input"))
-          .help(
-              "Treat file-scope variables as inputs, or keep their initial values (default:"
-                  + " input).");
+          .help("Treat globals as inputs (default), or keep their initial values.");
   public static final Option<String> PRECONDITION =
-      text("precondition", "FUNCTION", INPUTS, C)
+      text("precondition", "FUNCTION", INPUTS, C, NOT_CPP)
           .help(
-              "A function in the file that has the same parameters and returns 0 for invalid"
-                  + " inputs. It adds no targets or paths. Proofs list it as an assumption.");
+              "Use only inputs for which FUNCTION does not return 0.",
+              "FUNCTION is in the same file and has the same parameters. Proofs list it as an"
+                  + " assumption.");
+  public static final Option<String> SETUP =
+      text("setup", "FUNCTION", INPUTS, C, NOT_CPP)
+          .help(
+              "Let every test call FUNCTION first.",
+              "File-scope variables then start with their initial values, and only calls change"
+                  + " them.");
   public static final Option<Integer> CALLS =
-      number("calls", "N", INPUTS, C, new Default("1"))
+      number("calls", "N", INPUTS, C, NOT_CPP, new Default("1"))
           .help(
-              "Let a test call the function up to N times, to reach state that is kept between"
-                  + " calls, such as static locals. Longer sequences are tried only for targets"
-                  + " that shorter ones leave undecided. Above 32, tests also repeat a call in a"
-                  + " loop (default: 1).");
+              "Let a test call the function up to N times (default: 1).",
+              "This reaches state such as static locals. Above 32, tests also repeat a call in a"
+                  + " loop.");
   public static final Option<Integer> VOLATILE_READS =
-      number("volatile-reads", "N", INPUTS, FILE, C, new Default("0"))
+      number("volatile-reads", "N", INPUTS, FILE, C, NOT_CPP, new Default("0"))
           .help(
-              "Let each of the first N volatile reads of a run return a new value, as hardware and"
-                  + " interrupts do. Used only for targets that constant values do not reach. Such"
-                  + " tests run only with 'farkas replay' (default: 0).");
+              "Let the first N volatile reads return new values (default: 0).",
+              "This imitates hardware and interrupts. Such tests run only with 'farkas replay'.");
   public static final Option<String> ALLOCATORS =
-      text("allocators", "NAME[(ROLES)]", INPUTS, LIST, FILE, C)
+      text("allocators", "NAME(ROLES)", INPUTS, LIST, FILE, C, NOT_CPP)
           .help(
-              "A stubbed function or function pointer that allocates or frees memory, such as"
-                  + " pool_get, 'arena_alloc(_, size)' or 'pool_put(free)' (repeatable).");
+              "A stub that allocates or frees, such as 'take(_, size)'.",
+              "NAME is a function or function pointer. Each parameter has a role: size, count (as"
+                  + " in calloc), old (as in realloc), free, or _ for none. Without roles, the"
+                  + " first integer is the size. Append 'zeroed' if the block holds zeros. Proofs"
+                  + " ignore this option.");
   public static final Option<Boolean> PRIVATE_ACCESS =
-      toggle("private-access", INPUTS, FILE, C)
+      toggle("private-access", INPUTS, FILE, C, ONLY_CPP)
           .help(
-              "C++: for targets that public calls do not reach, let tests set private members and"
-                  + " call private methods. Such tests are marked.");
+              "Let tests set private members and call private methods.",
+              "They do so only where public calls fail, and are marked.");
   public static final Option<String> INSTANTIATE =
-      text("instantiate", "TEMPLATE<ARGUMENTS>", INPUTS, LIST, FILE, C)
-          .help("C++: also test this instance of a template, such as 'Ring<int, 4>' (repeatable).");
+      text("instantiate", "INSTANCE", INPUTS, LIST, FILE, C, ONLY_CPP)
+          .help("Also test this template instance, such as 'Ring<int, 4>'.");
   public static final Option<String> VARIADIC =
-      text("variadic", "TYPE[,TYPE...]", INPUTS, C)
+      text("variadic", "TYPES", INPUTS, C, NOT_CPP)
           .help(
-              "Types of the arguments passed for '...', such as 'int,char *'. They become the"
-                  + " inputs variadic_1, variadic_2 and so on.");
+              "Types of the arguments for '...', such as 'int,char *'.",
+              "They become the inputs variadic_1, variadic_2 and so on.");
 
-  public static final Option<String> STRATEGY =
-      text("strategy", "NAME", SEARCH, new Default("portfolio"))
-          .help(
-              "The search strategy. portfolio (default) runs these in time slices: explore"
-                  + " (symbolic execution), bounded (bounded model checking), refine (abstraction"
-                  + " refinement), invariants and intervals (proofs only). Others: constraints"
-                  + " (also for paths) and, without proofs, levelling, cdg, levelling-cdg, trees"
-                  + " and evolve. Java: portfolio (default), jtexpert or evolve. For the names of"
-                  + " published systems, see farkas help strategies.");
   public static final Option<String> MINIMISE =
-      text("minimise", "auto|exact|greedy", SEARCH, C, new Default("auto"))
+      text("minimise", "MODE", SEARCH, C, new Default("auto"))
           .help(
-              "How to minimise the suite. exact: search for tests that cover several targets, then"
-                  + " choose the fewest; can take as long as --budget again. greedy: choose quickly"
-                  + " among the tests found. auto (default): exact, limited to one second.");
+              "How to shrink the suite: auto (default), exact or greedy.",
+              "'exact' searches for the fewest tests, for up to another --budget, and 'auto' for"
+                  + " one second. 'greedy' chooses among the tests found.");
   public static final Option<String> STRENGTHEN =
       text("strengthen", "on|off", SEARCH, new Default("on"))
-          .help(
-              "on (default): choose values, and add tests, so that the suite fails when the code"
-                  + " has a small mistake. off: the smallest suite, with the simplest values.");
+          .help("Choose values and add tests that catch small bugs (default: on).");
   public static final Option<String> ASSERT_CALLS =
-      text("assert-calls", "commands|all", SEARCH, new Default("commands"))
+      text("assert-calls", "WHICH", SEARCH, new Default("commands"))
           .help(
-              "Which stub calls the tests count. commands (default): not those of stubs that only"
-                  + " return a value, nor those of a test's set-up. all: every call.");
+              "Which stub calls the tests count: commands (default) or all.",
+              "'commands' omits stubs that only return a value, and calls during set-up.");
   public static final Option<String> SEEDS =
       text("seeds", "FOLDER", SEARCH, PATH, C)
           .help(
-              "Keep the tests of an earlier run and add tests only for the gaps. FOLDER is its"
-                  + " --out folder, the folder of one function, or any folder with inputs.json"
-                  + " files.");
+              "Keep the tests of an earlier run, and add only what is missing.",
+              "FOLDER holds its inputs.json files.");
   public static final Option<String> SAMPLES =
       text(
               "samples",
@@ -296,135 +291,132 @@ public final class Options {
                   "is for C and C++, not for Java",
                   "use --existing, which reuses the literals of the project's own tests"))
           .help(
-              "Try the files in FOLDER first as the contents of buffers, strings and streams."
-                  + " Tests keep only the bytes that they need.");
+              "Try these files first as buffers, strings and streams.",
+              "Tests keep only the bytes that they need.");
   public static final Option<Long> SEED =
       declare("seed", "N", Values::longValue, SEARCH, new Default("1"))
           .help("Seed for random choices (default: 1).");
   public static final Option<Boolean> DETERMINISTIC =
       toggle("deterministic", SEARCH)
           .help(
-              "Measure --budget in counted work instead of time, so that a command gives the same"
-                  + " result on any machine under any load. One second of work takes about one"
-                  + " second on a fast machine.");
+              "Count work instead of time, so that results are reproducible.",
+              "The result is the same on any machine under any load.");
   public static final Option<Integer> JOBS =
       number("jobs", "N", SEARCH, PROJECT, SAME_RESULTS)
+          .help("Parallel jobs (default: all processors for a project, else 1).");
+
+  public static final Option<String> STRATEGY =
+      text("strategy", "NAME", STRATEGY_CHOICE, new Default("portfolio"))
           .help(
-              "The number of functions or classes to process in parallel (default: 1; all"
-                  + " processors in project runs).");
+              "The search strategy (default: portfolio).",
+              "For C and C++, portfolio runs these in time slices: explore (symbolic execution),"
+                  + " bounded (bounded model checking), refine (abstraction refinement, C only),"
+                  + " and invariants and intervals (proofs only). The others are constraints and,"
+                  + " without proofs, levelling, cdg, levelling-cdg, trees and evolve. Java has"
+                  + " portfolio, jtexpert and evolve.");
   public static final Option<Integer> WORKERS =
-      number("workers", "N", SEARCH, C, SAME_RESULTS)
+      number("workers", "N", STRATEGY_CHOICE, C, SAME_RESULTS)
           .help(
-              "The number of parallel searches per function (default: 2 if each job has two"
-                  + " processors, otherwise 1).");
+              "Parallel searches per function.",
+              "The default is 2 if processors are free, otherwise 1.");
   public static final Option<Boolean> COUNT_PATHS =
-      toggle("count-paths", SEARCH, C)
-          .help(
-              "Explore every path, even after all targets are decided, and report the number of"
-                  + " paths.");
+      toggle("count-paths", STRATEGY_CHOICE, C)
+          .help("Explore and count every path, even after all targets are decided.");
 
   public static final Option<String> ALIASES =
-      text("aliases", "late|theory|eager", ENUMERATION, C)
+      text("aliases", "late|theory|eager", ENUMERATION, C, NOT_CPP)
           .help(
-              "How to handle memory accesses with a symbolic index: as relations whose indexes are"
-                  + " chosen late (late, the default), in the SMT solver (theory), or by trying"
-                  + " every index at once (eager, which gives several tests per path).");
+              "How to handle a symbolic array index.",
+              "'late' (default) chooses it as late as possible, 'theory' leaves it to the solver,"
+                  + " and 'eager' tries every value at once.");
   public static final Option<String> EXTERNAL_ALIASES =
-      text("external-aliases", "forbidden|tried", ENUMERATION, C)
+      text("external-aliases", "forbidden|tried", ENUMERATION, C, NOT_CPP)
           .help(
-              "Whether input pointers never alias (forbidden), or all aliasing is explored (tried)."
-                  + " By default they do not alias, and the enumeration is reported as incomplete"
-                  + " if aliasing could matter.");
+              "Whether input pointers never alias (forbidden), or all aliasing is explored"
+                  + " (tried).",
+              "By default they do not, and the result is incomplete if aliasing could matter.");
   public static final Option<String> ORACLE =
-      text("oracle", "FUNCTION", ENUMERATION, C)
+      text("oracle", "FUNCTION", ENUMERATION, C, NOT_CPP)
           .help(
-              "A function in the file that judges each test: it returns 1 (pass), 0 (fail) or -1"
-                  + " (inconclusive). Name each of its parameters NAME (a parameter after the"
-                  + " call), old_NAME (a parameter or variable before the call) or result.");
+              "A function in the file that judges each test with 1 (pass), 0 (fail) or -1"
+                  + " (inconclusive).",
+              "Name each of its parameters NAME (a parameter after the call), old_NAME (a parameter"
+                  + " or variable before the call) or result.");
   public static final Option<String> MEASURE =
-      text("measure", "instructions|calls|loop-iterations|conditions", ENUMERATION, LIST, C)
-          .help("Report the path with the highest count of this measure (repeatable).");
+      text("measure", "WHAT", ENUMERATION, LIST, C, NOT_CPP)
+          .help(
+              "Report the path with the most instructions, calls, loop-iterations or conditions"
+                  + " (repeatable).");
   public static final Option<Integer> KEPT_TESTS =
-      number("kept-tests", "N", ENUMERATION, C, new Default("1000"))
+      number("kept-tests", "N", ENUMERATION, C, NOT_CPP, new Default("1000"))
           .help(
-              "The maximum number of tests in the generated program (default: 1000). paths.jsonl"
-                  + " has all tests.");
+              "The maximum number of tests in the suite (default: 1000).",
+              "paths.jsonl has all tests.");
   public static final Option<Boolean> RESUME =
-      toggle("resume", ENUMERATION, COMMAND_LINE, C)
-          .help(
-              "Continue an interrupted enumeration in the same output folder. No path is lost or"
-                  + " repeated.");
+      toggle("resume", ENUMERATION, COMMAND_LINE, C, NOT_CPP)
+          .help("Continue an interrupted enumeration in the same output folder.");
 
   public static final Option<String> COARSENING =
-      text("coarsening", "on|off", TUNING, C, new Default("on"))
-          .help(
-              "Whether --strategy refine undoes a refinement after its target is decided (default:"
-                  + " on; off is for comparisons).");
+      text("coarsening", "on|off", TUNING, C, NOT_CPP, new Default("on"))
+          .help("For refine: undo a refinement after its target is decided (default: on).");
   public static final Option<Integer> TOP_PATHS =
       number("top-paths", "K", TUNING, C)
           .help(
-              "With --strategy cdg or levelling-cdg: the number of candidate paths for each test"
-                  + " (default: 5).");
+              "For cdg and levelling-cdg: the number of candidate paths for each test (default:"
+                  + " 5).");
   public static final Option<Integer> RETRIES =
       number("retries", "N", TUNING, C)
           .help(
-              "With --strategy levelling, cdg or levelling-cdg: stop after N attempts in a row"
-                  + " without new coverage (default: 10).");
+              "For levelling, cdg and levelling-cdg: stop after N attempts in a row without new"
+                  + " coverage (default: 10).");
   public static final Option<String> TREE_SOLVER =
       text("tree-solver", "milp|smt", TUNING, C, new Default("milp"))
           .help(
-              "With --strategy trees: solve the execution trees by integer linear programming"
-                  + " (milp, the default) or with the SMT solvers (smt).");
+              "For trees: solve by integer linear programming (milp, the default) or with SMT"
+                  + " solvers (smt).");
   public static final Option<Integer> TREE_REPEATS =
       number("tree-repeats", "K", TUNING, C)
           .help(
-              "With --strategy trees: how often a path may repeat a branch that depends on the"
-                  + " inputs (default: 8).");
+              "For trees: how often a path may repeat a branch that depends on the inputs (default:"
+                  + " 8).");
   public static final Option<String> LOOP_COUNT =
       text("loop-count", "LINE=N", TUNING, LIST, C)
           .help(
-              "With --strategy trees: the loop whose condition starts on LINE runs N times, and its"
-                  + " iterations do not count as repeats (repeatable).");
+              "For trees: the loop whose condition starts on LINE runs N times, and its iterations"
+                  + " do not count as repeats (repeatable).");
   public static final Option<Path> EXPORT_LP =
       declare("export-lp", "DIR", Values::path, TUNING, PATH, C)
           .help(
-              "With --strategy trees: write each integer program to DIR/FUNCTION, in the LP format"
-                  + " of CPLEX.");
+              "For trees: write each integer program to DIR/FUNCTION, in the LP format of CPLEX.");
   public static final Option<String> WITHOUT =
       text("without", "PART[,PART...]", TUNING, LIST, PROJECT, JAVA, ONLY_JTEXPERT)
           .help(
-              "Parts of --strategy jtexpert to switch off, for comparisons: sequences, seeding,"
-                  + " seeding-rate, diversification, anonymous.");
+              "For jtexpert: switch off sequences, seeding, seeding-rate, diversification or"
+                  + " anonymous.");
   public static final Option<String> ALGORITHM =
       text("algorithm", "NAME", TUNING, C, ONLY_DYNAMOSA)
           .help(
-              "With --strategy evolve: annealing, ea, dcs-et, egaf or avm (default: avm and egaf in"
-                  + " turn).");
+              "For evolve: annealing, ea, dcs-et, egaf or avm (default: avm and egaf alternate).");
   public static final Option<String> DISABLE =
       text("disable", "PART[,PART...]", TUNING, LIST, C)
           .help(
-              "Parts of --strategy evolve to switch off, for comparisons: seeding, extra-steps,"
-                  + " pairwise-selection, crossover, mutation-rate, mutation-value.");
+              "For evolve: switch off seeding, extra-steps, pairwise-selection, crossover,"
+                  + " mutation-rate or mutation-value.");
   public static final Option<String> FITNESS =
       text("fitness", "NAME", TUNING)
-          .help("With --strategy evolve: al, se, sel, dc, dl, dl-lexicographic or rr.");
+          .help("For evolve: al, se, sel, dc, dl, dl-lexicographic or rr.");
   public static final Option<String> HYBRID =
-      text("hybrid", "cpg|ceo|both|none", TUNING)
+      text("hybrid", "PARTS", TUNING)
           .help(
-              "With --strategy evolve: a constraint solver supplies the population (cpg), mutations"
-                  + " (ceo) or both.");
+              "For evolve: a constraint solver supplies the population (cpg), the mutations (ceo),"
+                  + " both or none.");
 
   public static final Option<Boolean> FORCE =
       toggle("force", OTHER, PROJECT, SAME_RESULTS)
           .help("Overwrite result files even if they were edited by hand.");
-  public static final Option<String> SETUP =
-      text("setup", "FUNCTION", OTHER, C)
-          .help(
-              "Let every test call FUNCTION first. File-scope variables then start with their"
-                  + " initial values, and only calls change them.");
   public static final Option<Boolean> ALLOW_UNCONTAINED =
       toggle("allow-uncontained", OTHER, COMMAND_LINE, SAME_RESULTS)
-          .help("Run the code under test even if this system cannot sandbox it fully.");
+          .help("Run the code even if this system cannot sandbox it fully.");
 
   private Options() {}
 
@@ -455,8 +447,12 @@ public final class Options {
 
   private record Draft<T>(
       String name, String label, Function<String, T> parser, List<Trait> traits) {
-    Option<T> help(String text) {
-      Option<T> option = new Option<>(name, label, parser, traits, text);
+    Option<T> help(String summary) {
+      return help(summary, "");
+    }
+
+    Option<T> help(String summary, String details) {
+      Option<T> option = new Option<>(name, label, parser, traits, summary, details);
       DECLARED.add(option);
       return option;
     }

@@ -64,7 +64,15 @@ public record PublishedSystem(
   }
 
   public String languages() {
-    return forC && forJava ? "C, C++ and Java" : forC ? "C and C++" : "Java";
+    if (!forC) {
+      return "Java";
+    }
+    // C++ has neither refinement nor path criteria.
+    if (options.contains(new Setting(STRATEGY, "refine"))
+        || options.contains(new Setting(CRITERION, "paths"))) {
+      return "C";
+    }
+    return forJava ? "C, C++ and Java" : "C and C++";
   }
 
   /** The options as they are typed. */

@@ -11,7 +11,7 @@
  * {@code Settings.convert} adds the responsible line to its errors. {@code RunOptions} has the
  * conversions that all languages share.
  *
- * <p>To add an option, declare it, read it in a conversion, and add its key to {@code
- * docs/configuration.md}.
+ * <p>To add an option, declare it, read it in a conversion, and update the reference by running
+ * {@code ReferencePagesTest} with {@code -Dfarkas.golden=update}.
  */
 package org.farkas.job.options;
