@@ -30,7 +30,7 @@ class LauncherLocationTest {
 
   /** The origin is a new repository with the files as they are, so no Git history is needed. */
   @Test
-  @InTier(value = Tier.ALL, rotates = false)
+  @InTier(Tier.ALL)
   void aFreshCloneBuildsItselfAndTestsProjectsOutsideIt() throws Exception {
     Path origin = folder.resolve("origin.git");
     run(folder, "git", "init", "--quiet", "--bare", origin.toString());

@@ -102,7 +102,9 @@ record ManualPage(String name, String text) {
               .map(file -> CHECKOUT.relativize(file).toString())
               .filter(name -> name.matches("docs/guides/.*\\.md"))
               .sorted();
-      return Stream.concat(Stream.of("README.md", "docs/tutorial.md"), guides).toList();
+      return Stream.concat(
+              Stream.of("README.md", "docs/tutorial.md", "docs/verdicts-and-proofs.md"), guides)
+          .toList();
     }
   }
 

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the blocks of the README, the tutorial and each guide in order, next to a copy of {@code
- * examples}. {@code -Dfarkas.page=WORD} selects the pages whose path contains the word.
+ * Runs the blocks of each page of {@link ManualPage#withCommands} in order, next to a copy of
+ * {@code examples}. {@code -Dfarkas.page=WORD} selects the pages whose path contains the word.
  *
  * <p>In a {@code console} block, a line that starts with {@code $} is a command for {@code sh}, and
  * the lines after it are its standard output. A line {@code ...} stands for any text. Durations and
