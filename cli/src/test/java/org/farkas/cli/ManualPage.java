@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * @param name the path from the top of the checkout
  */
 record ManualPage(String name, String text) {
+  static final String CI_PAGE = "docs/guides/projects-and-ci.md";
+
   private static final Pattern FENCED = Pattern.compile("(?ms)^( *)```(\\S*)\\n(.*?)^ *```$");
   private static final Pattern CODE_SPAN = Pattern.compile("(?s)(`+)(.+?)\\1");
   private static final Pattern LINK = Pattern.compile("(?m)(?:\\]\\(|^\\[[^\\]]+\\]: +)([^)\\s]+)");
@@ -113,6 +115,14 @@ record ManualPage(String name, String text) {
         .matcher(text)
         .results()
         .map(it -> new Block(it.group(2), it.group(3).indent(-it.group(1).length())))
+        .toList();
+  }
+
+  /** The blocks that define a CI job named {@code farkas}. */
+  List<Block> ciJobs() {
+    return blocks().stream()
+        .filter(block -> name.equals(CI_PAGE) && block.language().equals("yaml"))
+        .filter(block -> block.text().lines().anyMatch(line -> line.strip().equals("farkas:")))
         .toList();
   }
 

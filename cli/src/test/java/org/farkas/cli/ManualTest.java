@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,6 +76,28 @@ class ManualTest {
     ManualPage page = ManualPage.read(name);
     assertThat(page.blocks()).flatMap(Block::steps).as(name).isNotEmpty();
     follow(page);
+  }
+
+  @Test
+  void theFarkasCommandsOfEachCiJobWriteTheFilesThatItPublishes() throws Exception {
+    List<Block> jobs = ManualPage.read(ManualPage.CI_PAGE).ciJobs();
+    assertThat(jobs).isNotEmpty();
+    for (Block job : jobs) {
+      for (String command : matches("(?m)(?<=[ /])farkas [a-z].*", job.text())) {
+        Result result = run("cd examples/greenhouse && " + command);
+        assertThat(result.status()).as("%s: %s", command, result).isZero();
+      }
+      for (String file : matches("farkas-out/[\\w./-]+", job.text())) {
+        assertThat(folder.resolve("examples/greenhouse").resolve(file)).exists();
+      }
+    }
+  }
+
+  private static List<String> matches(String regex, String text) {
+    List<String> found =
+        Pattern.compile(regex).matcher(text).results().map(MatchResult::group).toList();
+    assertThat(found).as("%s in%n%s", regex, text).isNotEmpty();
+    return found;
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.farkas.cli.Programs.CHECKOUT;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,9 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @InTier(Tier.FAST)
 class ManualTextTest {
   private static final int MOST_WORDS = 30_000;
-
-  /** CiPageTest checks the CI jobs of this page. */
-  private static final String CI_PAGE = "docs/guides/projects-and-ci.md";
 
   /** Options of compilers and other programs that the manual names alone. */
   private static final Set<String> FOREIGN_OPTIONS =
@@ -109,8 +107,8 @@ class ManualTextTest {
   void everyYamlBlockIsAValidConfigurationOrACiJob() throws IOException {
     for (ManualPage page : manual()) {
       for (Block block : page.blocks()) {
-        if (block.language().matches("ya?ml")) {
-          assertThatCode(() -> readYaml(page, block.text()))
+        if (block.language().matches("ya?ml") && !page.ciJobs().contains(block)) {
+          assertThatCode(() -> readConfiguration(block.text()))
               .as("%s:%n%s", page.name(), block.text())
               .doesNotThrowAnyException();
         }
@@ -118,11 +116,8 @@ class ManualTextTest {
     }
   }
 
-  private void readYaml(ManualPage page, String text) throws IOException {
-    var top = new YAMLMapper().readTree(text);
-    if (page.name().equals(CI_PAGE) && top.findValue("farkas") != null) {
-      return;
-    }
+  private void readConfiguration(String text) throws IOException {
+    JsonNode top = new YAMLMapper().readTree(text);
     Path project = Files.createTempDirectory(folder, "project");
     for (Map.Entry<String, ?> source : top.path("files").properties()) {
       Path file = project.resolve(source.getKey());
