@@ -29,7 +29,7 @@ record SearchTables(int perShape, int seeds) {
           FitnessFunction.DIFFICULTY_COEFFICIENT,
           FitnessFunction.DIFFICULTY_LEVEL);
 
-  /** Coverage against evaluations for each fitness function: simulated annealing. */
+  /** Coverage against evaluations for each fitness function, under simulated annealing. */
   void hardness(StringBuilder text) throws IOException {
     try (NestSearch nests = open(text, SMALL_BOUND)) {
       text.append("`--algorithm annealing --disable extra-steps,seeding`:\n\n");

@@ -36,8 +36,8 @@ public final class Strategies {
   private Strategies(Arguments given) throws IOException {
     root = Arguments.ROOT;
     scratch = Files.createTempDirectory("farkas-strategies");
-    budget = given.text("--budget").orElse("30s");
-    runs = given.number("--runs", 5);
+    budget = given.text("--budget").orElse("8s");
+    runs = given.number("--runs", 3);
     only = given.list("--only");
   }
 
