@@ -73,7 +73,7 @@ final class SparkArguments {
     if (!MASTER.matcher(master).matches() && !SparkDriver.isSubmitted()) {
       throw bad(
           "--spark must be local[N] or spark://HOST:PORT, not '%s'".formatted(master),
-          "use spark-submit for Kubernetes and YARN; see docs/campaigns.md");
+          "use spark-submit for Kubernetes and YARN; see docs/guides/projects-and-ci.md");
     }
     return master;
   }

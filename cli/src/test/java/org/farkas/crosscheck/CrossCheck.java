@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Compares what Farkas says that its suites cover with what gcov and clang's MC/DC say of the
  * emitted tests on the untouched source. Run through {@code benchmarks/crosscheck}; {@code
- * docs/crosscheck.md} explains the table and the known kinds of difference.
+ * docs/internals/criteria.md} explains the table and the known kinds of difference.
  */
 public final class CrossCheck {
   private final Path root;

@@ -54,7 +54,7 @@ final class CrossCheckTable {
       }
     }
     return text.append(
-            "%d suites, %d differences explained in docs/crosscheck.md%s, %d not explained%n"
+            "%d suites, %d differences explained in docs/internals/criteria.md%s, %d not explained%n"
                 .formatted(
                     checks.size(),
                     explanations,

@@ -1,6 +1,6 @@
 package org.farkas.crosscheck;
 
-/** The kinds of difference that {@code docs/crosscheck.md} explains. */
+/** The kinds of difference that {@code docs/internals/criteria.md} explains. */
 enum Known {
   /** The evaluation was cut short: a tool that counts jumps has counted its beginning. */
   CUT_SHORT("cut short"),

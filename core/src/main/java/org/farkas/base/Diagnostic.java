@@ -6,7 +6,7 @@ import java.util.Objects;
  * One message for a person: what, where, what to do.
  *
  * @param category who can mend it
- * @param code stable kebab-case name, documented in {@code docs/errors.md}
+ * @param code stable kebab-case name, documented in {@code docs/reference/errors.md}
  * @param where the place in the user's source, or {@link SourceSpan#UNKNOWN}
  * @param message what is wrong, one sentence
  * @param advice what to do about it; empty when the message says it all

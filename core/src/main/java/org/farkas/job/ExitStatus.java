@@ -2,7 +2,7 @@ package org.farkas.job;
 
 import org.farkas.base.Category;
 
-/** How a command ends; the codes are documented in {@code docs/exit-codes.md}. Worst last. */
+/** How a command ends; the codes are documented in {@code docs/reference/errors.md}. Worst last. */
 public enum ExitStatus {
   /** Every target is decided. */
   DECIDED(0),

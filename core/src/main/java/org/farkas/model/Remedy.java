@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Remedy(Kind kind, String input, String function) {
-  /** Results store these names; {@code docs/formats/result.md} explains them. */
+  /** Results store these names; {@code docs/formats/result.schema.json} explains them. */
   public enum Kind {
     GENERAL,
     LENGTH,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record RunFault(Kind kind, String text, SourceSpan where) {
-  /** Results store these names; {@code docs/formats/result.md} explains them. */
+  /** Results store these names; {@code docs/formats/result.schema.json} explains them. */
   public enum Kind {
     FAULT,
     NULL_FROM_STUB,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The results of {@code farkas run} on one board or on this machine; see {@code
- * docs/formats/run.md}. Paths are relative to the output folder.
+ * docs/internals/formats/run.md}. Paths are relative to the output folder.
  *
  * @param version of Farkas
  * @param board its name, or {@link #HOST}

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The coverage and the paths of a {@link BoardRun}, measured with an instrumented build; see {@code
- * docs/formats/board-coverage.md}. Paths of suites are relative to the output folder.
+ * docs/internals/formats/board-coverage.md}. Paths of suites are relative to the output folder.
  *
  * @param run the {@linkplain #hashOf hash} of the run that decided which tests pass
  */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * {@code outline.json}: what reports need to know of the source besides the targets. See {@code
- * docs/formats/outline.md}.
+ * docs/internals/formats/outline.md}.
  *
  * @param root the folder from which the result's relative paths start, as seen from the result
  * @param sources by file, its SHA-256

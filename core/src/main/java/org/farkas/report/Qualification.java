@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The outcome of {@code farkas doctor --qualify} for one board; see {@code docs/evidence.md}.
+ * The outcome of {@code farkas doctor --qualify} for one board; see {@code
+ * docs/guides/firmware-and-boards.md}.
  *
  * @param version of Farkas
  * @param build tells builds of one version apart; empty if Farkas ran from class files

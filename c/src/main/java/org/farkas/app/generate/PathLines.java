@@ -22,7 +22,7 @@ import org.farkas.strategy.allpaths.InfeasiblePrefix;
 import org.farkas.strategy.allpaths.Measure;
 import org.farkas.testcase.InputVector;
 
-/** Single lines of {@code paths.jsonl}; see {@code docs/formats/result.md}. */
+/** Single lines of {@code paths.jsonl}; see {@code docs/reference/formats.md}. */
 public final class PathLines {
   private static final JsonMapper MAPPER = new JsonMapper();
 

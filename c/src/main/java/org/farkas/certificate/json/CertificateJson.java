@@ -23,7 +23,8 @@ import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
 
 /**
- * Writes certificates; see {@code docs/formats/certificate.md}. {@link CertificateReader} reads.
+ * Writes certificates; see {@code docs/internals/formats/certificate.md}. {@link CertificateReader}
+ * reads.
  */
 public final class CertificateJson {
   static final int FORMAT = 3;

@@ -9,7 +9,9 @@ import java.util.List;
 import org.farkas.base.json.JsonMembers;
 import org.farkas.certificate.Certificate;
 
-/** The part of a certificate that lists ranges; see {@code docs/formats/certificate.md}. */
+/**
+ * The part of a certificate that lists ranges; see {@code docs/internals/formats/certificate.md}.
+ */
 final class IntervalsJson {
   private IntervalsJson() {}
 

@@ -15,7 +15,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.certificate.StateVariable;
 import org.farkas.ir.CodePoint;
 
-/** Invariants in certificates; see {@code docs/formats/certificate.md}. */
+/** Invariants in certificates; see {@code docs/internals/formats/certificate.md}. */
 final class InvariantJson {
   private static final Pattern POINT = Pattern.compile("(.+):(\\d{1,9}):(\\d{1,9})");
 

@@ -1,2 +1,4 @@
-/** Writes and reads certificates; the format is in {@code docs/formats/certificate.md}. */
+/**
+ * Writes and reads certificates; the format is in {@code docs/internals/formats/certificate.md}.
+ */
 package org.farkas.certificate.json;

@@ -21,8 +21,8 @@ import org.farkas.base.FullDisk;
 import org.farkas.base.json.JsonMembers.Damaged;
 
 /**
- * Keeps suites as JSON, see {@code docs/formats/inputs.md}. What is read equals what was written,
- * except that struct and union types are new objects.
+ * Keeps suites as JSON, see {@code docs/internals/formats/inputs.md}. What is read equals what was
+ * written, except that struct and union types are new objects.
  */
 public final class SuiteStore {
   /** Version of the format. */

@@ -1,2 +1,4 @@
-/** Writes and reads {@code inputs.json}; the format is in {@code docs/formats/inputs.md}. */
+/**
+ * Writes and reads {@code inputs.json}; the format is in {@code docs/internals/formats/inputs.md}.
+ */
 package org.farkas.replay.store;

@@ -25,7 +25,10 @@ import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.jspecify.annotations.NullMarked;
 
-/** A project run whose modules are tasks of Apache Spark; see {@code docs/campaigns.md}. */
+/**
+ * A project run whose modules are tasks of Apache Spark; see {@code
+ * docs/guides/projects-and-ci.md}.
+ */
 @NullMarked
 public final class Campaign implements Cluster {
   private final SparkOptions spark;

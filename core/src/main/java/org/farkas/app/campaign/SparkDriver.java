@@ -54,7 +54,7 @@ public final class SparkDriver implements AutoCloseable {
       throw DiagnosticException.resources(
           "spark-missing",
           "--spark needs the Spark module, but there is no " + jar(),
-          "unpack farkas-spark-%s.tar.gz where you unpacked Farkas; see docs/campaigns.md"
+          "unpack farkas-spark-%s.tar.gz where you unpacked Farkas; see docs/guides/projects-and-ci.md"
               .formatted(Version.text()));
     }
   }

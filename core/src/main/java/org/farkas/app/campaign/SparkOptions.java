@@ -23,7 +23,7 @@ public record SparkOptions(String master, Map<String, String> settings) {
       "Spark's authentication is off, so anyone who can connect to this machine can fetch the"
           + " sources; turn it on in the cluster and set "
           + SECRET
-          + " (see docs/campaigns.md)";
+          + " (see docs/guides/projects-and-ci.md)";
 
   private static final String STANDALONE = "spark://";
   private static final int CONNECT_MILLIS = 10_000;

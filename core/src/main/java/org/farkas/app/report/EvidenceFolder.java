@@ -14,7 +14,7 @@ import org.farkas.report.coverage.Evidence;
 import org.farkas.report.html.EvidencePages;
 import org.jspecify.annotations.NullMarked;
 
-/** Writes {@code OUT/report/evidence}; see {@code docs/evidence.md}. */
+/** Writes {@code OUT/report/evidence}; see {@code docs/guides/firmware-and-boards.md}. */
 @NullMarked
 final class EvidenceFolder {
   static final String NAME = "evidence";

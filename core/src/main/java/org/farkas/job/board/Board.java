@@ -6,7 +6,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * A target that runs suites: a command that builds an image, and one that runs it and prints its
- * output. Both are shell commands with placeholders; see {@code docs/boards.md}.
+ * output. Both are shell commands with placeholders; see {@code
+ * docs/guides/firmware-and-boards.md}.
  *
  * @param folder where the commands run
  * @param compiler the program whose version is recorded; empty if it is not known

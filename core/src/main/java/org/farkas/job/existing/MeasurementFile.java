@@ -16,7 +16,7 @@ import org.farkas.report.ExistingTestRun;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A {@link Measurement} as it is stored; see {@code docs/formats/measurement.md}.
+ * A {@link Measurement} as it is stored; see {@code docs/internals/formats/measurement.md}.
  *
  * @param marks what was marked besides decisions
  * @param passed the names of the passing tests

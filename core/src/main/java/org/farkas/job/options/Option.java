@@ -158,7 +158,7 @@ public record Option<T>(
   public DiagnosticException wrongLanguage() {
     Refusal usual =
         isFor(Language.C)
-            ? new Refusal("is for C, not for Java", "see docs/java.md")
+            ? new Refusal("is for C, not for Java", "see docs/guides/java.md")
             : new Refusal("is for Java, not for C", "remove the option");
     Refusal refusal = trait(Refusal.class).orElse(usual);
     return Values.bad(flag() + " " + refusal.message(), refusal.advice());

@@ -1,2 +1,5 @@
-/** Reports for CI servers: lcov, Cobertura, SARIF and JUnit XML. See {@code docs/ci.md}. */
+/**
+ * Reports for CI servers: lcov, Cobertura, SARIF and JUnit XML. See {@code
+ * docs/guides/projects-and-ci.md}.
+ */
 package org.farkas.report.ci;

@@ -14,7 +14,7 @@ import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes {@code project.json}; see {@code docs/formats/project.md}. */
+/** Writes {@code project.json}; see {@code docs/formats/project.schema.json}. */
 @NullMarked
 public final class ProjectJson {
   public static final String FILE_NAME = "project.json";

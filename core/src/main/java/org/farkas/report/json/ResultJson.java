@@ -21,7 +21,7 @@ import org.farkas.report.Report;
 import org.farkas.report.Totals;
 import org.farkas.schedule.RefinementCounts;
 
-/** Writes a report as {@code result.json}; see {@code docs/formats/result.md}. */
+/** Writes a report as {@code result.json}; see {@code docs/formats/result.schema.json}. */
 public final class ResultJson {
   public static final String FILE_NAME = "result.json";
 

@@ -1,2 +1,4 @@
-/** Writes and reads {@code result.json}; the format is in {@code docs/formats/result.md}. */
+/**
+ * Writes and reads {@code result.json}; the format is in {@code docs/formats/result.schema.json}.
+ */
 package org.farkas.report.json;

@@ -21,7 +21,7 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * The dead branches of one method, as {@code docs/formats/certificate.md} describes them.
+ * The dead branches of one method, as {@code docs/internals/formats/certificate.md} describes them.
  *
  * @param function the unit
  * @param assumptions their stored texts

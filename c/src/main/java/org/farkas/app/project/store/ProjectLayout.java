@@ -12,7 +12,7 @@ import org.farkas.job.output.ResultFolders;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Where the files of a project run lie; see {@code docs/projects.md}.
+ * Where the files of a project run lie; see {@code docs/reference/formats.md}.
  *
  * @param root of the project, absolute and without links
  */
