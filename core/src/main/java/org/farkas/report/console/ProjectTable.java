@@ -2,59 +2,53 @@ package org.farkas.report.console;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.report.ModuleReport;
+import org.farkas.report.FileTotals;
 import org.farkas.report.ProjectReport;
-import org.farkas.report.Totals;
 import org.jspecify.annotations.NullMarked;
 
-/** The table of a project's summary: a line per file, and the total. */
+/** The table of a project's summary: a line per source file or header, and the total. */
 @NullMarked
 final class ProjectTable {
   private static final String NOT_TESTED = "not tested";
 
-  private record Row(String name, long functions, Totals totals, long tests) {}
-
-  private record Column(String title, int width, ToLongFunction<Row> value) {}
+  private record Column(String title, int width, ToLongFunction<FileTotals> value) {}
 
   private ProjectTable() {}
 
   static List<String> lines(ProjectReport report, boolean java, boolean proofs, Style style) {
+    List<FileTotals> files = FileTotals.ofTestedFiles(report);
+    Set<String> listed = files.stream().map(FileTotals::file).collect(Collectors.toSet());
+    FileTotals others =
+        FileTotals.sum(
+            NOT_TESTED,
+            FileTotals.ofUntestedCode(report).stream()
+                .filter(each -> !listed.contains(each.file()))
+                .toList());
     int width =
-        Stream.concat(
-                report.modules().stream().map(ModuleReport::file),
-                report.failures().stream().map(ProjectReport.Failure::file))
+        Stream.concat(listed.stream(), report.failures().stream().map(ProjectReport.Failure::file))
             .mapToInt(String::length)
             .reduce((report.untested().isEmpty() ? "total" : NOT_TESTED).length(), Math::max);
     String name = "%-" + width + "s";
     List<Column> columns = columns(report, java, proofs);
-    Function<Row, String> text =
-        row -> name.formatted(row.name()) + cells(columns, each -> each.value().applyAsLong(row));
-    List<Row> modules =
-        report.modules().stream()
-            .map(each -> new Row(each.file(), each.functions().size(), each.totals(), each.tests()))
-            .toList();
+    Function<FileTotals, String> text =
+        row -> name.formatted(row.file()) + cells(columns, each -> each.value().applyAsLong(row));
     List<String> lines = new ArrayList<>();
     lines.add(style.bold(name.formatted("file") + cells(columns, Column::title)));
-    modules.stream().map(text).forEach(lines::add);
+    files.stream().map(text).forEach(lines::add);
     for (ProjectReport.Failure each : report.failures()) {
       lines.add(name.formatted(each.file()) + " " + style.bad("failed: " + each.code()));
     }
-    long outside =
-        report.untested().stream().filter(each -> !each.estimated() && each.targets() > 0).count();
-    if (report.outsideModules().all() > 0) {
-      lines.add(text.apply(new Row(NOT_TESTED, outside, report.outsideModules(), 0)));
+    if (others.totals().all() > 0) {
+      lines.add(text.apply(others));
     }
     lines.add(
         text.apply(
-            new Row(
-                "total",
-                modules.stream().mapToLong(Row::functions).sum() + outside,
-                report.totals(),
-                modules.stream().mapToLong(Row::tests).sum())));
+            FileTotals.sum("total", Stream.concat(files.stream(), Stream.of(others)).toList())));
     return lines;
   }
 
@@ -68,7 +62,7 @@ final class ProjectTable {
     boolean measured = report.existing().isPresent();
     boolean generated = !report.onlyMeasured();
     List<Column> columns = new ArrayList<>();
-    columns.add(new Column(java ? "methods" : "functions", 9, Row::functions));
+    columns.add(new Column(java ? "methods" : "functions", 9, FileTotals::functions));
     columns.add(new Column("targets", 7, row -> row.totals().all()));
     if (measured) {
       columns.add(new Column("existing", 8, row -> row.totals().byExistingTests()));
@@ -85,7 +79,8 @@ final class ProjectTable {
     }
     columns.add(new Column("open", 5, row -> row.totals().open()));
     if (generated) {
-      columns.add(new Column(measured ? "new tests" : "tests", measured ? 9 : 6, Row::tests));
+      columns.add(
+          new Column(measured ? "new tests" : "tests", measured ? 9 : 6, FileTotals::tests));
     }
     return columns;
   }
