@@ -64,6 +64,18 @@ class FileCountsTest extends ProjectFixture {
         .containsEntry("Total", console().get("total"));
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void aHeaderOnlyLibraryHasNoRowForItsGeneratedSource() throws IOException {
+    file("util.h", "static inline int clamp(int x) { if (x > 9) return 9; return x; }\n");
+
+    run("--strengthen=off");
+
+    assertThat(console()).containsOnly(entry("util.h", 3), entry("total", 3));
+    assertThat(said()).containsPattern("(?m)^util.h .* 2$");
+    assertThat(html()).containsOnly(entry("util.h", 3), entry("Total", 3));
+  }
+
   private Map<String, Integer> console() {
     return targets("(?m)^(\\S+|not tested) +\\d+ +(\\d+)( +\\d+)+$", said());
   }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * The counts of one source file of a project run. As in the HTML report and the formats for CI, a
  * function counts in the file that defines it, whichever module tests it.
  *
- * @param tests those of the file's own suites; a header has none
+ * @param tests those of the file's own suites; most headers have none
  */
 @NullMarked
 public record FileTotals(String file, long functions, Totals totals, long tests) {
@@ -20,7 +20,7 @@ public record FileTotals(String file, long functions, Totals totals, long tests)
     Map<String, FileTotals> files = new LinkedHashMap<>();
     for (ModuleReport module : report.modules()) {
       List<FileTotals> parts = new ArrayList<>();
-      parts.add(new FileTotals(module.file(), 0, Totals.sum(Stream.of()), module.tests()));
+      parts.add(new FileTotals(fileOfSuite(module), 0, Totals.sum(Stream.of()), module.tests()));
       module
           .functions()
           .forEach(each -> parts.add(new FileTotals(each.file(), 1, each.targets(), 0)));
@@ -29,6 +29,12 @@ public record FileTotals(String file, long functions, Totals totals, long tests)
     ofUntestedCode(report)
         .forEach(each -> files.computeIfPresent(each.file(), (_, file) -> file.plus(each)));
     return List.copyOf(files.values());
+  }
+
+  /** A module that only includes a header stands for that header. */
+  private static String fileOfSuite(ModuleReport module) {
+    List<String> files = module.functions().stream().map(ModuleReport.FunctionEntry::file).toList();
+    return files.isEmpty() || files.contains(module.file()) ? module.file() : files.getFirst();
   }
 
   /** What untested code adds to the targets of the modules: one entry for each function or file. */

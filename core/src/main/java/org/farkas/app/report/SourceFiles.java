@@ -52,11 +52,19 @@ final class SourceFiles {
     }
     this.root =
         units.stream()
-            .map(unit -> find(unit, unit.file()))
+            .flatMap(unit -> testedFiles(unit, out))
             .filter(Files::isRegularFile)
             .map(SourceFiles::projectRoot)
             .reduce(SourceFiles::commonFolder)
             .orElse(ProjectFiles.real(sourceRoot.orElse(out.resolve(".."))));
+  }
+
+  /** The source that Farkas generates for a header says nothing about the project's root. */
+  private Stream<Path> testedFiles(StoredUnit unit, Path out) {
+    Path file = find(unit, unit.file());
+    return file.startsWith(ProjectFiles.real(out).resolve("generated/headers"))
+        ? unit.bodies().stream().map(body -> find(unit, body.file()))
+        : Stream.of(file);
   }
 
   /** The folder from which the report names files: usually the root of the repository. */
