@@ -30,6 +30,7 @@ final class TerminalConsole implements UserInterface {
   private final Set<String> noted = new HashSet<>();
   private final Set<Optional<StackTraceElement>> bugs = new HashSet<>();
   private boolean anySummary;
+  private Optional<String> exitCause = Optional.empty();
 
   TerminalConsole(PrintWriter out, PrintWriter err, Style style, List<String> arguments) {
     this.out = out;
@@ -109,6 +110,16 @@ final class TerminalConsole implements UserInterface {
     display.clear();
     err.println("farkas: note: " + text);
     err.flush();
+  }
+
+  @Override
+  public synchronized void exitCause(String text) {
+    exitCause = Optional.of(text);
+  }
+
+  @Override
+  public synchronized void ended(ExitStatus status) {
+    exitCause.filter(_ -> status == ExitStatus.OPEN).ifPresent(this::note);
   }
 
   synchronized void print(String text) {

@@ -46,6 +46,7 @@ class JavaProjectTest extends JavaFixture {
     java("m.Sign", SIGN.replace("-1", "-7"));
     assertThat(generateFor(root, "--require", "branch=100")).isEqualTo(1);
     assertThat(out.toString()).contains("Changed behaviour", "expected: <-1> but was: <-7>");
+    assertThat(errors.toString()).contains("exit code 1, because", "changed behaviour", "--accept");
     assertThat(tests("m.Sign", "Test")).isEqualTo(suite);
 
     assertThat(farkas("replay", results().toString())).isEqualTo(1);

@@ -55,6 +55,27 @@ class JavaRanksTest extends JavaFixture {
   }
 
   @Test
+  void anObjectThatIsPassedToItselfIsAnInvalidInput() throws IOException {
+    String source =
+        """
+        public class Chain {
+          private Chain next;
+          public void append(Chain other) { next = other; }
+          public int length() { return next == null ? 1 : 1 + next.length(); }
+          public static int endless() { return endless() + 1; }
+        }
+        """;
+
+    generateFor(java("Chain", source).getParent(), "--budget", "2s", "--all-findings");
+
+    assertThat(said())
+        .as(tests("Chain", "FindingsTest"))
+        .contains(
+            "Faults found\n  Chain.java:5: StackOverflowError\n      Shown by findings.endless",
+            "Chain.java:4: StackOverflowError (needs an input that may be invalid)");
+  }
+
+  @Test
   void aSingleClassCountsTheLowerRanksToo() throws IOException {
     generateFor(java("Basket", SOURCE), "--class", "Basket", "--budget", "2s");
 

@@ -194,6 +194,7 @@ class MeasureTest extends OwnTestsFixture {
 
     assertThat(project().at("/existingTests/failed").findValuesAsText("name"))
         .containsExactly("down");
+    assertThat(errors.toString()).contains("exit code 1, because 1 existing test failed.");
     assertThat(gaps()).containsExactly("x < 0 true");
     assertThat(testsOf("sign", "x > 0", "true")).containsExactly("existing: <b>up");
     assertThat(testsOf("sign", "x > 0", "false")).containsExactly("existing: wrong_on_purpose");
@@ -211,6 +212,8 @@ class MeasureTest extends OwnTestsFixture {
     String second = signTests("./test_sign -5 -1");
     assertThat(run("measure", "--run", second, "--merge", first, "--require", "mcdc=100")).isOne();
     assertThat(gaps()).containsExactly("x > 0 false");
+    assertThat(errors.toString())
+        .endsWith("--require mcdc=100 is not met (reached 80.00 %). The results were written.\n");
 
     write("sign.c", SIGN + "\n");
     assertThat(run("measure", "--run", "none", "--merge", first)).as(said()).isZero();
@@ -252,7 +255,7 @@ class MeasureTest extends OwnTestsFixture {
     assertThat(run("measure", "--run", "true")).isEqualTo(2);
     assertThat(said()).contains("[nothing-measured]");
     assertThat(run("measure", "--run", "cc -c sign.c")).isEqualTo(2);
-    assertThat(said()).contains("[no-existing-tests]");
+    assertThat(said()).contains("[no-existing-tests]", "root of a copy", "--run 'cc -o ");
     assertThat(run("measure", "--run", "sleep 600", "--run-timeout", "1ms")).isEqualTo(5);
     assertThat(said()).contains("[test-command-timeout]", "tests.log");
     assertThat(run("measure", "--criterion", "all-uses")).isEqualTo(2);

@@ -163,6 +163,7 @@ class PathsCommandTest extends CommandLineFixture {
             "0 infeasible prefixes, 1 prefix cut at the iteration limit",
             "there are no other paths within the iteration limit");
     assertThat(generate(text, "--function=unit", "--criterion=paths", "--budget=2s")).isEqualTo(1);
+    assertThat(errors.toString()).contains("the search for paths is incomplete");
     assertThat(out.toString())
         .contains("there may be other paths:")
         .containsPattern("time ran out with (1 branch|\\d+ branches) left to try");

@@ -45,4 +45,10 @@ public interface UserInterface {
 
   /** Something to know that stops nothing. */
   void note(String text);
+
+  /** Says why a run is {@link ExitStatus#OPEN}. It is shown if the command ends that way. */
+  default void exitCause(String text) {}
+
+  /** The command has written everything, including its reports. */
+  default void ended(ExitStatus status) {}
 }

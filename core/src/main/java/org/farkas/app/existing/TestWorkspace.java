@@ -15,6 +15,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.Shell;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectOptions;
@@ -105,15 +106,24 @@ public final class TestWorkspace implements AutoCloseable {
     }
   }
 
-  /** The error for a command that has ended without running a test. */
-  public DiagnosticException failure(String command, int exitCode) {
+  /**
+   * The error for a command that has ended without running a test.
+   *
+   * @param example a whole command for the project's build system
+   */
+  public DiagnosticException noResults(String command, int exitCode, String example) {
+    return exitCode != 0
+        ? failure(command, exitCode)
+        : error(
+            "no-existing-tests",
+            "'%s' ran no tests".formatted(Printable.line(command)),
+            "give a command that configures, builds and runs the tests; it starts at the root of a"
+                + " copy of the project. Add what switches your tests on to: --run "
+                + Shell.word(example));
+  }
+
+  private DiagnosticException failure(String command, int exitCode) {
     String shown = Printable.line(command);
-    if (exitCode == 0) {
-      return error(
-          "no-existing-tests",
-          "'%s' ran no tests".formatted(shown),
-          "give a command that builds and runs them with --run");
-    }
     return exitCode == NOT_FOUND || exitCode == NOT_EXECUTABLE
         ? error(
             "test-command-missing",

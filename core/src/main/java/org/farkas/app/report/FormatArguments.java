@@ -64,7 +64,18 @@ public final class FormatArguments {
       UserInterface console,
       Consumer<String> out) {
     Set<ReportFormat> formats = settings.convert(FormatArguments::formats);
-    ExitStatus status = generate.get();
+    ExitStatus status = report(generate.get(), formats, settings, languages, console, out);
+    console.ended(status);
+    return status;
+  }
+
+  private static ExitStatus report(
+      ExitStatus status,
+      Set<ReportFormat> formats,
+      Settings settings,
+      ResultLanguage.Choice languages,
+      UserInterface console,
+      Consumer<String> out) {
     // What a campaign lacks is on other machines.
     if (none(settings) || (status == ExitStatus.RESOURCES && !settings.has(Options.SPARK))) {
       return status;

@@ -98,8 +98,14 @@ public final class ProjectJob {
             options.requirements(),
             whole.cancelled(),
             project.measurement().map(each -> each.run(options.onlyMeasures())));
+    // A source is open by itself only if its paths are incomplete.
+    ExitCauses causes =
+        new ExitCauses(report, done.stream().anyMatch(each -> each.status() == ExitStatus.OPEN));
+    if (causes.status() == ExitStatus.OPEN) {
+      user.exitCause(causes.message());
+    }
     ExitStatus status =
-        done.stream().map(Project.Done::status).reduce(verdict(report), ExitStatus::and);
+        done.stream().map(Project.Done::status).reduce(causes.status(), ExitStatus::and);
     try {
       if (isComplete()) {
         OutputFolder out = new OutputFolder(options.out(), "", true);
@@ -270,21 +276,5 @@ public final class ProjectJob {
       }
     }
     return all;
-  }
-
-  /** Requirements take the place of the rule that no target may stay open. */
-  private static ExitStatus verdict(ProjectReport report) {
-    boolean enough =
-        report.requirements().isEmpty()
-            ? report.onlyMeasured()
-                || (report.missing().isEmpty()
-                    && report
-                        .gaps()
-                        .allMatch(
-                            gap ->
-                                gap.kind() != ModuleReport.GapKind.OPEN || report.isJustified(gap)))
-            : report.requirements().stream().allMatch(report::meets);
-    boolean passing = report.existing().stream().allMatch(each -> each.failed().isEmpty());
-    return enough && passing && report.changes().isEmpty() ? ExitStatus.DECIDED : ExitStatus.OPEN;
   }
 }

@@ -215,16 +215,13 @@ public final class ProjectSummary {
             each -> Objects.requireNonNull(report.excused().get(each)).reason()));
     gaps(report.onlyMeasured() ? "Not covered" : "Open", ModuleReport.GapKind.OPEN);
     gaps("Covered, but not in the suite", ModuleReport.GapKind.NOT_IN_SUITE);
-    Map<Boolean, List<String>> findings =
+    Map<Boolean, List<ModuleReport.RankedFinding>> findings =
         report.findings().stream()
-            .collect(
-                Collectors.partitioningBy(
-                    each -> each.rank() == ModuleReport.Rank.FAULT,
-                    Collectors.mapping(ProjectSummary::finding, Collectors.toList())));
-    list(style.bad("Faults found"), findings.getOrDefault(true, List.of()));
-    List<String> unlikely = findings.getOrDefault(false, List.of());
+            .collect(Collectors.partitioningBy(each -> each.rank() == ModuleReport.Rank.FAULT));
+    list(style.bad("Faults found"), findings.getOrDefault(true, List.of()), this::finding);
+    List<ModuleReport.RankedFinding> unlikely = findings.getOrDefault(false, List.of());
     if (allFindings) {
-      list("Less likely faults", unlikely);
+      list("Less likely faults", unlikely, this::finding);
     } else if (!unlikely.isEmpty()) {
       line("");
       line(Summary.unlikelyFaults(unlikely.size(), "project.json") + ", or pass --all-findings");
@@ -270,12 +267,15 @@ public final class ProjectSummary {
         + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
   }
 
-  private static String finding(ModuleReport.RankedFinding finding) {
+  private String finding(ModuleReport.RankedFinding finding) {
     String message =
         finding.message().startsWith(finding.kind())
             ? finding.message()
             : finding.kind() + (finding.message().isEmpty() ? "" : ": " + finding.message());
-    return finding.where() + ": " + finding.rank().marked(message);
+    String fault = item(finding.where() + ": " + finding.rank().marked(message));
+    return java && !finding.test().isEmpty()
+        ? fault + style.wrap("Shown by " + finding.test() + ".", "      ", "      ")
+        : fault;
   }
 
   /** One line for each function and reason. Refused functions have a list of their own. */
@@ -312,13 +312,21 @@ public final class ProjectSummary {
         + (report.onlyMeasured() ? "" : ": " + first.detail());
   }
 
+  private String item(String text) {
+    return style.wrap(text, "  ", "      ");
+  }
+
   private void list(String title, List<String> lines) {
+    list(title, lines, this::item);
+  }
+
+  private <T> void list(String title, List<T> lines, Function<T, String> item) {
     if (lines.isEmpty()) {
       return;
     }
     line("");
     line(style.bold(title));
-    lines.stream().limit(MAX_LISTED).forEach(each -> out.append(style.wrap(each, "  ", "      ")));
+    lines.stream().limit(MAX_LISTED).map(item).forEach(out::append);
     if (lines.size() > MAX_LISTED) {
       line("  ... and %d more in project.json".formatted(lines.size() - MAX_LISTED));
     }

@@ -148,8 +148,8 @@ final class ClassSubject implements Subject, JobOptions {
       List<String> notes = new ArrayList<>(builder.notes());
       if (!options.install() && Files.exists(code.ownTests(file()))) {
         user.note(
-            "the project has tests with the names of generated ones; --install gives these other"
-                + " names");
+            "some of your own test classes are named <Class>Test, like the generated ones;"
+                + " --install names those <Class>FarkasTest, so that they do not clash");
       }
       if (suite.tests().isEmpty()) {
         notes.add("there are no tests: " + search.fitness().obstacles().explainNoTests());

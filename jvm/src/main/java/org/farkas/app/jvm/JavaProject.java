@@ -64,7 +64,7 @@ final class JavaProject implements Project {
             / project.cores();
     if (project.totalMillis().orElse(least) < least && !project.onlyMeasures()) {
       user.note(
-          "--total-budget will be exceeded: compiling and trying the suites alone takes about %d s"
+          "--total-budget may be exceeded: compiling and trying the suites alone may take %d s"
               .formatted(least / 1000));
     }
     return new ProjectJob(this, project, user, whole).run();

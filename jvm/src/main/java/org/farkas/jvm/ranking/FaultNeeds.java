@@ -2,8 +2,10 @@ package org.farkas.jvm.ranking;
 
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
+import java.util.ConcurrentModificationException;
 import java.util.IllegalFormatException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -91,6 +93,10 @@ public final class FaultNeeds {
   private boolean isMistakeOfCode(Messages.Thrown thrown, Candidate test) {
     Step last = test.sequence().steps().getLast();
     Class<?> type = catalog.unit().classPath().find(thrown.type()).orElse(Throwable.class);
+    if ((type == StackOverflowError.class || type == ConcurrentModificationException.class)
+        && steps(test).anyMatch(FaultNeeds::passesObjectToItself)) {
+      return false; // it contains itself, or is changed while it is read
+    }
     if (last.operation().declaredExceptions().stream()
         .anyMatch(each -> REJECTION.matcher(each.getSimpleName()).matches())) {
       return true; // it promises another exception for an invalid input
@@ -112,6 +118,13 @@ public final class FaultNeeds {
           true;
       default -> false;
     };
+  }
+
+  /** A comparison of an object with itself is always valid. */
+  private static boolean passesObjectToItself(Step step) {
+    return step.operation().needsObject()
+        && !Set.of("equals", "compareTo").contains(step.operation().name())
+        && step.arguments().lastIndexOf(step.arguments().getFirst()) > 0;
   }
 
   /** Whether the code computes an index that is just past the end of something not empty. */

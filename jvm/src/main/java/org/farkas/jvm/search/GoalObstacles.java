@@ -149,7 +149,7 @@ public final class GoalObstacles {
     }
     if (taken.get(number)) {
       return new OpenReason.OtherBound(
-          "it is taken, but an exception follows before JaCoCo's next probe"
+          "it is taken, but coverage tools do not count it, because an exception follows"
               + (next == null ? "" : ": " + barriers.describe(next)));
     }
     return blockedEntry(entries, number)

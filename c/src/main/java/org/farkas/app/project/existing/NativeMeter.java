@@ -89,6 +89,8 @@ public final class NativeMeter implements ExistingTests.Meter {
     SupportCode support = new SupportCode(scratch.resolve("support"), records, recording);
     InstrumentedBuild build =
         new InstrumentedBuild(into.root(), workspace, support, inScope, marks);
+    // Before the build, which may write a Makefile.
+    String example = TestCommands.example(workspace.copy());
     outdateObjects(workspace.copy());
     int exitCode;
     try (CompilerWrapper wrapper =
@@ -110,7 +112,7 @@ public final class NativeMeter implements ExistingTests.Meter {
     if (results.passed.isEmpty()
         && results.failed.isEmpty()
         && (exitCode != 0 || build.skipped.isEmpty())) {
-      throw workspace.failure(commands.test(), exitCode);
+      throw workspace.noResults(commands.test(), exitCode, example);
     }
     results.failed.forEach(into::fail);
     if (exitCode != 0 && results.failed.isEmpty()) {

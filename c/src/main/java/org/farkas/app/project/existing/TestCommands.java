@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,12 +24,27 @@ import org.jspecify.annotations.NullMarked;
 record TestCommands(List<String> build, String test) {
   private static final String FOLDER = "farkas-build";
 
-  /** An option of CMake that switches tests on. */
+  /** The name of a variable of CMake that switches tests on. */
+  private static final String TEST_SWITCH =
+      "((?!\\w*(?:WITHOUT|DISABLE|SKIP|NO_|FUZZ|PERF|SYSTEM|EXTERNAL|INSTALL))"
+          + "(?:\\w+_)?(?:BUILD_?|ENABLE_?)?(?:UNIT_?)?TEST(?:S|ING)?)";
+
   private static final Pattern TEST_OPTION =
+      Pattern.compile("(?im)^\\s*(?:cmake_dependent_)?option\\s*\\(\\s*" + TEST_SWITCH + "\\s");
+
+  /** {@code TEST} alone is an operator of conditions. */
+  private static final Pattern TEST_VARIABLE =
+      Pattern.compile("(?i)\\b(?!TEST\\b)" + TEST_SWITCH + "\\b");
+
+  private static final Pattern CONDITION =
+      Pattern.compile("(?im)^\\s*(?:if|elseif|else|endif)\\s*\\([^)]*");
+
+  private static final Pattern STRING_OR_COMMENT = Pattern.compile("\"[^\"]*\"|#.*");
+
+  /** What only reads a variable, or gives it a default. */
+  private static final Pattern READ_OR_DEFAULT =
       Pattern.compile(
-          "(?im)^\\s*(?:cmake_dependent_)?option\\s*\\(\\s*"
-              + "((?!\\w*(?:WITHOUT|DISABLE|SKIP|NO_|FUZZ|PERF|SYSTEM|EXTERNAL|INSTALL))"
-              + "(?:\\w+_)?(?:BUILD_?|ENABLE_?)?(?:UNIT_?)?TEST(?:S|ING)?)\\s");
+          "(?i)\\$\\{\\w+}|\\bset\\s*\\(\\s*\\w+\\s+(?:ON|OFF|TRUE|FALSE|YES|NO|0|1)\\b");
 
   private static final Pattern ENABLES_TESTS =
       Pattern.compile("(?im)^\\s*(enable_testing\\s*\\(|include\\s*\\(\\s*CTest\\b)");
@@ -66,6 +82,17 @@ record TestCommands(List<String> build, String test) {
         List.of(), CHECK_RULE.matcher(rules).find() ? "make -k check" : "make -k test");
   }
 
+  /** A whole command for {@code --run} that suits the build system of a folder. */
+  static String example(Path folder) {
+    try {
+      TestCommands usual = usual(folder);
+      return Stream.concat(usual.build().stream(), Stream.of(usual.test()))
+          .collect(Collectors.joining(" && "));
+    } catch (DiagnosticException _) {
+      return "cc -o run_tests *.c tests/*.c && ./run_tests"; // there is no build system
+    }
+  }
+
   /** Many projects have CMake only for their users, and test with another build system. */
   private static boolean usesCtest(Path folder) {
     return Stream.of("/CMakeLists.txt", ".cmake")
@@ -81,12 +108,30 @@ record TestCommands(List<String> build, String test) {
   }
 
   private static String testOptions(String lists) {
-    return Stream.concat(
+    return Stream.of(
             Stream.of("BUILD_TESTING"),
-            TEST_OPTION.matcher(lists).results().map(each -> each.group(1)))
+            TEST_OPTION.matcher(lists).results().map(each -> each.group(1)),
+            undeclaredSwitches(lists))
+        .flatMap(names -> names)
         .distinct()
         .map(" -D%s=ON"::formatted)
         .collect(Collectors.joining());
+  }
+
+  /** The switches in conditions, without those that the file computes, such as lists of tests. */
+  private static Stream<String> undeclaredSwitches(String lists) {
+    String code = STRING_OR_COMMENT.matcher(lists).replaceAll(" ");
+    String rest = READ_OR_DEFAULT.matcher(CONDITION.matcher(code).replaceAll(" ")).replaceAll(" ");
+    Set<String> computed = testVariables(rest).collect(Collectors.toSet());
+    return CONDITION
+        .matcher(code)
+        .results()
+        .flatMap(each -> testVariables(each.group()))
+        .filter(name -> !computed.contains(name));
+  }
+
+  private static Stream<String> testVariables(String code) {
+    return TEST_VARIABLE.matcher(code).results().map(each -> each.group(1));
   }
 
   private static String text(Path file) {

@@ -80,6 +80,10 @@ public final class JavaMeter implements ExistingTests.Meter {
       Files.writeString(script, Resources.text(JavaMeter.class, GRADLE_SCRIPT));
       words.addAll(List.of("--init-script", script.toString()));
     }
+    return commandLine(words);
+  }
+
+  private static String commandLine(List<String> words) {
     return words.stream().map(Shell::word).collect(Collectors.joining(" "));
   }
 
@@ -109,7 +113,7 @@ public final class JavaMeter implements ExistingTests.Meter {
           "check that it works in a fresh copy of the project, or give another with --run");
     }
     if (noResults) {
-      throw workspace.failure(command, exitCode);
+      throw workspace.noResults(command, exitCode, commandLine(build.tests().words()));
     }
     results.failed().forEach(into::fail);
     output

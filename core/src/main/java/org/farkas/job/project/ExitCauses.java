@@ -1,0 +1,90 @@
+package org.farkas.job.project;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.farkas.job.ExitStatus;
+import org.farkas.report.ModuleReport;
+import org.farkas.report.ProjectReport;
+import org.jspecify.annotations.NullMarked;
+
+/** The reasons why a run ends with exit code 1. */
+@NullMarked
+final class ExitCauses {
+  private final ProjectReport report;
+  private final List<String> causes = new ArrayList<>();
+  private final List<String> advice = new ArrayList<>();
+
+  /** Requirements take the place of the rule that no target may stay open. */
+  ExitCauses(ProjectReport report, boolean pathsMissing) {
+    this.report = report;
+    if (report.requirements().isEmpty() && !report.onlyMeasured()) {
+      openTargets();
+      untestedCode();
+    }
+    report.requirements().stream().filter(each -> !report.meets(each)).forEach(this::unmet);
+    int failed = report.existing().map(each -> each.failed().size()).orElse(0);
+    if (failed > 0) {
+      causes.add(failed + (failed == 1 ? " existing test failed" : " existing tests failed"));
+    }
+    if (!report.changes().isEmpty()) {
+      causes.add("stored tests show changed behaviour");
+      advice.add("If the change is intended, use --accept.");
+    }
+    if (pathsMissing) {
+      causes.add("the search for paths is incomplete");
+    }
+  }
+
+  private void openTargets() {
+    List<ModuleReport.Gap> open =
+        report
+            .gaps()
+            .filter(gap -> gap.kind() == ModuleReport.GapKind.OPEN && !report.isJustified(gap))
+            .toList();
+    if (!open.isEmpty()) {
+      causes.add(open.size() + (open.size() == 1 ? " target is open" : " targets are open"));
+      advice.add(
+          "To allow open targets, set your own threshold with --require %s=PERCENT."
+              .formatted(open.getFirst().criteria().stream().findFirst().orElse("CRITERION")));
+    }
+  }
+
+  private void untestedCode() {
+    if (!report.missing().isEmpty()) {
+      causes.add("some code is not tested");
+      advice.add("Exclude the untested code, or justify it.");
+    }
+  }
+
+  private void unmet(ProjectReport.Requirement requirement) {
+    causes.add(
+        "%s %s=%s is not met (%s)"
+            .formatted(
+                requirement.existingOnly() ? "--require-existing" : "--require",
+                requirement.criterion(),
+                requirement.percent().toPlainString(),
+                report
+                    .obstacle()
+                    .orElse("reached " + report.reached(requirement).toPlainString() + " %")));
+  }
+
+  ExitStatus status() {
+    return causes.isEmpty() ? ExitStatus.DECIDED : ExitStatus.OPEN;
+  }
+
+  /** One line: the causes, what was written all the same, and what to do. */
+  String message() {
+    return "exit code 1, because %s. %s %s"
+        .formatted(String.join(" and ", causes), written(), String.join(" ", advice))
+        .strip();
+  }
+
+  private String written() {
+    if (!report.changes().isEmpty()) {
+      return "Their suites were kept, and all other results were written.";
+    }
+    return report.totals().byGeneratedTests() > 0
+        ? "The suites were written."
+        : "The results were written.";
+  }
+}
