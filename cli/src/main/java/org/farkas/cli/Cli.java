@@ -146,6 +146,10 @@ final class Cli {
           new ArrayList<>(e.getCommandLine().getCommandSpec().optionsMap().keySet());
       known.add(VerboseLog.OPTION);
       String typed = unmatched.getUnmatched().getFirst().replaceFirst("=.*", "");
+      String[] synopsis = e.getCommandLine().getCommandSpec().usageMessage().customSynopsis();
+      if (typed.equals("--out") && synopsis.length > 0) {
+        return "the usage is: " + synopsis[0];
+      }
       Optional<String> meant =
           Suggestions.nearest(typed, known)
               .filter(_ -> typed.startsWith("--") && !known.contains(typed));

@@ -98,6 +98,12 @@ class GenerateHelpTest extends CommandLineFixture {
   }
 
   @Test
+  void aCommandWithoutTheOptionOutShowsItsUsage() {
+    assertThat(farkasInRealTime(List.of("explain", "a.c:3", "--out", "o"))).isEqualTo(2);
+    assertThat(said()).contains("the usage is: farkas explain [OPTION]... OUT FILE:LINE");
+  }
+
+  @Test
   void everyCriterionIsNamed() {
     assertThat(help("strategies").split("[\\s,;]+", -1))
         .containsAll(RunOptions.criterionNames().toList());

@@ -3,6 +3,7 @@ package org.farkas.cli.manual;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.farkas.job.options.Option.Group;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
@@ -22,15 +23,17 @@ public final class CommandReference {
 
   /** Describes each option once: other commands refer to {@code generate}. */
   public static String of(CommandLine program) {
-    CommandReference reference =
-        new CommandReference(
-            program.getCommandSpec().subcommands().get("generate").getCommandSpec());
+    CommandReference reference = new CommandReference(generate(program));
     program
         .getSubcommands()
         .values()
         .forEach(each -> reference.command(each, program.getCommandSpec()));
     Topic.ALL.forEach(reference::topic);
     return reference.page.toString().replaceAll("\n{3,}", "\n\n").strip() + "\n";
+  }
+
+  static CommandSpec generate(CommandLine program) {
+    return Objects.requireNonNull(program.getSubcommands().get("generate")).getCommandSpec();
   }
 
   private void command(CommandLine command, CommandSpec program) {

@@ -13,7 +13,6 @@ import org.farkas.job.options.Option.Level;
 import org.farkas.job.options.Options;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The generated part of {@code docs/reference/configuration.md}. */
@@ -54,7 +53,7 @@ public final class KeyReference {
         Options.declared().stream().filter(each -> each.isAllowedAt(Level.PROJECT));
     keys.sorted(
             Comparator.<Option<?>, Level>comparing(Option::level)
-                .thenComparing(each -> -each.languages().size())
+                .thenComparingInt(each -> -each.languages().size())
                 .thenComparing(each -> each.languages().getFirst())
                 .thenComparing(Option::form))
         .forEach(
@@ -90,7 +89,7 @@ public final class KeyReference {
   }
 
   private static List<String> withoutKey(CommandLine program) {
-    return generate(program).options().stream()
+    return CommandReference.generate(program).options().stream()
         .filter(
             each ->
                 !(each.userObject() instanceof Option<?> option
@@ -103,13 +102,9 @@ public final class KeyReference {
     return program.getSubcommands().values().stream()
         .flatMap(each -> each.getCommandSpec().options().stream())
         .map(OptionSpec::longestName)
-        .filter(flag -> generate(program).findOption(flag) == null)
+        .filter(flag -> CommandReference.generate(program).findOption(flag) == null)
         .distinct()
         .toList();
-  }
-
-  private static CommandSpec generate(CommandLine program) {
-    return program.getSubcommands().get("generate").getCommandSpec();
   }
 
   private static String fileKeys() {
