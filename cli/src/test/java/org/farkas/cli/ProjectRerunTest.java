@@ -60,6 +60,24 @@ class ProjectRerunTest extends ProjectFixture {
   }
 
   @Test
+  void theTestsOfANewCallerDoNotReplaceThoseOfAnUnchangedFunction() throws IOException {
+    List<String> tests =
+        text(SUITE)
+            .lines()
+            .filter(each -> each.startsWith("static void test_timeout_for"))
+            .toList();
+    assertThat(tests).hasSize(2);
+    file(
+        "src/a.c",
+        text("src/a.c")
+            + "int next(int slow) { return slow ? timeout_for(0) : timeout_for(1); }\n");
+
+    assertThat(run()).as(said()).isZero();
+    assertThat(searched()).containsExactly("next");
+    assertThat(text(SUITE)).contains(tests);
+  }
+
+  @Test
   @InTier(Tier.ALL)
   void changedBehaviourNeedsAccept() throws IOException {
     String suite = text(SUITE);

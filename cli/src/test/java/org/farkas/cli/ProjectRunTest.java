@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,35 @@ class ProjectRunTest extends ProjectFixture {
     assertThat(out.toString()).doesNotContain("only by a direct call");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
     assertThat(farkas("certify", output().toString())).as(said()).isZero();
+  }
+
+  @Test
+  void anEditLeavesTheTestsOfUnchangedFunctionsAsTheyAre() throws IOException {
+    for (String name : List.of("climate.c", "sensor.c", "greenhouse.h")) {
+      file("src/" + name, Files.readString(Path.of("../examples/greenhouse/src", name)));
+    }
+    String[] options = {
+      "--deterministic", "--strengthen=on", "--accept", "--", "-DSENSOR_CHANNELS=4"
+    };
+    assertThat(run(options)).as(said()).isZero();
+    String suite = text("farkas-out/tests/test_climate.c");
+
+    edit("src/sensor.c", "raw / 4", "raw / 5");
+    assertThat(run(options)).as(said()).isZero();
+    assertThat(text("farkas-out/tests/test_climate.c")).isEqualTo(suite);
+
+    // The new function renumbers the file's mutants.
+    edit(
+        "src/climate.c",
+        "static void set_vent",
+        "int first(int x) { return clamp(x + 1, 2, 9); }\nstatic void set_vent");
+    assertThat(run(options)).as(said()).isZero();
+    List<String> tests =
+        Stream.of(suite.split("(?<=\n}\n)\n"))
+            .filter(each -> each.contains("static void test_"))
+            .toList();
+    assertThat(tests).hasSizeGreaterThan(5);
+    assertThat(text("farkas-out/tests/test_climate.c")).contains("test_first").contains(tests);
   }
 
   @Test

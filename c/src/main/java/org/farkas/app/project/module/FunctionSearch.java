@@ -109,7 +109,11 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   /** Runs the stored tests, and takes over the stored verdicts if they still hold. */
   void restore() {
-    guarded(() -> adopt(strengthening.restored(store.restore(time.whole()))));
+    guarded(
+        () -> {
+          FunctionResult stored = store.restore(time.whole());
+          adopt(strengthening.restored(stored, store.restoredKills()));
+        });
   }
 
   /**

@@ -78,10 +78,15 @@ final class FunctionStore {
   private List<ModuleReport.Change> changes = List.of();
   private boolean unchanged;
   private boolean held;
+  private boolean restoredKills;
+
+  /** The inputs of the tests in the module's suite, once it is chosen. */
+  private Optional<Set<InputVector>> chosen = Optional.empty();
 
   /** What the folder holds; it is not written twice. */
   private Optional<FunctionResult> written = Optional.empty();
 
+  private Map<String, Candidate> writtenTests = Map.of();
   private Map<String, List<String>> writtenCalls = Map.of();
   private final IdentityHashMap<InputVector, List<String>> callLines = new IdentityHashMap<>();
   private final IdentityHashMap<InputVector, List<String>> heapLines = new IdentityHashMap<>();
@@ -104,6 +109,16 @@ final class FunctionStore {
   /** Whether the function has the fingerprint of the result that an earlier run has stored. */
   boolean unchanged() {
     return unchanged && !held;
+  }
+
+  /** Whether {@link #restore} has given the tests the kills that they had in the earlier run. */
+  boolean restoredKills() {
+    return restoredKills;
+  }
+
+  /** Takes note of the inputs of the tests in the module's suite, for the next {@link #write}. */
+  void chosen(Set<InputVector> suite) {
+    chosen = Optional.of(suite);
   }
 
   /** Until {@link #release}, nothing is written, and stored tests may give other results. */
@@ -147,9 +162,18 @@ final class FunctionStore {
         inputs.isEmpty() || !module.isCallable(function)
             ? FunctionResult.NONE.asStrategyResult()
             : confirm(inputs, whole);
+    Optional<List<Candidate>> withKills =
+        suite
+            .filter(_ -> unchanged() && changes.isEmpty())
+            .flatMap(
+                each ->
+                    module
+                        .roles()
+                        .restore(confirmed.candidates(), each, state.orElseThrow().roles()));
+    restoredKills = withKills.isPresent();
     FunctionResult tests =
         new FunctionResult(
-            FunctionResult.numbered(confirmed.candidates()),
+            FunctionResult.numbered(withKills.orElse(confirmed.candidates())),
             confirmed.findings(),
             List.of(),
             confirmed.mismatches(),
@@ -327,6 +351,7 @@ final class FunctionStore {
             function, options, result.asStrategyResult(), plan, module.layout.out());
     OutputFile file = InputsFile.of(delivery, module.engine, Map.of(), module.paths);
     module.layout.out().store(new OutputFile(folder + "/" + file.path(), file.content(), false));
+    writtenTests = new HashMap<>();
     writtenCalls = new HashMap<>();
     if (module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
       writtenCalls.put(ENTRY_PLAN, entryPlan(module.engine));
@@ -334,6 +359,7 @@ final class FunctionStore {
     StoredHeap heap = new StoredHeap(module.engine);
     for (SuitePlan.PlannedTest planned : plan.tests()) {
       Candidate test = result.tests().get(planned.test());
+      writtenTests.put(planned.name(), test);
       if (test.clean() && test.run().end().kind() == RunEnd.Kind.RETURNED) {
         boolean any = test.run().stubCalls().values().stream().anyMatch(count -> count > 0);
         writtenCalls.put(
@@ -389,6 +415,12 @@ final class FunctionStore {
                 case Verdict.Covered _ -> {}
               }
             });
+    Map<String, FunctionState.Role> roles = new HashMap<>();
+    chosen.ifPresent(
+        suite ->
+            writtenTests.forEach(
+                (name, test) ->
+                    roles.put(name, module.roles().of(test, suite.contains(test.inputs())))));
     FunctionResult.Progress progress = result.progress();
     return new FunctionState(
         FunctionState.FORMAT,
@@ -401,6 +433,7 @@ final class FunctionStore {
         proofs,
         open,
         result.preconditions(),
-        writtenCalls);
+        writtenCalls,
+        roles);
   }
 }

@@ -49,10 +49,13 @@ final class FunctionStrengthening {
   /**
    * The stored result with the kills of its tests, without which the next choice of a suite would
    * drop some of them. Their inputs never change.
+   *
+   * @param hasKills whether they were stored too, and so need not be measured
    */
-  FunctionResult restored(FunctionResult result) {
+  FunctionResult restored(FunctionResult result, boolean hasKills) {
     result.tests().forEach(test -> stored.add(test.inputs()));
-    return run(result, new StrengtheningTime(0, 0));
+    result.tests().forEach(test -> module.killed.addAll(test.kills()));
+    return hasKills ? result : run(result, new StrengtheningTime(0, 0));
   }
 
   /** Takes note of a pass, with all tests that it found and those that the function keeps. */

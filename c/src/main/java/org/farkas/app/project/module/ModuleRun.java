@@ -153,6 +153,8 @@ public final class ModuleRun {
         module.paths.file().toString(), module.paths.file() + ": checking the suite");
     UnitJob.Suite suite = suite();
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
+    Set<InputVector> chosen = inputsInSuite(suite);
+    all.forEach(each -> each.store().chosen(chosen));
     time.forEach(all, each -> each.finish(complete));
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
   }
@@ -217,6 +219,22 @@ public final class ModuleRun {
                 UnaryOperator.identity()));
   }
 
+  /** If changed behaviour blocks the new suite, the old one stays. */
+  private Set<InputVector> inputsInSuite(UnitJob.Suite suite) {
+    if (isBlocked()) {
+      return module.kept;
+    }
+    List<Candidate> tests = ((ModuleSuite) suite.outcome()).result().candidates();
+    return suite.plan().tests().stream()
+        .map(each -> tests.get(each.test()).inputs())
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isBlocked() {
+    return !options.accept()
+        && searches.values().stream().anyMatch(each -> !each.store().changes().isEmpty());
+  }
+
   /** Returns the time that the checks with real callees took. */
   private long rankFindings() {
     long start = time.whole().nowMillis();
@@ -265,7 +283,7 @@ public final class ModuleRun {
     ModuleSuite outcome = (ModuleSuite) suite.outcome();
     List<ModuleReport.Change> changes =
         searches.values().stream().flatMap(each -> each.store().changes().stream()).toList();
-    boolean blocked = !changes.isEmpty() && !options.accept();
+    boolean blocked = isBlocked();
     if (!changes.isEmpty() && options.accept()) {
       module.user.note(
           "%s: accepted the changed behaviour of %s"

@@ -53,7 +53,7 @@ public final class OpenModule {
   /** How the results in a function's folder name the program. */
   final StoredPaths paths;
 
-  /** The inputs of the tests from {@code --seeds}, which stay in the suite. */
+  /** The inputs of the tests that stay in the suite: seeds, and those of unchanged functions. */
   final Set<InputVector> kept = ConcurrentHashMap.newKeySet();
 
   /** The mutants that the tests of some function are expected to kill. */
@@ -67,6 +67,7 @@ public final class OpenModule {
 
   private final Optional<ExistingCoverage> existing;
   private final TargetKeys keys;
+  private @Nullable StoredRoles roles;
   private @Nullable String programHash;
   private @Nullable ClangEngine firstEdition;
 
@@ -169,6 +170,13 @@ public final class OpenModule {
   synchronized String key(Target target) {
     String key = keys.of(target);
     return target.function() + key.substring(key.lastIndexOf(':'));
+  }
+
+  synchronized StoredRoles roles() {
+    if (roles == null) {
+      roles = new StoredRoles(this);
+    }
+    return roles;
   }
 
   /** The engine that runs the stored C++ tests of commit 4939df9d. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * @param sourceHash of the module when the places in this record were true
  * @param finished whether the search is to get no further pass
  * @param calls by test, the stub calls that it makes
+ * @param roles by test; empty until the suite of the module is chosen
  */
 @NullMarked
 public record FunctionState(
@@ -32,7 +33,8 @@ public record FunctionState(
     Map<String, Proof> proofs,
     Map<String, Open> open,
     List<RequiredPrecondition> preconditions,
-    Map<String, List<String>> calls) {
+    Map<String, List<String>> calls,
+    Map<String, Role> roles) {
   public static final int FORMAT = 1;
   public static final String FILE_NAME = "state.json";
 
@@ -42,6 +44,13 @@ public record FunctionState(
    * @param claim its id in the certificate
    */
   public record Proof(String certificate, String claim) {}
+
+  /**
+   * What a test does for the suite of its module.
+   *
+   * @param kills the keys of the mutants that it is expected to kill
+   */
+  public record Role(boolean inSuite, List<String> kills) {}
 
   /** A target that was searched for in vain. */
   public record Open(OpenReason.Kind kind, String text, SourceSpan where, Remedy remedy) {
