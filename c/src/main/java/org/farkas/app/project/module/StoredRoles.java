@@ -37,7 +37,9 @@ final class StoredRoles {
   }
 
   FunctionState.Role of(Candidate test, boolean inSuite) {
-    return new FunctionState.Role(inSuite, test.kills().stream().map(keys::get).toList());
+    // The next run measures the kills again if one of them has no key.
+    return new FunctionState.Role(
+        inSuite, test.kills().stream().map(each -> keys.getOrDefault(each, "")).toList());
   }
 
   /**
