@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
       "Generates tests for C, C++ and Java code, and proves which targets no test can reach.",
       "C and C++: PATH is a file, a folder or a compile_commands.json. Each file gets one suite.",
       "Java: PATH is a source file, a jar, a folder or a Maven or Gradle project.",
-      "Everything after -- goes to clang, such as '-I include -D NDEBUG -std=c11'."
+      "Everything after -- goes to clang, such as -Iinclude or -DNDEBUG."
     },
     customSynopsis = "farkas generate [OPTION]... PATH [-- CLANG-FLAG...]",
     sortOptions = false,

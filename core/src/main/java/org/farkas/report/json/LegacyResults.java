@@ -64,7 +64,7 @@ public final class LegacyResults {
     if (root.path("report") instanceof ObjectNode report && report.has("gaps")) {
       report.putIfAbsent("shared", report.arrayNode());
     }
-    if (root instanceof ObjectNode state && state.has("fingerprint")) {
+    if (root instanceof ObjectNode state && state.has("fingerprint") && state.has("proofs")) {
       state.putIfAbsent("roles", state.objectNode());
     }
     add(root.path("build"), "program", "redirected", (_, _) -> List.of());
