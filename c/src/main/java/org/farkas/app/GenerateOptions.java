@@ -10,6 +10,7 @@ import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.ir.Module;
 import org.farkas.job.JobOptions;
 import org.farkas.job.Work;
+import org.farkas.job.options.AcceptedAssumptions;
 import org.farkas.job.options.Samples;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.SourceModel;
@@ -98,16 +99,24 @@ public record GenerateOptions(
    * @param samples example contents for buffers, strings and streams
    * @param calls how often a test may call the function
    * @param variadic types of what it gets behind its parameters, if it is variadic
+   * @param assumed what proofs may assume of the surroundings
    */
   public record Contract(
       Optional<String> precondition,
       Optional<Path> seeds,
       Optional<Samples> samples,
       int calls,
-      List<String> variadic) {
+      List<String> variadic,
+      AcceptedAssumptions assumed) {
     /** Nothing: one call of any inputs. */
     public static final Contract NONE =
-        new Contract(Optional.empty(), Optional.empty(), Optional.empty(), 1, List.of());
+        new Contract(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            1,
+            List.of(),
+            AcceptedAssumptions.NONE);
 
     public Contract {
       variadic = List.copyOf(variadic);

@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
-import org.farkas.certificate.CertificateBasis;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
@@ -143,7 +142,11 @@ public interface UnitEngine extends AutoCloseable {
 
   /** Looks for an invariant that excludes targets of a function: a hint for the checker. */
   default Optional<Certificate.Invariant> invariant(
-      String function, CertificateBasis basis, List<Target> targets, Budget budget) {
+      Unit unit,
+      ShapeOptions shapes,
+      Optional<String> precondition,
+      List<Target> targets,
+      Budget budget) {
     return Optional.empty();
   }
 

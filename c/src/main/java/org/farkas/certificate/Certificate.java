@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
@@ -18,6 +19,8 @@ import org.farkas.model.Assumption;
  *
  * @param id unique within a unit's results
  * @param file and {@code function}: the unit
+ * @param checked present once the checker has confirmed it in any legal surroundings, apart from
+ *     accepted assumptions; a prover's own certificate lists what it assumes of them
  */
 public record Certificate(
     String id,
@@ -25,7 +28,26 @@ public record Certificate(
     String function,
     List<Claim> claims,
     Argument argument,
-    List<Assumption> assumptions) {
+    List<Assumption> assumptions,
+    Optional<Checked> checked) {
+  /**
+   * The checker's answer.
+   *
+   * @param ownCallsOnly whether its claims about callees leave out the calls of other entry points
+   */
+  public record Checked(String solver, boolean ownCallsOnly) {}
+
+  /** As a prover makes it. */
+  public Certificate(
+      String id,
+      String file,
+      String function,
+      List<Claim> claims,
+      Argument argument,
+      List<Assumption> assumptions) {
+    this(id, file, function, claims, argument, assumptions, Optional.empty());
+  }
+
   public Certificate {
     claims = List.copyOf(claims);
     assumptions = List.copyOf(assumptions);
@@ -33,13 +55,13 @@ public record Certificate(
 
   /** The same under another name. */
   public Certificate withId(String other) {
-    return new Certificate(other, file, function, claims, argument, assumptions);
+    return new Certificate(other, file, function, claims, argument, assumptions, checked);
   }
 
   /** The same without the claims about some targets. */
   public Certificate without(Set<String> targets) {
     List<Claim> rest = claims.stream().filter(each -> !targets.contains(each.target())).toList();
-    return new Certificate(id, file, function, rest, argument, assumptions);
+    return new Certificate(id, file, function, rest, argument, assumptions, checked);
   }
 
   /** No input within the assumptions satisfies this target's label. */

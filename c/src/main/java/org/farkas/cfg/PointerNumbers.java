@@ -7,11 +7,40 @@ import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
 /** Whether code turns pointers into numbers, so that it could tell where in memory objects lie. */
 public final class PointerNumbers {
   private PointerNumbers() {}
+
+  /** Whether more of a pointer matters to it than its target and whether it is NULL. */
+  public static boolean looksAtAddress(Instruction instruction) {
+    return switch (instruction) {
+      case Instruction.Compare compare ->
+          compare.left().type() instanceof Type.Pointer
+              && !(compare.left() instanceof Value.Null)
+              && !(compare.right() instanceof Value.Null);
+      case Instruction.Convert convert ->
+          convert.conversion() == Instruction.Conversion.POINTER_TO_INT;
+      case Instruction.Binary _,
+          Instruction.FloatBinary _,
+          Instruction.FloatNegate _,
+          Instruction.FloatCompare _,
+          Instruction.Select _,
+          Instruction.Allocate _,
+          Instruction.Load _,
+          Instruction.Store _,
+          Instruction.PointerAdd _,
+          Instruction.Call _,
+          Instruction.ExtractMember _,
+          Instruction.InsertMember _,
+          Instruction.Freeze _,
+          Instruction.Uninitialised _,
+          Instruction.Unsupported _ ->
+          false;
+    };
+  }
 
   /**
    * Whether one of the functions does.

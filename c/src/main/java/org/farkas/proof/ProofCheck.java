@@ -13,6 +13,7 @@ import org.farkas.model.Assumption;
 import org.farkas.proof.invariant.InvariantCheck;
 import org.farkas.proof.query.Hints;
 import org.farkas.proof.query.Outcome;
+import org.farkas.proof.query.Query;
 import org.farkas.proof.query.Refutations;
 import org.farkas.proof.query.RememberedAnswers;
 import org.farkas.proof.query.Unit;
@@ -48,6 +49,27 @@ public final class ProofCheck {
 
   /** Tries to show that the targets are infeasible, guided by a certificate. */
   public Outcome check(
+      List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
+
+    Map<String, String> obstacles = new SurroundingsCheck(unit).obstacles(targets);
+    List<Target> blocked = targets.stream().filter(it -> obstacles.containsKey(it.id())).toList();
+    List<Target> others = targets.stream().filter(it -> !blocked.contains(it)).toList();
+    List<Query> refuted = new ArrayList<>();
+    // Ranges hold in any activation of a function, whatever its callers and its memory do.
+    if (!blocked.isEmpty() && argument instanceof Certificate.Intervals intervals) {
+      Outcome ranges = ranges(blocked, intervals);
+      obstacles.keySet().retainAll(ranges.whyNot().keySet());
+      ranges.refuted().forEach(query -> refuted.add(query.named("local-")));
+    }
+    if (!others.isEmpty()) {
+      Outcome outcome = ownPaths(others, argument, assumptions);
+      obstacles.putAll(outcome.whyNot());
+      refuted.addAll(outcome.refuted());
+    }
+    return new Outcome(obstacles, refuted);
+  }
+
+  private Outcome ownPaths(
       List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
     Set<Assumption.Kind> named = EnumSet.noneOf(Assumption.Kind.class);
     assumptions.forEach(assumption -> named.add(assumption.kind()));
@@ -158,10 +180,10 @@ public final class ProofCheck {
    * @param named kinds of assumptions that may be rested on
    */
   public Outcome check(List<Target> targets, List<Hints> hints, Set<Assumption.Kind> named) {
-    long end = System.nanoTime() + 1_000_000L * timeoutMillis;
+    long end = solver.nanoTime() + 1_000_000L * timeoutMillis;
     Outcome outcome = Outcome.untried(targets);
     for (int i = 0; i < hints.size() && !outcome.whyNot().isEmpty(); i++) {
-      long left = (end - System.nanoTime()) / 1_000_000;
+      long left = (end - solver.nanoTime()) / 1_000_000;
       if (left <= 0) {
         break;
       }

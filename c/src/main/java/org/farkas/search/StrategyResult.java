@@ -159,7 +159,8 @@ public record StrategyResult(
         effort.plus(earlier.effort()));
   }
 
-  private StrategyResult withCertificates(List<Certificate> others) {
+  /** The same with other certificates. */
+  public StrategyResult withCertificates(List<Certificate> others) {
     return new StrategyResult(
         candidates,
         findings,

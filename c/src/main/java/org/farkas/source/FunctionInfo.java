@@ -116,8 +116,13 @@ public record FunctionInfo(
    * @param declaredType {@code int m[n][n]} has rows whose length is known at run time only: it is
    *     one array of {@code int} here
    * @param variableRows whether it has such rows; then C wants a pointer of another type
+   * @param nullable whether it is declared as an array, but the code tests it for NULL
    */
-  public record Parameter(String name, CType declaredType, boolean variableRows) {
+  public record Parameter(String name, CType declaredType, boolean variableRows, boolean nullable) {
+    public Parameter(String name, CType declaredType, boolean variableRows) {
+      this(name, declaredType, variableRows, false);
+    }
+
     public Parameter(String name, CType declaredType) {
       this(name, declaredType, false);
     }
@@ -134,6 +139,22 @@ public record FunctionInfo(
         defined,
         fromSystemHeader,
         taken,
+        inline,
+        where,
+        cpp);
+  }
+
+  /** The same with other declarations of its parameters. */
+  public FunctionInfo withParameters(List<Parameter> others) {
+    return new FunctionInfo(
+        name,
+        spelling,
+        type,
+        others,
+        fileLocal,
+        defined,
+        fromSystemHeader,
+        addressTaken,
         inline,
         where,
         cpp);

@@ -334,7 +334,7 @@ public record SourceModel(
   }
 
   /** The same with sequences of calls of its functions. */
-  SourceModel withSequences(List<FunctionInfo> all) {
+  public SourceModel withSequences(List<FunctionInfo> all) {
     return with(variables, otherFunctions, hiddenVariables, all);
   }
 

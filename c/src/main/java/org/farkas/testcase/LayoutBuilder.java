@@ -110,6 +110,7 @@ public final class LayoutBuilder {
       ObjectDraft draft =
           drafts.add(new InputObject.Parameter(i), name, type, 1, ObjectDraft.Sizing.FIXED, 0);
       draft.declared = declared;
+      draft.nullable = parameter.nullable();
       draft.pointee = pointee(function, preparation, i);
       draft.guesses =
           preparation.isPresent()

@@ -27,6 +27,9 @@ final class ObjectDraft {
   CType declared;
   boolean sparse;
 
+  /** Of a parameter that is declared as an array: whether it may be NULL all the same. */
+  boolean nullable;
+
   /** How far into the object its own pointer leads. */
   long before;
 

@@ -33,7 +33,7 @@ public record ParameterRange(
     ScalarCell cell = new ScalarCell(0, bits, bits, type, parameter.name());
     if (type instanceof CType.Pointer) {
       boolean declared = parameter.declaredType() instanceof CType.Array array && array.count() > 0;
-      return declared || options.notNullAt(parameter.name())
+      return (declared && !parameter.nullable()) || options.notNullAt(parameter.name())
           ? Optional.of(new ParameterRange(index, bits, false, BigInteger.ONE, cell.greatest()))
           : Optional.empty();
     }

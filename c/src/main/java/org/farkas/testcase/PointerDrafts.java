@@ -181,7 +181,7 @@ final class PointerDrafts {
   }
 
   private SlotDraft slot(ObjectDraft owner, CType.Pointer pointer, long offset, String path) {
-    boolean declaredArray = owner.declaredArray().isPresent();
+    boolean declaredArray = owner.declaredArray().isPresent() && !owner.nullable;
     boolean fixedNotNull = options.notNullAt(path);
     SlotDraft slot = new SlotDraft(offset, path, pointer);
     if (owner.origin instanceof InputObject.InitialVariable) {

@@ -16,6 +16,7 @@ import org.farkas.base.WorkClock;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.model.Assumption;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Unit;
@@ -170,7 +171,8 @@ class InvariantTrapsTest {
                 task.function(),
                 task.variables(),
                 task.options(),
-                task.precondition().map(Precondition::name)),
+                task.precondition().map(Precondition::name),
+                Surroundings.OF_TESTS),
             new CompleteSolver(new Z3TextSolver()),
             CountedWork.HANG_GUARD_MILLIS));
   }

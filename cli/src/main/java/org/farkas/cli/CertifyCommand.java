@@ -104,6 +104,11 @@ final class CertifyCommand implements Callable<ExitStatus> {
                   confirmed.assumptions().stream()
                       .filter(each -> !shared.contains(each))
                       .toList()));
+          if (confirmed.conditional()) {
+            text.append(
+                "  warning: ordinary callees, interrupts or callers can break these assumptions;"
+                    + " run 'farkas generate' to check the proof without them\n");
+          }
         }
         case CertifyResult.NotConfirmed not -> {
           text.append(name).append(": not confirmed\n");

@@ -18,6 +18,7 @@ import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
+import org.farkas.job.options.AcceptedAssumptions;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Samples;
@@ -64,7 +65,8 @@ final class GenerateArguments {
             seeds(settings),
             samples(settings),
             settings.get(Options.CALLS),
-            CallArguments.variadic(settings)),
+            CallArguments.variadic(settings),
+            AcceptedAssumptions.of(settings)),
         assertsAllCalls(settings.get(Options.ASSERT_CALLS)));
   }
 

@@ -29,6 +29,11 @@ public sealed interface Verdict {
     public Infeasible {
       assumptions = List.copyOf(assumptions);
     }
+
+    /** Whether it rests on an assumption that the user has accepted. */
+    public boolean assumed() {
+      return assumptions.stream().anyMatch(each -> each.kind() == Assumption.Kind.ACCEPTED);
+    }
   }
 
   /**

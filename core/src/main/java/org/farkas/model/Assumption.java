@@ -168,7 +168,9 @@ public record Assumption(
     /** A value that the stub named by the subject may write, but that no test can plan. */
     STUB_OUTPUT,
     /** Where in memory an object lies: another in every program that is built, or run. */
-    ADDRESS;
+    ADDRESS,
+    /** A {@link NamedAssumption} that the user has accepted; the subject is its key. */
+    ACCEPTED;
 
     /** Its name for a reader. */
     public String text() {

@@ -22,11 +22,7 @@ public enum AssumptionTemplate {
       Kind.NO_UNDEFINED_BEHAVIOUR,
       "before the target is reached",
       "no undefined behaviour before the target"),
-  EMBEDDED_DATA_MODEL(
-      Kind.DATA_MODEL,
-      "{0}, for {1}",
-      "",
-      "{0}, for {1}, where no interrupt handler or device changes memory during the call"),
+  EMBEDDED_DATA_MODEL(Kind.DATA_MODEL, "{0}, for {1}", "", "{0}, for {1}"),
   DATA_MODEL(Kind.DATA_MODEL, "{0}", "", "{0}"),
   OBJECT_CLASSES(Kind.OBJECTS, "{0}", "{1}", "`{0}` is {1}"),
   EFFECTIVE_TYPES(
@@ -168,6 +164,7 @@ public enum AssumptionTemplate {
       "strings",
       "they never change, and String and StringBuilder behave as specified",
       "strings never change, and String and StringBuilder behave as specified"),
+  ACCEPTED(Kind.ACCEPTED, "{0}", "{1}; reason: {2}", "{1} (accepted as {0}: {2})"),
   NO_ALIASES(
       Kind.NO_SHARING,
       "pointers of the inputs lead to different memory",
@@ -216,7 +213,7 @@ public enum AssumptionTemplate {
           template.kind,
           filled(template.subject),
           filled(template.detail),
-          template == NO_ALIASES || template == CALLS,
+          template == NO_ALIASES || template == CALLS || template == ACCEPTED,
           OptionalLong.empty(),
           Optional.empty(),
           Optional.of(this));

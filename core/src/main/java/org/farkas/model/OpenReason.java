@@ -22,6 +22,8 @@ public sealed interface OpenReason {
       case NativeMismatch _ -> Kind.REPLAY_MISMATCH;
       case UndefinedBehaviour _ -> Kind.UNDEFINED_BEHAVIOUR;
       case Approximation _ -> Kind.APPROXIMATION;
+      case Conditional _ -> Kind.ASSUMPTION;
+      case Unconfirmed _ -> Kind.UNCONFIRMED;
       case NotTried _ -> Kind.NOT_TRIED;
       case Survived _ -> Kind.SURVIVED;
       case NotReached _ -> Kind.NOT_REACHED;
@@ -135,6 +137,24 @@ public sealed interface OpenReason {
   /** A value on the path is only known approximately. */
   record Approximation(String text) implements OpenReason {}
 
+  /** It is proved dead, but only under assumptions that the user has not accepted. */
+  record Conditional(List<NamedAssumption> needed) implements OpenReason {
+    @Override
+    public String text() {
+      return "dead only if %s (assume: %s)"
+          .formatted(
+              String.join(", and ", needed.stream().map(NamedAssumption::sentence).toList()),
+              String.join(", ", needed.stream().map(NamedAssumption::key).toList()));
+    }
+  }
+
+  /** A prover calls it infeasible, but the certificate checker does not confirm that. */
+  record Unconfirmed(String text) implements OpenReason {}
+
+  static OpenReason unconfirmed(String why) {
+    return new Unconfirmed("a prover calls it infeasible, but the check fails: " + why);
+  }
+
   /** No strategy searched for it. */
   record NotTried(String text) implements OpenReason {}
 
@@ -177,6 +197,8 @@ public sealed interface OpenReason {
     REPLAY_MISMATCH("replay mismatch"),
     UNDEFINED_BEHAVIOUR("undefined behaviour"),
     APPROXIMATION("approximation"),
+    ASSUMPTION("assumption"),
+    UNCONFIRMED("unconfirmed proof"),
     NOT_TRIED("not tried"),
     SURVIVED("survived"),
     NOT_REACHED("not reached");

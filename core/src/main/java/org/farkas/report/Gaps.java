@@ -67,7 +67,8 @@ public final class Gaps {
                     item.criteria(),
                     kind,
                     text.apply(detail),
-                    item.verdict().unsupported()));
+                    item.verdict().unsupported(),
+                    item.verdict() instanceof Verdict.Infeasible proof && proof.assumed()));
     return switch (item.verdict()) {
       case Verdict.Open open -> gap.apply(ModuleReport.GapKind.OPEN, open.summary());
       case Verdict.Infeasible proof -> {

@@ -88,6 +88,7 @@ public record ModuleReport(
    *
    * @param detail the reason, the tests or the certificates, depending on the kind
    * @param unsupported whether it is open because of an unsupported construct
+   * @param assumed whether its proof rests on an assumption that the user has accepted
    */
   public record Gap(
       String key,
@@ -98,7 +99,8 @@ public record ModuleReport(
       List<String> criteria,
       GapKind kind,
       String detail,
-      boolean unsupported) {}
+      boolean unsupported,
+      boolean assumed) {}
 
   /** What a finding needs besides a call. The first is the most likely to be a real fault. */
   public enum Rank {

@@ -12,4 +12,9 @@ public interface TextSolver {
   }
 
   Answer check(String smtLib, long timeoutMillis);
+
+  /** The clock of its time limits. A solver that counts work has a clock of its own. */
+  default long nanoTime() {
+    return System.nanoTime();
+  }
 }

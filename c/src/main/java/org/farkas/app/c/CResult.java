@@ -118,6 +118,10 @@ public final class CResult implements ResultLanguage {
             case NONE -> JUSTIFY;
             default -> link("to link the real function");
           };
+      case ASSUMPTION ->
+          "'assume' in farkas.yaml, with your reason, if that holds in your program; else "
+              + (plainC ? link("to run the real callees") : "a test of your own");
+      case UNCONFIRMED -> "a longer --budget if the checker ran out of time; else " + JUSTIFY;
       case NOT_TRIED -> "--strategy portfolio, which searches and proves";
       case SURVIVED -> STRONGER_TEST;
       case NOT_REACHED -> OTHER_TEST;

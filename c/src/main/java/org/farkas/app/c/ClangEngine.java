@@ -40,11 +40,11 @@ import org.farkas.base.ContentHash;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.Certificate;
-import org.farkas.certificate.CertificateBasis;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.emit.frameworks.TestComp;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.observe.Observation;
@@ -53,6 +53,7 @@ import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.CrossFlags;
+import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.job.Delivered;
@@ -329,6 +330,7 @@ public final class ClangEngine implements UnitEngine {
   /** A preprocessed text without the lines that say where lines come from. */
   private static String withoutOrigin(Path file) {
     return CallSequence.removed(text(file))
+        .replace(Barrier.IN_C, Barrier.HASHED)
         .lines()
         .filter(line -> !line.startsWith("# "))
         .collect(Collectors.joining("\n"));
@@ -351,7 +353,8 @@ public final class ClangEngine implements UnitEngine {
         run.function(),
         run.variables(),
         run.options(),
-        run.precondition().map(Precondition::name));
+        run.precondition().map(Precondition::name),
+        Surroundings.ANY);
   }
 
   @Override
@@ -365,9 +368,17 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public Optional<Certificate.Invariant> invariant(
-      String function, CertificateBasis basis, List<Target> targets, Budget budget) {
+      Unit unit,
+      ShapeOptions shapes,
+      Optional<String> precondition,
+      List<Target> targets,
+      Budget budget) {
     return InvariantHints.of(
-        run(function, basis.shapes(), basis.precondition()), targets, ClangEngine::solver, budget);
+        run(unit.function().name(), shapes, precondition),
+        unit.surroundings(),
+        targets,
+        ClangEngine::solver,
+        budget);
   }
 
   private UnitCode run(String function, ShapeOptions shapes, Optional<String> precondition) {

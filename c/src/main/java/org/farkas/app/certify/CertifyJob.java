@@ -354,16 +354,14 @@ public final class CertifyJob {
           "it claims that the mutant %s is equivalent, but %s kills it"
               .formatted(killed.get().id(), killed.get().tests().getFirst()));
     }
-    CheckingSolver solver = CheckingSolver.of(options.solver(), basis.foundWithZ3(), scratch);
+    CheckingSolver solver =
+        CheckingSolver.of(options.solver(), basis.foundWithZ3(), scratch, budget);
     Outcome outcome =
-        ClaimsCheck.of(
-            engine,
-            certificate,
-            basis,
-            certificate.claims().stream().map(agreement::target).toList(),
-            solver.under(budget),
-            options.timeoutMillis(),
-            budget);
+        new ClaimsCheck(engine, certificate, basis.shapes(), basis.precondition(), solver, budget)
+            .of(
+                certificate.claims().stream().map(agreement::target).toList(),
+                ListedSurroundings.of(certificate),
+                options.timeoutMillis());
     options
         .export()
         .ifPresent(
@@ -388,7 +386,11 @@ public final class CertifyJob {
     }
     return missing.isEmpty()
         ? new CertifyResult.Confirmed(
-            solver.name(), shown, outcome.refuted().size(), agreement.assumptions())
+            solver.name(),
+            shown,
+            outcome.refuted().size(),
+            agreement.assumptions(),
+            ListedSurroundings.unaccepted(certificate, engine.source()))
         : new CertifyResult.NotConfirmed(shown, missing);
   }
 }

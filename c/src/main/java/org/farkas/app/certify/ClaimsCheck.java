@@ -1,16 +1,20 @@
 package org.farkas.app.certify;
 
 import java.util.List;
+import java.util.Optional;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
-import org.farkas.certificate.CertificateBasis;
 import org.farkas.criteria.Target;
 import org.farkas.exec.library.MathRanges;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.proof.ProofCheck;
+import org.farkas.proof.SurroundingsCheck;
 import org.farkas.proof.query.Outcome;
+import org.farkas.proof.query.RememberedAnswers;
 import org.farkas.proof.query.Unit;
 import org.farkas.solve.TextSolver;
+import org.farkas.testcase.ShapeOptions;
 
 /**
  * Has one certificate's claims checked: by its own argument for a short time; then by an invariant
@@ -21,83 +25,103 @@ final class ClaimsCheck {
   /** By what the time is divided for each of the first tries. */
   private static final int SHORT = 6;
 
-  private final Unit unit;
+  private final UnitEngine engine;
   private final Certificate certificate;
+  private final ShapeOptions shapes;
+  private final Optional<String> precondition;
   private final TextSolver solver;
-  private final List<Target> claimed;
-  private Outcome outcome;
-  private int tries;
-
-  private ClaimsCheck(Unit unit, Certificate certificate, TextSolver solver, List<Target> claimed) {
-    this.unit = unit;
-    this.certificate = certificate;
-    this.solver = solver;
-    this.claimed = claimed;
-    this.outcome = Outcome.untried(claimed);
-  }
+  private final Budget budget;
+  private final Unit unit;
 
   /**
    * @param budget tells whether the user has interrupted
    */
-  static Outcome of(
+  ClaimsCheck(
       UnitEngine engine,
       Certificate certificate,
-      CertificateBasis basis,
-      List<Target> claimed,
+      ShapeOptions shapes,
+      Optional<String> precondition,
       TextSolver solver,
-      long millis,
       Budget budget) {
-    ClaimsCheck check =
-        new ClaimsCheck(
-            engine.checkable(certificate.function(), basis.shapes(), basis.precondition()),
-            certificate,
-            solver,
-            claimed);
+    this.engine = engine;
+    this.certificate = certificate;
+    this.shapes = shapes;
+    this.precondition = precondition;
+    this.solver = new RememberedAnswers(solver);
+    this.budget = budget;
+    this.unit = engine.checkable(certificate.function(), shapes, precondition);
+  }
+
+  Unit unit() {
+    return unit;
+  }
+
+  /** Checks with all tries. */
+  Outcome of(List<Target> claimed, Surroundings surroundings, long millis) {
+    Tries tries = new Tries(unit.in(surroundings), claimed);
     boolean again = true;
     if (!(certificate.argument() instanceof Certificate.Intervals
         || certificate.argument() instanceof Certificate.Invariant)) {
+      long start = solver.nanoTime();
+      tries.by(certificate.argument(), millis / SHORT);
       // Its attempts have parts of that time; if all took less than any had, more is no help.
-      Budget leastShare = budget.slice(millis / SHORT / 16);
-      check.by(certificate.argument(), millis / SHORT);
-      again = leastShare.exhausted();
-      if (!check.open().isEmpty()) {
+      again = (solver.nanoTime() - start) / 1_000_000 >= millis / SHORT / 16;
+      tries.byNewInvariant(millis / SHORT);
+    }
+    if (again && !tries.open().isEmpty()) {
+      tries.by(certificate.argument(), millis);
+    }
+    if (certificate.argument() instanceof Certificate.Invariant
+        && surroundings.general().isEmpty()
+        && !new SurroundingsCheck(unit).candidates().isEmpty()) {
+      tries.byNewInvariant(millis / SHORT); // some of its facts may not hold in these surroundings
+    }
+    return tries.outcome;
+  }
+
+  /** Checks by the certificate's own argument alone. */
+  Outcome quickly(List<Target> claimed, Surroundings surroundings, long millis) {
+    Tries tries = new Tries(unit.in(surroundings), claimed);
+    tries.by(certificate.argument(), millis);
+    return tries.outcome;
+  }
+
+  private final class Tries {
+    private final Unit checked;
+    private final List<Target> claimed;
+    private Outcome outcome;
+    private int count;
+
+    Tries(Unit checked, List<Target> claimed) {
+      this.checked = checked;
+      this.claimed = claimed;
+      this.outcome = Outcome.untried(claimed);
+    }
+
+    List<Target> open() {
+      return outcome.open(claimed);
+    }
+
+    void byNewInvariant(long millis) {
+      if (!open().isEmpty()) {
         engine
-            .invariant(certificate.function(), basis, check.open(), budget.slice(millis / SHORT))
-            .ifPresent(invariant -> check.by(invariant, millis / SHORT));
+            .invariant(checked, shapes, precondition, open(), budget.ofWork(millis))
+            .ifPresent(invariant -> by(invariant, millis));
       }
     }
-    if (again && !check.open().isEmpty()) {
-      check.by(certificate.argument(), millis);
+
+    void by(Certificate.Argument argument, long millis) {
+      boolean own = argument == certificate.argument();
+      boolean ranges =
+          certificate.assumptions().stream()
+              .anyMatch(each -> each.subject().equals(MathRanges.SUBJECT));
+      Unit code = own && ranges ? checked.with(MathRanges.applied(checked.module())) : checked;
+      outcome =
+          outcome.then(
+              new ProofCheck(code, solver, millis)
+                  .check(open(), argument, certificate.assumptions()),
+              ++count == 1 ? "" : "try-%d-".formatted(count),
+              own);
     }
-    return check.outcome;
-  }
-
-  private Unit withNamedRanges() {
-    boolean named =
-        certificate.assumptions().stream()
-            .anyMatch(each -> each.subject().equals(MathRanges.SUBJECT));
-    return named
-        ? new Unit(
-            MathRanges.applied(unit.module()),
-            unit.source(),
-            unit.function(),
-            unit.variables(),
-            unit.shapes(),
-            unit.precondition())
-        : unit;
-  }
-
-  private List<Target> open() {
-    return outcome.open(claimed);
-  }
-
-  private void by(Certificate.Argument argument, long millis) {
-    outcome =
-        outcome.then(
-            new ProofCheck(
-                    argument == certificate.argument() ? withNamedRanges() : unit, solver, millis)
-                .check(open(), argument, certificate.assumptions()),
-            ++tries == 1 ? "" : "try-%d-".formatted(tries),
-            argument == certificate.argument());
   }
 }

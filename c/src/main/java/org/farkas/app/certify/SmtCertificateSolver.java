@@ -25,7 +25,7 @@ public record SmtCertificateSolver(CertifyOptions options, UserInterface user, B
   public Map<String, Boolean> unrefuted(
       String unit, String id, SequencedMap<String, Term> queries) {
     try (ScratchFolder scratch = ScratchFolder.create()) {
-      TextSolver solver = CheckingSolver.of(options.solver(), false, scratch.path()).under(budget);
+      TextSolver solver = CheckingSolver.of(options.solver(), false, scratch.path(), budget);
       Refutations refutations = new Refutations(List.of(), solver, options.timeoutMillis());
       Map<String, Boolean> unrefuted = new HashMap<>();
       queries.forEach(

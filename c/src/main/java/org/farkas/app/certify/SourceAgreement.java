@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.UnitEngine;
 import org.farkas.certificate.Certificate;
@@ -43,7 +44,9 @@ final class SourceAgreement {
     this.certificate = certificate;
     this.oldestFormat = format == CertificateReader.OLDEST_FORMAT;
     this.expected =
-        () -> engine.assumptions(certificate.function(), basis.shapes(), basis.precondition());
+        () ->
+            asListed(
+                engine.assumptions(certificate.function(), basis.shapes(), basis.precondition()));
     Criterion criterion = Criterion.named(basis.criterion()).orElseThrow();
     Set<String> functions =
         source.functions().stream().map(FunctionInfo::name).collect(Collectors.toSet());
@@ -52,6 +55,18 @@ final class SourceAgreement {
       criterion.auxiliary(each, functions).forEach(target -> targets.put(target.id(), target));
     }
     targets.values().removeIf(target -> !ProbeCriterion.provable(source, target));
+  }
+
+  /** A checked certificate lists what the user has accepted instead of what the provers assume. */
+  private List<Assumption> asListed(List<Assumption> ofProvers) {
+    if (certificate.checked().isEmpty()) {
+      return ofProvers;
+    }
+    return Stream.concat(
+            ofProvers.stream().filter(each -> !ListedSurroundings.needsAcceptance(each, source)),
+            certificate.assumptions().stream()
+                .filter(each -> each.kind() == Assumption.Kind.ACCEPTED))
+        .toList();
   }
 
   /** Released versions gave targets to the literal in {@code assert(x && "text")}. */

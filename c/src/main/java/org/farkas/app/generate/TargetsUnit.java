@@ -11,6 +11,7 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.delivery.SuiteOrder;
@@ -125,7 +126,12 @@ final class TargetsUnit implements UnitOutcome {
             budget,
             simplification,
             user.warningOfFailures(function, user.progress(function, budget)));
-    UnitEngine.Outcome outcome = engine.search(task.with(seeds.inputs()));
+    UnitEngine.Outcome searched = engine.search(task.with(seeds.inputs()));
+    UnitEngine.Outcome outcome =
+        new UnitEngine.Outcome(
+            new ProofAdmission(engine, options, false, unit.whole())
+                .admitted(searched.result(), unit.ledger(), options.work().budgetMillis()),
+            searched.paths());
     StrongerSuite suite =
         new StrongerSuite(outcome, planned.stream().findFirst())
             .strengthened(engine, task, unit, seeds.numbers(outcome.result()));

@@ -3,7 +3,6 @@ package org.farkas.app.generate;
 import java.util.HashSet;
 import java.util.Set;
 import org.farkas.criteria.Verdict;
-import org.farkas.model.Assumption;
 import org.farkas.report.Report;
 
 /** Tells of {@code --volatile-reads} where it may decide more. */
@@ -12,8 +11,7 @@ final class VolatileAdvice {
 
   /**
    * Whether something in a unit that reads volatile objects is left that they may decide: open
-   * targets, those that are infeasible because volatile objects keep what they hold, and those that
-   * only runs reach which go wrong, as loops do that wait for ever.
+   * targets, and those that only runs reach which go wrong, as loops do that wait for ever.
    */
   static boolean fits(Report report) {
     Set<String> clean = new HashSet<>();
@@ -27,16 +25,14 @@ final class VolatileAdvice {
                     switch (item.verdict()) {
                       case Verdict.Covered _ ->
                           item.kind() != Report.Kind.PAIR && !clean.contains(item.id());
-                      case Verdict.Infeasible infeasible ->
-                          infeasible.assumptions().stream()
-                              .anyMatch(each -> each.kind() == Assumption.Kind.VOLATILE);
+                      case Verdict.Infeasible _ -> false;
                       case Verdict.Open _ -> true;
                     });
   }
 
   static String of(String function) {
     return function
-        + ": Farkas assumes that volatile and atomic objects change only when the program writes to"
-        + " them; try --volatile-reads 4 to let volatile numbers change between reads";
+        + ": in tests, volatile and atomic objects change only when the program writes to them;"
+        + " try --volatile-reads 4 to let volatile numbers change between reads";
   }
 }

@@ -241,6 +241,7 @@ final class CModule implements Project.Source {
 
   private String settings(ModuleSource complete, ModuleOptions options) {
     ContentHash hash = new ContentHash().add(file()).add(complete.flags()).add(project.excludes);
+    hash.add("checked proofs"); // a module with unchecked ones is opened again, to check them
     hash.add(layout.relative(layout.resolve("")).toString());
     hash.add(options.general().format().map(SuiteFormat::name).orElse(""));
     new TreeMap<>(options.settings())

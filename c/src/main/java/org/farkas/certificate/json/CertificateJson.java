@@ -60,6 +60,9 @@ public final class CertificateJson {
             json.writeBooleanField("instrumented", true);
           }
           basis(json, basis);
+          if (certificate.checked().isPresent()) {
+            RecordJson.write(json, "checked", certificate.checked().get());
+          }
           json.writeArrayFieldStart("claims");
           for (Certificate.Claim claim : certificate.claims()) {
             json.writeStartObject();

@@ -206,7 +206,8 @@ public final class CertificateReader {
         root.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
         JsonMembers.list(root, "claims", CertificateReader::claim),
         argument(root),
-        JsonMembers.list(root, "assumptions", CertificateReader::assumption));
+        JsonMembers.list(root, "assumptions", CertificateReader::assumption),
+        RecordJson.read(root.path("checked"), Certificate.Checked.class));
   }
 
   private static int volatileReads(JsonNode basis) {

@@ -90,6 +90,18 @@ public final class MemoryRegions {
         .orElse(whole);
   }
 
+  /** The parameter, local object or variable that a pointer is derived from, if there is one. */
+  public Optional<Value> origin(Function function, Value pointer) {
+    return origins(function).of(pointer);
+  }
+
+  /** Whether a register holds the address of a local object that does not escape. */
+  public boolean isPrivate(Function function, int register) {
+    return definition(function, register).orElse(null) instanceof Instruction.Allocate made
+        && origin(function, made.result()).isPresent()
+        && !escaping(function).get(register);
+  }
+
   /** Whether a register holds the address of an object that exists once in the activation. */
   public boolean isLocal(Activation activation, int register) {
     PointerOrigins known = origins(activation.function());

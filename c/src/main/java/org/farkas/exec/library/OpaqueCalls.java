@@ -43,18 +43,22 @@ public final class OpaqueCalls {
   }
 
   /**
-   * The regions that may hold anything after a call. The user's own functions without source write
-   * only behind their arguments and to {@code errno}: that is the assumption "stub effects".
+   * The regions that may hold anything after a call. A function without source writes only through
+   * its arguments and to {@code errno} if that is assumed of it.
    */
   public static Set<Region> changed(
       Module module,
       SourceModel source,
+      ForeignCode foreign,
       MemoryRegions regions,
       Activation caller,
       Instruction.Call call) {
     String name = call.callee() instanceof Value.FunctionAddress callee ? callee.name() : "";
     Function function = module.functions().get(name);
     boolean bodiless = !name.isEmpty() && (function == null || function.declaration());
+    if (foreign.onlyReads(name)) {
+      return Set.of();
+    }
     Set<Region> result = new LinkedHashSet<>();
     if (module.globals().containsKey(ERROR_NUMBER)) {
       result.add(new Region.Variable(ERROR_NUMBER));
@@ -76,7 +80,7 @@ public final class OpaqueCalls {
     // New memory may lie where memory lay that was read before.
     boolean mayAllocate =
         call.result().filter(each -> each.type() instanceof Type.Pointer).isPresent();
-    if (!bodiless || !(own || computes) || mayAllocate) {
+    if (!bodiless || !(own || computes) || mayAllocate || foreign.runsAt(name)) {
       result.add(Region.ANYWHERE);
     }
     return result;

@@ -151,7 +151,7 @@ final class Intrinsics {
               new PathEnd.Aborted(x.where(), "trap", PathEnd.AbortCause.TRAP_INSTRUCTION));
       case "va_start" -> variableArguments.start(op);
       case "va_copy" -> variableArguments.copy(op);
-      case "va_end" -> {}
+      case "va_end", "sideeffect" -> {}
       default -> {
         return false;
       }

@@ -31,6 +31,7 @@ import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.driver.FlagMeanings;
 import org.farkas.frontend.clang.link.Companions;
 import org.farkas.frontend.clang.link.ModuleLinker;
+import org.farkas.frontend.clang.link.NullableArrays;
 import org.farkas.frontend.clang.link.OutsideImport;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.text.Columns;
@@ -231,7 +232,9 @@ public final class ClangFrontEnd {
                 Companions.linked(named, module), source.instrumented(), models, module);
     SourceModel settled =
         SettableVariables.settled(
-            DroppedCode.settled(all, module).withWeakDefinitions(linked.replaceable()), module);
+            NullableArrays.marked(DroppedCode.settled(all, module), module)
+                .withWeakDefinitions(linked.replaceable()),
+            module);
     return new Program(
         settled.withStubs(StubAnalysis.of(settled, entries.stubs(), source.instrumented())),
         file,

@@ -10,6 +10,7 @@ import org.farkas.cfg.regions.MemoryRegions;
 import org.farkas.cfg.regions.Region;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.ForeignCode;
 import org.farkas.exec.library.LibraryCalls;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.OpaqueCalls;
@@ -29,6 +30,7 @@ import org.farkas.proof.query.Unit;
 import org.farkas.proof.value.Data;
 import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Unrepresented;
+import org.farkas.proof.walk.Calls;
 
 /** What instructions do to registers, marks and flat memory in a stretch of code without loops. */
 final class FlatState {
@@ -44,11 +46,13 @@ final class FlatState {
   private final TermContext terms;
   private final Unit unit;
   private final MemoryRegions regions;
+  private final ForeignCode foreign;
 
   /** By the variables for what they were at first. */
   private final Map<Term, Term> marks = new HashMap<>();
 
-  FlatState(Data data, Unit unit, MemoryRegions regions) {
+  FlatState(Data data, Unit unit, MemoryRegions regions, ForeignCode foreign) {
+    this.foreign = foreign;
     this.data = data;
     this.terms = data.terms();
     this.unit = unit;
@@ -75,7 +79,9 @@ final class FlatState {
           requireOneObject(registers.value(at, i.base()), registers.value(at, i.result()));
       case Instruction i when FlatRegisters.computes(i) ->
           registers.meaning(at, i).requirements().forEach(each -> require(each.holds()));
-      case Instruction.Load i when !i.isVolatile() && FlatRegisters.isScalar(i.result().type()) -> {
+      case Instruction.Load i
+          when !foreign.isUnstable(at.function(), i)
+              && FlatRegisters.isScalar(i.result().type()) -> {
         int width = data.bits(i.result().type());
         give(at, i, terms.extract(read(accessed(at, i.address(), width)), 0, width));
       }
@@ -100,6 +106,14 @@ final class FlatState {
       case Instruction.Freeze i when FlatRegisters.isScalar(i.result().type()) ->
           give(at, i, registers.value(at, i.operand()));
       default -> giveAnything(at, instruction);
+    }
+    interrupt(at, instruction);
+  }
+
+  /** Lets foreign code run, if it may at a volatile access or a barrier. */
+  private void interrupt(Activation at, Instruction instruction) {
+    if (foreign.runsAt(at.function(), instruction)) {
+      memory.forget(guard, Region.ANYWHERE);
     }
   }
 
@@ -196,6 +210,9 @@ final class FlatState {
       giveAnything(at, call);
     } else if (name.startsWith("__farkas_")) {
       throw new Unrepresented("an assumption of a library model", call.where());
+    } else if (foreign.isUnstable(at.function(), call)) {
+      arguments.stream().limit(1).forEach(target -> memory.forget(guard, regions.of(at, target)));
+      interrupt(at, call);
     } else if (bits.isPresent()) {
       give(
           at,
@@ -209,7 +226,7 @@ final class FlatState {
                       .toList()));
     } else {
       switch (intrinsic) {
-        case "dbg", "lifetime" -> {}
+        case "dbg", "lifetime", "sideeffect" -> {}
         case "expect" -> give(at, call, registers.value(at, arguments.getFirst()));
         case "memcpy", "memmove", "memset" -> block(at, arguments, intrinsic.equals("memset"));
         default -> opaque(at, call);
@@ -233,11 +250,12 @@ final class FlatState {
 
   /** A call that is not followed. */
   void opaque(Activation at, Instruction.Call call) {
-    if (call.arguments().stream().anyMatch(Value.FunctionAddress.class::isInstance)) {
+    if (!foreign.runsAt(Calls.named(call).orElse(""))
+        && call.arguments().stream().anyMatch(Value.FunctionAddress.class::isInstance)) {
       throw new Unrepresented(
           "a function that may call its function pointer arguments", call.where());
     }
-    OpaqueCalls.changed(unit.module(), unit.source(), regions, at, call)
+    OpaqueCalls.changed(unit.module(), unit.source(), foreign, regions, at, call)
         .forEach(region -> memory.forget(guard, region));
     giveAnything(at, call);
   }

@@ -13,6 +13,7 @@ import org.farkas.cfg.regions.Activation;
 import org.farkas.cfg.regions.CallTree;
 import org.farkas.cfg.regions.MemoryRegions;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.ForeignCode;
 import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.exec.semantics.RangeSemantics;
 import org.farkas.expr.Remainders;
@@ -62,7 +63,8 @@ public final class InvariantCheck {
       Data data,
       CallTree calls,
       LabelConditions labels,
-      ListedInvariant invariant) {}
+      ListedInvariant invariant,
+      ForeignCode foreign) {}
 
   /**
    * For one check.
@@ -109,11 +111,12 @@ public final class InvariantCheck {
             data,
             calls,
             new LabelConditions(terms, unit.source(), targets),
-            new ListedInvariant(data, calls, root, invariant));
+            new ListedInvariant(data, calls, root, invariant),
+            unit.foreignCode());
     List<Stretch.Start> starts = new ArrayList<>(List.of(new Stretch.Start(root, 0)));
     for (int i = 0; i < starts.size(); i++) {
       Stretch.Start start = starts.get(i);
-      FlatState state = new FlatState(program.data(), unit, regions);
+      FlatState state = new FlatState(program.data(), unit, regions, program.foreign());
       Term given =
           i == 0
               ? meant(program, root, state)
@@ -151,7 +154,7 @@ public final class InvariantCheck {
    */
   private Term meant(Program program, Activation root, FlatState state) {
     List<Term> all = new ArrayList<>();
-    for (ParameterRange range : ParameterRange.of(unit.function(), unit.shapes())) {
+    for (ParameterRange range : ParameterRange.of(unit.signature(), unit.shapes())) {
       all.add(
           RangeSemantics.within(
               terms,

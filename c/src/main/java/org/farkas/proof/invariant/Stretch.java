@@ -200,6 +200,8 @@ final class Stretch {
               (target, when) -> satisfied.merge(target, terms.and(state.guard, when), terms::or));
     } else if (name.contains("setjmp") || UnsupportedFunctions.contains(name)) {
       stop(List.of(), "a call of " + LibraryNames.spelled(name));
+    } else if (program.foreign().overrides(name)) {
+      state.opaque(at, call);
     } else if (program.calls().callee(call).isPresent()) {
       withBody(at, behind, call, program.calls().callee(call).get());
     } else if (!name.isEmpty()) {

@@ -28,7 +28,7 @@ public final class Refutations {
   public Refutations(List<Term> assumptions, TextSolver solver, long timeoutMillis) {
     this.assumptions = List.copyOf(assumptions);
     this.solver = solver;
-    this.deadlineNanos = System.nanoTime() + 1_000_000L * timeoutMillis;
+    this.deadlineNanos = solver.nanoTime() + 1_000_000L * timeoutMillis;
   }
 
   /** Whether no input satisfies the condition. */
@@ -67,7 +67,7 @@ public final class Refutations {
       List<Term> conditions, TermContext terms, String name, long mostMillis) {
     Term any = terms.any(conditions);
     long millis = Math.min(mostMillis, leftMillis());
-    long end = System.nanoTime() + 1_000_000L * millis;
+    long end = solver.nanoTime() + 1_000_000L * millis;
     TextSolver.Answer answer = ask(any, name, Math.max(millis / 3, LEAST_MILLIS));
     if (answer != TextSolver.Answer.UNKNOWN || millis < LEAST_MILLIS) {
       return answer;
@@ -77,7 +77,7 @@ public final class Refutations {
       return answer;
     }
     for (int i = 0; i < parts.size(); i++) {
-      long left = (end - System.nanoTime()) / 1_000_000L;
+      long left = (end - solver.nanoTime()) / 1_000_000L;
       answer = none(parts.get(i), terms, name, left / (parts.size() - i));
       if (answer != TextSolver.Answer.UNSAT) {
         return answer;
@@ -111,11 +111,11 @@ public final class Refutations {
 
   /** From now on there is so much time. */
   public void allow(long millis) {
-    deadlineNanos = System.nanoTime() + 1_000_000L * millis;
+    deadlineNanos = solver.nanoTime() + 1_000_000L * millis;
   }
 
   public long leftMillis() {
-    return (deadlineNanos - System.nanoTime()) / 1_000_000;
+    return (deadlineNanos - solver.nanoTime()) / 1_000_000;
   }
 
   public List<Query> all() {

@@ -28,4 +28,9 @@ public final class RememberedAnswers implements TextSolver {
     known.put(smtLib, new Known(answer, timeoutMillis));
     return answer;
   }
+
+  @Override
+  public long nanoTime() {
+    return solver.nanoTime();
+  }
 }

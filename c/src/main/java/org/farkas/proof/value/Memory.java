@@ -1,9 +1,11 @@
 package org.farkas.proof.value;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -80,6 +82,11 @@ public final class Memory {
     Datum value = likeOthers(key, anything, unknown);
     unknown.put(key, value);
     return value;
+  }
+
+  /** Notes a value that was just written through a pointer of which nothing is known. */
+  public void remember(Place place, Term offset, int bytes, Datum value) {
+    unknown.put(new Unknown(place, offset, bytes, value instanceof Pointer), value);
   }
 
   /** A value, but where another read was at the same place, what that has given. */
@@ -238,6 +245,9 @@ public final class Memory {
       return;
     }
     changed(place);
+    if (Arrays.stream(places.get(place).cells()).allMatch(Objects::isNull)) {
+      return;
+    }
     Cell[] cells = writable(place);
     for (int i = bytes.nextSetBit(0); i >= 0 && i < cells.length; i = bytes.nextSetBit(i)) {
       int length = Math.max(1, run(cells, i, bytes.nextClearBit(i) - i));

@@ -35,6 +35,7 @@ public final class Place {
   private final boolean constant;
   private Optional<Integer> input = Optional.empty();
   private Optional<Term> isNull = Optional.empty();
+  private boolean hidden;
 
   private Place(Kind kind, String name, int sizeBytes, boolean open, boolean constant) {
     this.kind = kind;
@@ -80,6 +81,17 @@ public final class Place {
   public Place ofInput(int id) {
     input = Optional.of(id);
     return this;
+  }
+
+  /** The same as memory that only the code of the unit can reach. */
+  public Place hide() {
+    hidden = true;
+    return this;
+  }
+
+  /** Whether foreign code may change it. */
+  public boolean exposed() {
+    return !constant && !hidden;
   }
 
   public Kind kind() {

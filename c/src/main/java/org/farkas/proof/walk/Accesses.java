@@ -2,13 +2,13 @@ package org.farkas.proof.walk;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.farkas.base.SourceSpan;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Type;
-import org.farkas.model.Assumption;
 import org.farkas.proof.value.Data;
 import org.farkas.proof.value.Datum;
 import org.farkas.proof.value.Datum.Lead;
@@ -40,7 +40,8 @@ final class Accesses {
   private final boolean lowMemory;
 
   /**
-   * @param lowMemory whether the program has memory within the first bytes of the address space
+   * @param lowMemory whether objects and pointers may lie within the first or last bytes of the
+   *     address space
    */
   Accesses(Data data, Formula formula, Inputs inputs, boolean lowMemory) {
     this.data = data;
@@ -162,14 +163,10 @@ final class Accesses {
         yield write ? terms.bool(false) : mapped;
       }
       case ANYWHERE -> {
-        if (write) {
-          formula.leave(here, comes, "a write through an unknown pointer", at);
-        }
+
         // Members of what NULL leads to don't exist.
         boolean near = lead.offset().isConstant() && lead.offset().value() < UNUSED_BYTES;
-        yield write
-            ? terms.bool(false)
-            : near && lead.offset().value() >= 0 ? terms.not(place.isNull()) : terms.bool(true);
+        yield near && lead.offset().value() >= 0 ? terms.not(place.isNull()) : terms.bool(true);
       }
       case STREAM -> {
         formula.leave(here, comes, "the internals of a stream", at);
@@ -193,13 +190,7 @@ final class Accesses {
         terms.or(
             terms.make(Operator.ULT, number, data.offset(UNUSED_BYTES)),
             terms.make(Operator.ULE, data.offset(-UNUSED_BYTES), number));
-    if (unused.isFalse() || lowMemory || !formula.mayAssume(Assumption.Kind.POINTER_VALUES)) {
-      return terms.eq(number, data.offset(0));
-    }
-    if (!number.isConstant() || number.value() != 0) {
-      formula.assume(Assumption.Kind.POINTER_VALUES);
-    }
-    return unused;
+    return unused.isFalse() || lowMemory ? terms.eq(number, data.offset(0)) : unused;
   }
 
   /** Writes a value of a type. */
@@ -233,9 +224,33 @@ final class Accesses {
         continue;
       }
       defined = terms.or(defined, terms.and(lead.when(), fine));
-      store(state.memory, lead, bytes, value);
+      if (lead.place().kind() == Place.Kind.ANYWHERE) {
+        storeAnywhere(state.memory, lead, bytes, value);
+      } else {
+        store(state.memory, lead, bytes, value);
+      }
     }
     state.guard = terms.and(state.guard, defined);
+  }
+
+  /** Hidden locals change too, because a loop's abstraction may lose the origin of a pointer. */
+  private void storeAnywhere(Memory memory, Lead lead, int bytes, Datum value) {
+    forget(memory, lead.when(), place -> place.exposed() || place.kind() == Place.Kind.NEW);
+    if (lead.when().isTrue()) {
+      memory.remember(lead.place(), lead.offset(), bytes, value);
+    }
+  }
+
+  /** Foreign code runs: all memory that it can reach may hold anything from now on. */
+  void runForeignCode(PathState state) {
+    forget(state.memory, terms.bool(true), Place::exposed);
+  }
+
+  private void forget(Memory memory, Term when, Predicate<Place> which) {
+    for (Place place : memory.places().stream().filter(which).toList()) {
+      formula.overwritten(place);
+      memory.forget(place, when);
+    }
   }
 
   private void store(Memory memory, Lead lead, int bytes, Datum value) {

@@ -12,11 +12,13 @@ import java.util.function.Predicate;
 import org.farkas.cfg.CodeDistances;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.ForeignCode;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
+import org.farkas.model.NamedAssumption.Name;
 import org.farkas.proof.query.Hints;
 import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Refutations;
@@ -26,7 +28,6 @@ import org.farkas.proof.value.Datum;
 import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Unrepresented;
 import org.farkas.solve.TextSolver;
-import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.SharedChoices;
@@ -67,7 +68,7 @@ public final class Attempt {
    * @param most how much it may take if no other attempt could find more, since no loop goes on
    */
   public Outcome run(List<Target> targets, long millis, long most) {
-    end = System.nanoTime() + 1_000_000L * most;
+    end = solver.nanoTime() + 1_000_000L * most;
     return hints.window() == 0 ? walk(targets, millis) : together(targets, millis);
   }
 
@@ -88,11 +89,11 @@ public final class Attempt {
    * and it is tried anew with the others.
    */
   private Outcome together(List<Target> targets, long millis) {
-    long end = System.nanoTime() + 1_000_000L * millis;
+    long end = solver.nanoTime() + 1_000_000L * millis;
     Map<String, String> whyNot = new LinkedHashMap<>();
     List<Target> open = new ArrayList<>(targets);
     while (!open.isEmpty()) {
-      long left = Math.max(0, (end - System.nanoTime()) / 1_000_000);
+      long left = Math.max(0, (end - solver.nanoTime()) / 1_000_000);
       Outcome outcome = walk(open, left);
       if (outcome.whyNot().isEmpty()) {
         return new Outcome(whyNot, outcome.refuted());
@@ -110,16 +111,21 @@ public final class Attempt {
     }
     TermContext terms = Simplifications.newContext();
     Data data = new Data(terms, unit.module().pointerBytes());
-    Formula formula =
-        new Formula(unit.source().compilerChoices(), unit.source().weakDefinitions(), named);
+    Formula formula = new Formula(unit.source().compilerChoices());
+    ForeignCode foreign = unit.foreignCode();
     Inputs inputs =
         new Inputs(data, unit.module(), unit.source().variables(), layout(), unit.shapes());
-    Accesses accesses = new Accesses(data, formula, inputs, lowMemory());
+    if (unit.surroundings().accepted().contains(foreign.ofUnit(Name.VALID_POINTERS))) {
+      inputs.assumeAlignment();
+    }
+    Accesses accesses =
+        new Accesses(data, formula, inputs, lowMemory() || !foreign.assumes(Name.VALID_POINTERS));
     Operations operations = new Operations(data, accesses);
     Marks marks = new Marks(data, unit.source(), formula, targets);
     Streams streams = new Streams(data, formula, inputs, unit.module(), unit.source());
     Calls calls =
-        new Calls(data, formula, inputs, accesses, marks, streams, unit.module(), unit.source());
+        new Calls(
+            data, formula, inputs, accesses, marks, streams, unit.module(), unit.source(), foreign);
     Refutations refutations = new Refutations(inputs.assumptions(), solver, millis);
     BiFunction<Hints, Predicate<List<CodePoint>>, Walk> walks =
         (how, matters) ->
@@ -156,7 +162,7 @@ public final class Attempt {
       }
       if (!before.loopsCut() && !walk.loopsCut()) {
         loopsCut = false;
-        refutations.allow((end - System.nanoTime()) / 1_000_000);
+        refutations.allow((end - solver.nanoTime()) / 1_000_000);
       }
     } catch (Walk.TooLarge | Unrepresented e) {
       return Outcome.failed(targets, e.getMessage());
@@ -220,12 +226,7 @@ public final class Attempt {
   private Set<Assumption.Kind> assumed(Formula formula) {
     Set<Assumption.Kind> result = EnumSet.of(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR);
     result.addAll(formula.assumed());
-    boolean declared =
-        unit.function().parameters().stream()
-            .anyMatch(p -> p.declaredType() instanceof CType.Array array && array.count() > 0);
-    if (declared) {
-      result.add(Assumption.Kind.DECLARED_ARRAY);
-    }
+
     if (CallSequence.named(unit.function().name()).isPresent()) {
       result.add(Assumption.Kind.CALLS);
     }

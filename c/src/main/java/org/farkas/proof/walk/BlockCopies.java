@@ -7,7 +7,6 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Instruction;
-import org.farkas.model.Assumption;
 import org.farkas.proof.value.Data;
 import org.farkas.proof.value.Datum;
 import org.farkas.proof.value.Datum.Lead;
@@ -47,16 +46,9 @@ final class BlockCopies {
     return (int) term.value();
   }
 
-  /** Notes what a copy of a volatile object rests on. */
-  private void read(List<Datum> arguments) {
-    if (!(data.number(arguments.getLast()).isFalse())) {
-      formula.assume(Assumption.Kind.VOLATILE);
-    }
-  }
-
   /** Copies a fixed number of bytes. */
   void copy(PathState state, List<Datum> arguments, Instruction.Call call, CodePoint here) {
-    read(arguments);
+
     int size = constantSize(arguments.get(2), call);
     copy(state, arguments.get(0), arguments.get(1), size, call, here);
   }
@@ -89,7 +81,7 @@ final class BlockCopies {
 
   /** Copies a number of bytes that is not fixed, but small; they may overlap. */
   void copySome(PathState state, List<Datum> arguments, Instruction.Call call, CodePoint here) {
-    read(arguments);
+
     Pointer to = data.pointer(arguments.get(0));
     Pointer from = data.pointer(arguments.get(1));
     Term size = data.number(arguments.get(2));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.farkas.cfg.CallGraph;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.StreamFunctions;
@@ -48,6 +49,7 @@ final class CalledFunctions {
   private final BiFunction<Function, PathState, Optional<PathState>> body;
   private final Map<String, Integer> active = new HashMap<>();
   private final List<String> addressTaken;
+  private final Predicate<List<CodePoint>> matters;
 
   /**
    * @param body goes through a function's body from its entry; gives the state where it returns, if
@@ -60,7 +62,9 @@ final class CalledFunctions {
       Formula formula,
       Calls calls,
       Streams streams,
-      BiFunction<Function, PathState, Optional<PathState>> body) {
+      BiFunction<Function, PathState, Optional<PathState>> body,
+      Predicate<List<CodePoint>> matters) {
+    this.matters = matters;
     this.data = data;
     this.terms = data.terms();
     this.module = module;
@@ -83,6 +87,9 @@ final class CalledFunctions {
     if (function == null || function.declaration()) {
       return calls.call(state, name, call, arguments, here);
     }
+    if (calls.foreign().overrides(name)) {
+      return calls.withoutSource(state, name, call, arguments, here);
+    }
     if (StreamFunctions.contains(name) && !user.contains(name)) {
       return read(state, function, call, arguments, here);
     }
@@ -99,7 +106,9 @@ final class CalledFunctions {
     List<PathState> ends = new ArrayList<>();
     Term others = terms.bool(true);
     for (String name : addressTaken) {
-      if (!fits(module.functions().get(name), call)) {
+      // Foreign code can do all that a function does, apart from reaching its targets.
+      if (!fits(module.functions().get(name), call)
+          || (calls.foreign().runsAt(UNKNOWN) && !mayReachTarget(name))) {
         continue;
       }
       Term leads = terms.and(others, data.anything("callee", 1));
@@ -117,6 +126,10 @@ final class CalledFunctions {
     PathState other = state.copy(terms.and(state.guard, others));
     ends.add(end(other, calls.withoutSource(other, UNKNOWN, call, arguments, here)));
     return joined(state, ends);
+  }
+
+  private boolean mayReachTarget(String function) {
+    return module.defines(function) && matters.test(List.of(CodePoint.entryOf(function)));
   }
 
   private static boolean fits(Function function, Instruction.Call call) {

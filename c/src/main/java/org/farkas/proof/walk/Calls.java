@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.exec.library.ForeignCode;
 import org.farkas.exec.library.LibraryCalls;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.OpaqueCalls;
 import org.farkas.exec.library.PlainOutput;
+import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -48,6 +50,8 @@ public final class Calls {
   private final Formula formula;
   private final Module module;
   private final SourceModel source;
+  private final Accesses accesses;
+  private final ForeignCode foreign;
 
   Calls(
       Data data,
@@ -57,7 +61,10 @@ public final class Calls {
       Marks marks,
       Streams streams,
       Module module,
-      SourceModel source) {
+      SourceModel source,
+      ForeignCode foreign) {
+    this.accesses = accesses;
+    this.foreign = foreign;
     this.data = data;
     this.terms = data.terms();
     this.effects = new UnknownEffects(terms, formula, inputs, accesses, streams, source);
@@ -173,8 +180,34 @@ public final class Calls {
   /** Does what a function without source may do. */
   Optional<Datum> withoutSource(
       PathState state, String name, Instruction.Call call, List<Datum> arguments, CodePoint here) {
+    if (foreign.runsAt(name)) {
+      accesses.runForeignCode(state);
+      streams.runForeignCode(state);
+      return withinRange(state, name, unknownResult(name, call));
+    }
+    if (foreign.onlyReads(name)) {
+      return unknownResult(name, call);
+    }
     effects.happen(state, name, call, arguments, here);
+    // A function of the C library may return a pointer into an argument or into its own memory.
+    boolean library =
+        foreign.excludedBy(name).isEmpty() && !StreamFunctions.opens(name) && !foreign.asInTests();
+    if (library && call.result().filter(it -> it.type() instanceof Type.Pointer).isPresent()) {
+      state.memory.changed(Place.NUMBER);
+      return unknownResult(name, call);
+    }
     return withinRange(state, name, anyResult(state, name, call));
+  }
+
+  /** Any value; a pointer may point to any memory. */
+  private Optional<Datum> unknownResult(String name, Instruction.Call call) {
+    return call.result()
+        .filter(result -> !(result.type() instanceof Type.Void))
+        .map(result -> data.anything(name, result.type()));
+  }
+
+  ForeignCode foreign() {
+    return foreign;
   }
 
   /**

@@ -12,7 +12,6 @@ import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
 import org.farkas.proof.value.Place;
 import org.farkas.source.CompilerChoices;
-import org.farkas.source.WeakDefinitions;
 
 /** What the walk through a unit collects: where labels may be satisfied, where ways were left. */
 final class Formula {
@@ -43,18 +42,12 @@ final class Formula {
   private WrittenBytes written = new WrittenBytes();
 
   private final CompilerChoices choices;
-  private final WeakDefinitions weakDefinitions;
-  private final Set<Assumption.Kind> named;
 
   /**
    * @param choices functions that mean what the compiler makes of them
-   * @param weakDefinitions what other files might replace
-   * @param named what the certificate names as an assumption
    */
-  Formula(CompilerChoices choices, WeakDefinitions weakDefinitions, Set<Assumption.Kind> named) {
+  Formula(CompilerChoices choices) {
     this.choices = choices;
-    this.weakDefinitions = weakDefinitions;
-    this.named = named;
   }
 
   /** A function is walked through. */
@@ -70,9 +63,6 @@ final class Formula {
     }
     if (choices.padding().contains(function)) {
       assume(Assumption.Kind.PADDING);
-    }
-    if (weakDefinitions.concern(function)) {
-      assume(Assumption.Kind.WEAK_DEFINITIONS);
     }
   }
 
@@ -104,6 +94,11 @@ final class Formula {
     writtenAnywhere(place);
   }
 
+  /** A place was written to together with all that may overlap it, so types do not matter. */
+  void overwritten(Place place) {
+    written.add(place);
+  }
+
   /** Some bytes of a place were written. */
   void written(Place place, int offset, int count) {
     written.add(place, offset, count);
@@ -121,11 +116,6 @@ final class Formula {
   /** Something that C leaves open was taken for granted. */
   void assume(Assumption.Kind kind) {
     assumed.add(kind);
-  }
-
-  /** Whether what C leaves open may be taken for granted. */
-  boolean mayAssume(Assumption.Kind kind) {
-    return named.contains(kind);
   }
 
   Set<Assumption.Kind> assumed() {

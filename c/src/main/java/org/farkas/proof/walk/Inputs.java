@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.cfg.WrittenVariables;
+import org.farkas.exec.library.OpaqueCalls;
 import org.farkas.exec.semantics.ExtendedTerms;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -80,6 +81,8 @@ final class Inputs {
     source.forEach(variable -> known.put(variable.irName(), variable));
     addVariables(known, options);
     addObjects();
+    // Stands for what pointers of unknown origin point to: a change of it outdates their reads.
+    memory.add(Place.object(Place.Kind.VARIABLE, "other memory", 0, false, false));
     layout.objects().stream().filter(object -> !object.holdsInput()).forEach(this::fill);
     assumptions.addAll(fixed.equalPointers(layout));
   }
@@ -187,6 +190,9 @@ final class Inputs {
               hidden ? 0 : (int) global.sizeBytes(),
               hidden,
               global.constant() || info != null && info.foreignConstant());
+      if (fixed || stream || isInstrumentation(global.name())) {
+        place.hide();
+      }
       variables.put(global.name(), place);
       memory.add(place);
       if (input != null) {
@@ -201,6 +207,24 @@ final class Inputs {
       }
     }
     initialised.forEach(this::initialise); // they hold addresses of each other
+  }
+
+  /** Whether a variable belongs to Farkas's probes or to its model of exceptions. */
+  private static boolean isInstrumentation(String variable) {
+    return (variable.startsWith("__farkas_") || variable.contains(CPP_RUNTIME))
+        && !variable.equals(OpaqueCalls.ERROR_NUMBER)
+        && !variable.equals(InputObject.StandardInput.STATE);
+  }
+
+  /** From now on, each object that a pointer of the inputs points to is aligned for its type. */
+  void assumeAlignment() {
+    for (InputObject object : layout.objects()) {
+      if (object.origin() instanceof InputObject.Pointee) {
+        Term address = data.number(data.lead(objects.get(object.id()), data.offset(0)));
+        Term low = data.offset(Math.max(1, object.elementType().alignBytes()) - 1);
+        assumptions.add(terms.eq(terms.make(Operator.AND, address, low), data.offset(0)));
+      }
+    }
   }
 
   private void initialise(Place place, Global.Initialiser initialiser) {

@@ -47,7 +47,13 @@ final class Intrinsics {
       return Optional.of(overflow(name, arguments));
     }
     switch (base) {
-      case "lifetime", "dbg", "prefetch", "invariant", "stackrestore", "assume_aligned" -> {
+      case "lifetime",
+          "dbg",
+          "prefetch",
+          "invariant",
+          "stackrestore",
+          "assume_aligned",
+          "sideeffect" -> {
         return Optional.empty();
       }
       case "va_start" -> {

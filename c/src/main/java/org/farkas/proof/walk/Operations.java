@@ -25,6 +25,7 @@ import org.farkas.proof.value.Datum.Pointer;
 import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Place;
 import org.farkas.proof.value.Unrepresented;
+import org.farkas.testcase.StubNames;
 
 /** What instructions compute that neither touch memory nor call. */
 final class Operations {
@@ -148,10 +149,13 @@ final class Operations {
 
   /** Whether pointers into different places are the same; where that is not known, anything. */
   private Term equal(Lead left, Lead right) {
+    Term unknown = data.anything("same", 1);
+    if (!isNumber(left) && !isNumber(right) && (isStub(left) || isStub(right))) {
+      return unknown;
+    }
     if (left.place().kind() == Place.Kind.FUNCTION && right.place().kind() == Place.Kind.FUNCTION) {
       return terms.bool(left.place() == right.place());
     }
-    Term unknown = data.anything("same", 1);
     boolean leftUnknown = left.place().kind() == Place.Kind.ANYWHERE;
     boolean rightUnknown = right.place().kind() == Place.Kind.ANYWHERE;
     if (left.place() == right.place()) {
@@ -173,11 +177,11 @@ final class Operations {
     }
     boolean functions =
         left.place().kind() == Place.Kind.FUNCTION || right.place().kind() == Place.Kind.FUNCTION;
-    if (functions) {
-      return terms.bool(false);
-    }
     boolean inputs =
         left.place().kind() == Place.Kind.POINTEE || right.place().kind() == Place.Kind.POINTEE;
+    if (functions) {
+      return inputs ? unknown : terms.bool(false);
+    }
     if (inputs && !Inputs.isNew(left) && !Inputs.isNew(right)) {
       return unknown;
     }
@@ -186,6 +190,12 @@ final class Operations {
     }
     // Inside, they differ; the end of one may be the start of the other.
     return terms.and(unknown, terms.not(terms.and(within(left), within(right))));
+  }
+
+  /** Whether it stands for all the functions of other files that an input may point to. */
+  private static boolean isStub(Lead lead) {
+    return lead.place().kind() == Place.Kind.FUNCTION
+        && StubNames.isPointerStub(lead.place().name());
   }
 
   /** The null pointer itself. */

@@ -163,6 +163,7 @@ final class PathWalk {
     return Optional.ofNullable(module.functions().get(leads.getFirst().place().name()))
         .filter(each -> !each.declaration() && !each.variadic())
         .filter(each -> each.parameters().size() == call.arguments().size())
+        .filter(each -> !calls.foreign().overrides(each.name()))
         .filter(each -> !OpaqueCalls.dependsOnEnvironment(each.name()));
   }
 

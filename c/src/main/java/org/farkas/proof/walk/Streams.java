@@ -185,6 +185,11 @@ final class Streams {
     }
   }
 
+  /** Foreign code may have used any stream. */
+  void runForeignCode(PathState state) {
+    otherwise(state, state.memory.places());
+  }
+
   private void touch(PathState state, Place its) {
     formula.written(its, TOUCHED, 4);
     state.memory.store(its, TOUCHED, 4, new Number(terms.constant(32, 1)));

@@ -9,7 +9,6 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Instruction;
-import org.farkas.model.Assumption;
 import org.farkas.proof.value.Datum;
 import org.farkas.proof.value.Datum.Lead;
 import org.farkas.proof.value.Datum.Pointer;
@@ -60,7 +59,7 @@ final class UnknownEffects {
   /** A function without source may change what its pointers lead to, and errno. */
   void happen(
       PathState state, String name, Instruction.Call call, List<Datum> arguments, CodePoint here) {
-    formula.assume(Assumption.Kind.STUB_EFFECTS);
+
     streams.given(state, name, written(state, name, call, arguments, here), call, here);
   }
 

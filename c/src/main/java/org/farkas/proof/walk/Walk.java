@@ -17,6 +17,7 @@ import org.farkas.cfg.DirectedGraph;
 import org.farkas.cfg.FunctionGraph;
 import org.farkas.cfg.LiveRegisters;
 import org.farkas.cfg.Loops;
+import org.farkas.exec.library.ForeignCode;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.Block;
@@ -26,7 +27,6 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Value;
-import org.farkas.model.Assumption;
 import org.farkas.proof.query.Hints;
 import org.farkas.proof.query.Refutations;
 import org.farkas.proof.value.Data;
@@ -66,6 +66,7 @@ final class Walk {
   private final CalledFunctions functions;
   private final Refutations refutations;
   private final Hints hints;
+  private final ForeignCode foreign;
   private final List<Invariant> invariants;
   private final Predicate<List<CodePoint>> matters;
   private final Set<Invariant> failed = new HashSet<>();
@@ -115,7 +116,9 @@ final class Walk {
     this.inputs = inputs;
     this.accesses = accesses;
     this.operations = operations;
-    this.functions = new CalledFunctions(data, module, user, formula, calls, streams, this::run);
+    this.functions =
+        new CalledFunctions(data, module, user, formula, calls, streams, this::run, matters);
+    this.foreign = calls.foreign();
     this.refutations = refutations;
     this.hints = hints;
     this.invariants = Invariant.read(hints.invariants());
@@ -430,6 +433,11 @@ final class Walk {
   }
 
   void execute(PathState state, Instruction instruction, CodePoint here) {
+    Function function = codes.get(here.function()).function();
+    boolean unstable = foreign.isUnstable(function, instruction);
+    if (unstable && instruction instanceof Instruction.Call call && !call.arguments().isEmpty()) {
+      throw new Unrepresented("a copy of a volatile object", call.where());
+    }
     Optional<Datum> result =
         switch (instruction) {
           case Instruction.Binary i ->
@@ -453,13 +461,11 @@ final class Walk {
                       data.number(value(state, i.condition())),
                       value(state, i.whenTrue()),
                       value(state, i.whenFalse())));
-          case Instruction.Allocate i -> Optional.of(allocate(state, i));
+          case Instruction.Allocate i -> Optional.of(allocate(state, function, i));
           case Instruction.Load i -> {
-            if (i.isVolatile()) {
-              formula.assume(Assumption.Kind.VOLATILE);
-            }
             Pointer address = data.pointer(value(state, i.address()));
-            yield Optional.of(accesses.load(state, address, i.result().type(), here, i.where()));
+            Datum stored = accesses.load(state, address, i.result().type(), here, i.where());
+            yield Optional.of(unstable ? data.anything("volatile", i.result().type()) : stored);
           }
           case Instruction.Store i -> {
             accesses.store(
@@ -493,14 +499,17 @@ final class Walk {
     instruction
         .defines()
         .ifPresent(register -> state.registers[register.index()] = result.orElse(null));
+    if (foreign.runsAt(function, instruction)) {
+      accesses.runForeignCode(state);
+    }
   }
 
-  private Datum allocate(PathState state, Instruction.Allocate i) {
+  private Datum allocate(PathState state, Function function, Instruction.Allocate i) {
     Term count = data.number(value(state, i.count()));
     boolean known = count.isConstant() && count.value() >= 0 && count.value() < 1 << 20;
     int size = known ? Math.toIntExact(count.value() * i.elementBytes()) : 0;
     Place place = Place.object(Place.Kind.NEW, i.variable(), size, !known, false);
-    state.memory.add(place);
+    state.memory.add(foreign.isPrivate(function, i.result()) ? place.hide() : place);
     return data.lead(place, data.offset(0));
   }
 

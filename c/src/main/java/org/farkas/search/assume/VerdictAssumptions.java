@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.cfg.PointerNumbers;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
-import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
@@ -196,34 +196,7 @@ public final class VerdictAssumptions {
 
   /** Whether more of a pointer than what it leads to, and whether it is NULL, can matter. */
   public static boolean looksAtAddresses(UnitCode unit) {
-    return instructions(unit).anyMatch(VerdictAssumptions::looksAtAddresses);
-  }
-
-  private static boolean looksAtAddresses(Instruction instruction) {
-    return switch (instruction) {
-      case Instruction.Compare compare ->
-          compare.left().type() instanceof Type.Pointer
-              && !(compare.left() instanceof Value.Null)
-              && !(compare.right() instanceof Value.Null);
-      case Instruction.Convert convert ->
-          convert.conversion() == Instruction.Conversion.POINTER_TO_INT;
-      case Instruction.Binary _,
-          Instruction.FloatBinary _,
-          Instruction.FloatNegate _,
-          Instruction.FloatCompare _,
-          Instruction.Select _,
-          Instruction.Allocate _,
-          Instruction.Load _,
-          Instruction.Store _,
-          Instruction.PointerAdd _,
-          Instruction.Call _,
-          Instruction.ExtractMember _,
-          Instruction.InsertMember _,
-          Instruction.Freeze _,
-          Instruction.Uninitialised _,
-          Instruction.Unsupported _ ->
-          false;
-    };
+    return instructions(unit).anyMatch(PointerNumbers::looksAtAddress);
   }
 
   private static Assumption volatileObjects(UnitCode unit) {

@@ -87,6 +87,7 @@ public final class SideQuestions {
           NO_UNDEFINED_BEHAVIOUR,
           APPROXIMATION,
           STUB_OUTPUT,
+          ACCEPTED,
           ADDRESS ->
           true;
     };

@@ -89,6 +89,7 @@ public final class GuessGrowth {
             NO_UNDEFINED_BEHAVIOUR,
             APPROXIMATION,
             STUB_OUTPUT,
+            ACCEPTED,
             ADDRESS -> {}
       }
     }

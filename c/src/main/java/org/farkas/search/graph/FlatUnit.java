@@ -9,6 +9,8 @@ import org.farkas.cfg.regions.Activation;
 import org.farkas.cfg.regions.CallTree;
 import org.farkas.cfg.regions.MemoryRegions;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.ForeignCode;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.exec.semantics.RangeSemantics;
 import org.farkas.expr.Term;
@@ -42,7 +44,11 @@ public record FlatUnit(
    * another machine.
    */
   public static Optional<FlatUnit> of(
-      UnitCode code, Collection<Target> targets, TermContext terms, Budget budget) {
+      UnitCode code,
+      Surroundings surroundings,
+      Collection<Target> targets,
+      TermContext terms,
+      Budget budget) {
     Module module = code.module();
     if (!module.littleEndian()) {
       return Optional.empty();
@@ -63,7 +69,8 @@ public record FlatUnit(
             regions,
             aliasing,
             new Labels(words, code.source(), targets),
-            VerdictAssumptions.looksAtAddresses(code));
+            VerdictAssumptions.looksAtAddresses(code),
+            new ForeignCode(module, code.source(), code.function(), surroundings));
     Activation root = calls.root(module.functions().get(code.function().name()));
     Optional<ProgramGraph> graph = ProgramGraph.of(root, segments, budget);
     if (graph.isEmpty()) {

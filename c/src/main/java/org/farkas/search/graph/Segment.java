@@ -56,6 +56,7 @@ final class Segment {
 
   /** Executes an instruction; false if the segment ends with it. */
   private boolean execute(Instruction instruction) {
+    calls.interrupt(instruction);
     if (instruction instanceof Instruction.Call call) {
       return calls.call(call);
     }

@@ -37,6 +37,13 @@ final class SegmentCalls {
     this.terms = words.terms();
   }
 
+  /** Lets foreign code run, if it may at a volatile access or a barrier. */
+  void interrupt(Instruction instruction) {
+    if (shared.foreign().runsAt(state.activation.function(), instruction)) {
+      state.writes.add(new Write.Havoc(Region.ANYWHERE));
+    }
+  }
+
   /** Executes a call; false if the segment ends with it. */
   boolean call(Instruction.Call call) {
     if (!(call.callee() instanceof Value.FunctionAddress callee)) {
@@ -56,7 +63,7 @@ final class SegmentCalls {
       return false;
     }
     Function called = shared.module().functions().get(name);
-    if (called != null && !called.declaration()) {
+    if (called != null && !called.declaration() && !shared.foreign().overrides(name)) {
       return withBody(call, called);
     }
     List<Type> given = call.arguments().stream().map(Value::type).toList();
@@ -89,10 +96,18 @@ final class SegmentCalls {
 
   /** A call that is not followed. */
   private void opaque(Instruction.Call call, String spoken) {
-    if (call.arguments().stream().anyMatch(Value.FunctionAddress.class::isInstance)) {
+    String name = call.callee() instanceof Value.FunctionAddress callee ? callee.name() : "";
+    if (!shared.foreign().runsAt(name)
+        && call.arguments().stream().anyMatch(Value.FunctionAddress.class::isInstance)) {
       throw new Leave(spoken + ", which may call its function pointer arguments");
     }
-    OpaqueCalls.changed(shared.module(), shared.source(), shared.regions(), state.activation, call)
+    OpaqueCalls.changed(
+            shared.module(),
+            shared.source(),
+            shared.foreign(),
+            shared.regions(),
+            state.activation,
+            call)
         .forEach(region -> state.writes.add(new Write.Havoc(region)));
     result(call);
   }
@@ -157,7 +172,7 @@ final class SegmentCalls {
   }
 
   private void intrinsic(Instruction.Call call, String name) {
-    if (name.startsWith("dbg.") || name.startsWith("lifetime.")) {
+    if (name.startsWith("dbg.") || name.startsWith("lifetime.") || name.equals("sideeffect")) {
       return;
     }
     if (name.startsWith("memcpy") || name.startsWith("memmove") || name.startsWith("memset")) {

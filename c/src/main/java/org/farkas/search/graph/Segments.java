@@ -3,6 +3,7 @@ package org.farkas.search.graph;
 import java.util.List;
 import org.farkas.cfg.regions.CallTree;
 import org.farkas.cfg.regions.MemoryRegions;
+import org.farkas.exec.library.ForeignCode;
 import org.farkas.ir.Module;
 import org.farkas.source.SourceModel;
 
@@ -21,7 +22,8 @@ record Segments(
     MemoryRegions regions,
     Aliasing aliasing,
     Labels labels,
-    boolean comparesAddresses) {
+    boolean comparesAddresses,
+    ForeignCode foreign) {
 
   /** The steps from a place in the code. */
   List<Step> from(Place.Code place) {

@@ -322,7 +322,15 @@ public final class ProofObstacles {
       case APPROXIMATION -> 1;
       case SOLVER_UNKNOWN -> 2;
       case BOUND -> 3;
-      case REPLAY_MISMATCH, UNDEFINED_BEHAVIOUR, BUDGET, NOT_TRIED, SURVIVED, NOT_REACHED -> 4;
+      case REPLAY_MISMATCH,
+          UNDEFINED_BEHAVIOUR,
+          BUDGET,
+          NOT_TRIED,
+          SURVIVED,
+          NOT_REACHED,
+          ASSUMPTION,
+          UNCONFIRMED ->
+          4;
     };
   }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.SolverFactory;
@@ -24,10 +25,14 @@ public final class InvariantHints {
 
   /** One that excludes as many of the targets as the budget allows; empty if it has no facts. */
   public static Optional<Certificate.Invariant> of(
-      UnitCode code, List<Target> targets, SolverFactory solvers, Budget budget) {
+      UnitCode code,
+      Surroundings surroundings,
+      List<Target> targets,
+      SolverFactory solvers,
+      Budget budget) {
     TermContext terms = Simplifications.newContext();
     try (Solver solver = solvers.open(terms, new SolverStatistics())) {
-      return FlatUnit.of(code, targets, terms, budget)
+      return FlatUnit.of(code, surroundings, targets, terms, budget)
           .map(
               unit -> {
                 Set<Place> goals =

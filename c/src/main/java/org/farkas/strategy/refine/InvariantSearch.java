@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.OpenReason;
@@ -33,7 +34,8 @@ public final class InvariantSearch implements Search {
     this.task = task;
     this.solver = task.solvers().open(terms, statistics);
     this.work =
-        FlatUnit.of(task.code(), task.ledger().undecided(), terms, task.budget())
+        FlatUnit.of(
+                task.code(), Surroundings.OF_TESTS, task.ledger().undecided(), terms, task.budget())
             .map(
                 unit -> {
                   Goals goals = new Goals(task, confirmer, unit, Certificate.Method.INVARIANTS);

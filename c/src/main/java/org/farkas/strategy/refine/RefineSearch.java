@@ -10,6 +10,7 @@ import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
@@ -118,7 +119,12 @@ public final class RefineSearch implements Search {
     }
     if (progress.isEmpty() && !exhausted) {
       progress =
-          FlatUnit.of(task.code(), task.ledger().undecided(), terms, task.budget())
+          FlatUnit.of(
+                  task.code(),
+                  Surroundings.OF_TESTS,
+                  task.ledger().undecided(),
+                  terms,
+                  task.budget())
               .map(this::progress);
       if (progress.isEmpty() && task.budget().over()) {
         return true;

@@ -34,9 +34,14 @@ public record CertifyResult(List<Item> items, List<String> uncertified) {
    *
    * @param solver who refuted the questions
    * @param questions how many were refuted
+   * @param conditional whether it assumes more of the surroundings than a new run would
    */
   public record Confirmed(
-      String solver, List<Claim> claims, int questions, List<Assumption> assumptions)
+      String solver,
+      List<Claim> claims,
+      int questions,
+      List<Assumption> assumptions,
+      boolean conditional)
       implements Verdict {}
 
   /**

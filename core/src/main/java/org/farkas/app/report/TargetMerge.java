@@ -46,6 +46,13 @@ final class TargetMerge {
       return unit.tests(item.path("tests"));
     }
 
+    boolean assumed() {
+      return item.path("assumptionForms")
+          .valueStream()
+          .anyMatch(
+              form -> form.path("template").asText().equals(AssumptionTemplate.ACCEPTED.name()));
+    }
+
     Stream<String> assumptions() {
       return IntStream.range(0, item.path("assumptions").size()).mapToObj(this::assumption);
     }
@@ -165,7 +172,8 @@ final class TargetMerge {
         "",
         "",
         proved.stream().flatMap(each -> proofs.of(each.unit(), each.item())).toList(),
-        proved.stream().flatMap(Entry::assumptions).distinct().toList());
+        proved.stream().flatMap(Entry::assumptions).distinct().toList(),
+        proved.stream().anyMatch(Entry::assumed));
   }
 
   private Explanation notInSuite(TestList tests, String justification) {

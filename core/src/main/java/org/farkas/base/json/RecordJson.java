@@ -40,6 +40,11 @@ public final class RecordJson {
     JSON.writeValue(json, value);
   }
 
+  /** Writes a tree. */
+  public static void write(JsonGenerator json, JsonNode tree) throws IOException {
+    JSON.writeTree(json, tree);
+  }
+
   /** Such a value as a tree. */
   public static JsonNode node(Object value) {
     return JSON.valueToTree(value);

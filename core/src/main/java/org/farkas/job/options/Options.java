@@ -222,6 +222,10 @@ public final class Options {
               "Use only inputs for which FUNCTION does not return 0.",
               "FUNCTION is in the same file and has the same parameters. Proofs list it as an"
                   + " assumption.");
+  public static final Option<String> ASSUME =
+      text("assume", "NAME(X)=REASON", INPUTS, BY_NAME, C)
+          .help("Let proofs assume what a 'dead only if' reason names.");
+
   public static final Option<String> SETUP =
       text("setup", "FUNCTION", INPUTS, C, NOT_CPP)
           .help(

@@ -81,11 +81,17 @@ final class SharedTargets {
     Gap first = members.getFirst().gap().orElseThrow();
     if (members.stream().allMatch(Member::isProved)
         && allTested.test(members.getFirst().target().template())) {
+      Gap assumed =
+          members.stream()
+              .flatMap(each -> each.gap().stream())
+              .filter(Gap::assumed)
+              .findFirst()
+              .orElse(first);
       String certificates =
           members.stream()
               .flatMap(each -> each.target().certificates().stream())
               .collect(Collectors.joining(", "));
-      return Optional.of(with(first, GapKind.INFEASIBLE_FROM_CALLERS, certificates, false));
+      return Optional.of(with(assumed, GapKind.INFEASIBLE_FROM_CALLERS, certificates, false));
     }
     Gap best =
         members.stream()
@@ -109,7 +115,8 @@ final class SharedTargets {
         gap.criteria(),
         kind,
         detail,
-        unsupported);
+        unsupported,
+        gap.assumed() && !kind.needsJustification());
   }
 
   /** The report of a module while its shared targets are replaced or removed. */

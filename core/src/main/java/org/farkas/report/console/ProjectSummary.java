@@ -99,6 +99,11 @@ public final class ProjectSummary {
             .count(),
         "target",
         "infeasible from every caller");
+    count(
+        notes,
+        report.gaps().filter(ModuleReport.Gap::assumed).count(),
+        "target",
+        "infeasible only under accepted assumptions");
     count(notes, report.justifiedTargets(), "target", "justified");
     count(notes, report.failures().size(), "file", style.bad("failed"));
     if (report.interrupted()) {
@@ -108,7 +113,7 @@ public final class ProjectSummary {
     directCalls();
     dataModels();
     if (!java && report.totals().infeasible() > 0) {
-      line("Proofs ignore other tasks and interrupts; the report lists all their assumptions");
+      line("The checker has confirmed every proof; the report lists their assumptions");
     }
   }
 

@@ -183,6 +183,13 @@ public final class Summary {
                     + (faulty == 0 ? "" : " and %d with a fault".formatted(faulty)),
                 hasProofs() ? totals.infeasible() + " infeasible, " : "",
                 totals.open() == 0 ? "0" : style.attention(String.valueOf(totals.open()))));
+    long assumed =
+        report.items().stream()
+            .filter(item -> item.verdict() instanceof Verdict.Infeasible proof && proof.assumed())
+            .count();
+    if (assumed > 0) {
+      line("  " + Phrases.count(assumed, "target") + " infeasible only under accepted assumptions");
+    }
     notInSuite(totals);
     line("  " + CoverageFigures.percentages(totals, hasProofs()));
     CoverageFigures.mcdcParts(report).ifPresent(parts -> line("  " + parts));

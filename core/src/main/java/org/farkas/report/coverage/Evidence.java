@@ -171,6 +171,11 @@ public record Evidence(
     return infeasible().stream().filter(each -> isConfirmed(each.explanation())).count();
   }
 
+  /** How many of them rest on an assumption that the user has accepted. */
+  public long assumed() {
+    return infeasible().stream().filter(each -> each.explanation().assumed()).count();
+  }
+
   public static boolean isConfirmed(Explanation explanation) {
     return !explanation.proofs().isEmpty()
         && explanation.proofs().stream().allMatch(proof -> proof.check().confirmed());

@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * @param reason why it is open, or not in the suite
  * @param advice what to try next
  * @param justification the user's reason for leaving it uncovered
+ * @param assumed whether a proof rests on an assumption that the user has accepted
  */
 @NullMarked
 public record Explanation(
@@ -18,7 +19,18 @@ public record Explanation(
     String advice,
     String justification,
     List<Proof> proofs,
-    List<String> assumptions) {
+    List<String> assumptions,
+    boolean assumed) {
+  /** Without an accepted assumption. */
+  public Explanation(
+      String reason,
+      String advice,
+      String justification,
+      List<Proof> proofs,
+      List<String> assumptions) {
+    this(reason, advice, justification, proofs, assumptions, false);
+  }
+
   public static final Explanation NONE = new Explanation("", "", "", List.of(), List.of());
 
   /** One line, for tables and messages. */

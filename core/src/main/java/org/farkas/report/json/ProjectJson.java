@@ -131,6 +131,9 @@ public final class ProjectJson {
           "provedFor",
           gap.kind() == ModuleReport.GapKind.INFEASIBLE ? "direct call" : "every caller");
       json.writeStringField("certificate", gap.detail());
+      if (gap.assumed()) {
+        json.writeBooleanField("assumed", true);
+      }
     }
     if (report.isJustified(gap)) {
       justifiedBy(report.justified().get(gap.key()));

@@ -24,7 +24,16 @@ class JustificationTest {
             where)
         .matches(
             new ModuleReport.Gap(
-                "", METHOD, where, text, outcome, List.of(), ModuleReport.GapKind.OPEN, "", false));
+                "",
+                METHOD,
+                where,
+                text,
+                outcome,
+                List.of(),
+                ModuleReport.GapKind.OPEN,
+                "",
+                false,
+                false));
   }
 
   @Test

@@ -78,7 +78,7 @@ record ClaimsOfClass(ClassUnit unit, CertificateSolver solver) {
     }
     int asked = (int) queries.values().stream().filter(it -> !it.isFalse()).distinct().count();
     return missing.isEmpty()
-        ? new CertifyResult.Confirmed(solver.name(), shown, asked, assumptions)
+        ? new CertifyResult.Confirmed(solver.name(), shown, asked, assumptions, false)
         : new CertifyResult.NotConfirmed(shown, missing);
   }
 

@@ -65,7 +65,8 @@ final class ClassReports {
                               report.header().function() + "/" + proof.certificate();
                           case Verdict.Open open -> open.summary();
                         },
-                        item.verdict().unsupported()))
+                        item.verdict().unsupported(),
+                        false))
             .toList();
     List<ModuleReport.RankedFinding> findings =
         report.findings().stream()

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.farkas.base.json.JsonText;
 import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.criteria.Target;
@@ -95,15 +96,19 @@ record JavaCertificate(
     };
   }
 
-  OutputFile toFile() {
-    return OutputFile.text(
-        FOLDER + "/" + id + ".json", CertificateDigest.sealed(RecordJson.write(this)), false);
+  /** The file of a certificate that the checker has confirmed with this solver. */
+  OutputFile toFile(String solver) {
+    ObjectNode members = (ObjectNode) RecordJson.node(this);
+    members.putObject("checked").put("solver", solver);
+    String text = JsonText.of(json -> RecordJson.write(json, members));
+    return OutputFile.text(FOLDER + "/" + id + ".json", CertificateDigest.sealed(text), false);
   }
 
   /** Empty if the file is missing, damaged or of another format. Does not check the digest. */
   static Optional<JavaCertificate> read(Path file) {
     return RecordJson.tree(file) instanceof ObjectNode members
-        ? RecordJson.read(members.<ObjectNode>without("digest"), JavaCertificate.class)
+        ? RecordJson.read(
+                members.<ObjectNode>without(List.of("digest", "checked")), JavaCertificate.class)
             .filter(each -> each.format() == FORMAT && each.isComplete())
         : Optional.empty();
   }

@@ -47,7 +47,14 @@ public record JavaResult(Path folder, CertificateChecks checks) implements Resul
       case NOT_TRIED ->
           remedy.kind() == Remedy.Kind.ACCEPT ? "--accept, to search again" : "a longer --budget";
       case UNSUPPORTED -> "a --class-path that has the missing classes; else " + JUSTIFY;
-      case BOUND, SOLVER_UNKNOWN, REPLAY_MISMATCH, UNDEFINED_BEHAVIOUR, APPROXIMATION -> JUSTIFY;
+      case BOUND,
+          SOLVER_UNKNOWN,
+          REPLAY_MISMATCH,
+          UNDEFINED_BEHAVIOUR,
+          APPROXIMATION,
+          ASSUMPTION,
+          UNCONFIRMED ->
+          JUSTIFY;
     };
   }
 

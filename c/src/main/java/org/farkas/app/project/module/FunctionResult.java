@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.app.certify.ProofAdmission;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.model.OpenReason;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
@@ -92,6 +94,31 @@ record FunctionResult(
     return covered.isEmpty()
         ? this
         : new FunctionResult(tests, findings, preconditions, mismatches, left, kept, progress);
+  }
+
+  /** Whether a target is dead in all surroundings that a test can set up. */
+  boolean isConditional(Target target) {
+    return verdicts.get(target) instanceof Verdict.Open open
+        && open.kind() == OpenReason.Kind.ASSUMPTION;
+  }
+
+  /**
+   * The same after the check of the certificates that were stored without one.
+   *
+   * @param scope without any credit
+   */
+  FunctionResult checked(ProofAdmission admission, Ledger scope) {
+    if (certificates.stream().allMatch(each -> each.checked().isPresent())) {
+      return this;
+    }
+    Ledger ledger = scope.fresh();
+    addProofsTo(ledger);
+    List<Certificate> admitted =
+        admission.admitted(certificates, ledger, progress.foundWithZ3(), 0);
+    Map<Target, Verdict> now = new HashMap<>(verdicts);
+    now.replaceAll(
+        (target, old) -> old instanceof Verdict.Infeasible ? ledger.verdict(target) : old);
+    return new FunctionResult(tests, findings, preconditions, mismatches, admitted, now, progress);
   }
 
   FunctionResult finished() {

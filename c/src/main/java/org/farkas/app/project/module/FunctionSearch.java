@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
@@ -111,7 +112,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
   void restore() {
     guarded(
         () -> {
-          FunctionResult stored = store.restore(time.whole());
+          FunctionResult stored = store.restore(time.whole()).checked(admission(), scope);
           adopt(strengthening.restored(stored, store.restoredKills()));
         });
   }
@@ -132,7 +133,9 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   @Override
   public List<Target> wantedTargets() {
-    return module.isCallable(name) ? uncoveredTargets() : List.of();
+    return module.isCallable(name)
+        ? uncoveredTargets().stream().filter(target -> !result.isConditional(target)).toList()
+        : List.of();
   }
 
   private List<Target> uncoveredTargets() {
@@ -266,7 +269,9 @@ final class FunctionSearch implements GreedyPasses.Unit {
           StrategyResult found =
               module.engine.proveForAnyState(
                   name, ledger, budget, module.user.warningOfFailures(name, Progress.NONE));
-          adopt(PassMerge.of(result, found, ledger, result.tests(), true));
+          adopt(
+              PassMerge.of(
+                  result, admission().admitted(found, ledger, 0), ledger, result.tests(), true));
           store.write(result);
         });
   }
@@ -292,7 +297,8 @@ final class FunctionSearch implements GreedyPasses.Unit {
           .filter(Candidate::clean)
           .forEach(test -> ledger.credit(-1 - test.number(), test.usable()));
     }
-    long simplifying = Math.min(MAX_SIMPLIFICATION_MILLIS, budget.remainingMillis());
+    long millis = budget.remainingMillis();
+    long simplifying = Math.min(MAX_SIMPLIFICATION_MILLIS, millis);
     Set<Integer> raw = new HashSet<>();
     UnitEngine.Task task =
         new UnitEngine.Task(
@@ -325,7 +331,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
       task = task.withExamples(new RecordedInputs(name, calls));
     }
     StrategyResult found =
-        module.engine.search(task.with(known)).result().withoutDoubtfulProofs(ledger);
+        admission().admitted(module.engine.search(task.with(known)).result(), ledger, millis);
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
@@ -333,6 +339,10 @@ final class FunctionSearch implements GreedyPasses.Unit {
     adopt(PassMerge.of(before, found, ledger, tests, sequences || time.whole().cancelled()));
     strengthening.passed(budget.nowMillis() - startMillis, found.candidates(), result.tests());
     store.write(result);
+  }
+
+  private ProofAdmission admission() {
+    return new ProofAdmission(module.engine, options, true, time.whole());
   }
 
   private Strategy strategy() {

@@ -72,7 +72,7 @@ final class PassMerge {
           progressed = true;
         }
         case Verdict.Open open -> {
-          if (!interrupted) {
+          if (!interrupted || open.kind() == OpenReason.Kind.ASSUMPTION) {
             verdicts.put(target, open);
           }
         }

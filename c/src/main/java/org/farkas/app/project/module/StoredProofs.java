@@ -83,6 +83,6 @@ final class StoredProofs {
             .toList();
     List<Assumption> assumptions = LegacyResults.withForms(old.assumptions());
     return new Certificate(
-        old.id(), old.file(), old.function(), claims, old.argument(), assumptions);
+        old.id(), old.file(), old.function(), claims, old.argument(), assumptions, old.checked());
   }
 }

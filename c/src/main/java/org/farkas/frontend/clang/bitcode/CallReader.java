@@ -8,6 +8,7 @@ import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.lowering.CppLowering;
+import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
@@ -77,6 +78,8 @@ final class CallReader {
     boolean operands = LLVM.LLVMGetNumArgOperands(call) > 0 || result(call).isPresent();
     if (operands || !text(text).isBlank()) {
       out.add(function.unsupported(call, "assembler code (asm)"));
+    } else {
+      out.add(Barrier.at(function.where(call)));
     }
   }
 

@@ -7,6 +7,7 @@ import org.bytedeco.javacpp.IntPointer;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.SourceSpan;
+import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
@@ -132,9 +133,7 @@ final class InstructionReader {
           LLVM.LLVMAtomicRMW,
           LLVM.LLVMAtomicCmpXchg ->
           memory.read(instruction, opcode, out);
-      case LLVM.LLVMFence -> {
-        // One thread: nothing to order.
-      }
+      case LLVM.LLVMFence -> out.add(Barrier.at(where));
       case LLVM.LLVMCall -> calls.read(instruction, out);
       default -> out.add(unsupported(instruction, Obstacles.name(opcode)));
     }

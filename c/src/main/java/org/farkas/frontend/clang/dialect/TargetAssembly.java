@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.farkas.ir.Barrier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -180,7 +181,7 @@ final class TargetAssembly {
     }
     List<String> steps = new ArrayList<>();
     inputs.forEach(input -> steps.add("(void)" + input));
-    steps.add(calls ? PREFIX + "call()" : "(void)0");
+    steps.add(calls ? PREFIX + "call()" : Barrier.IN_C);
     statement
         .outputs()
         .forEach(out -> steps.add("%1$s = (__typeof__%1$s)%2$sresult()".formatted(out, PREFIX)));

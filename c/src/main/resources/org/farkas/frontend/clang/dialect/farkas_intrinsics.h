@@ -66,24 +66,25 @@ struct __attribute__((packed, may_alias)) farkas_unaligned32 { unsigned value; }
 #define __UNALIGNED_UINT16_WRITE(at, v) ((void)(((struct farkas_unaligned16 *)(at))->value = (v)))
 #define __UNALIGNED_UINT32_WRITE(at, v) ((void)(((struct farkas_unaligned32 *)(at))->value = (v)))
 
-/* Barriers and hints do nothing. */
-#define __COMPILER_BARRIER() ((void)0)
-#define __NOP() ((void)0)
-#define __DSB() ((void)0)
-#define __DMB() ((void)0)
-#define __ISB() ((void)0)
-#define __SEV() ((void)0)
-#define __CLREX() ((void)0)
-#define __nop() ((void)0)
-#define __no_operation() ((void)0)
-#define __sev() ((void)0)
-#define __clrex() ((void)0)
-#define __schedule_barrier() ((void)0)
-#define __memory_changed() ((void)0)
-#define __dsb(argument) ((void)0)
-#define __dmb(argument) ((void)0)
-#define __isb(argument) ((void)0)
-#define __delay_cycles(argument) ((void)0)
+/* Barriers and hints do nothing, but an interrupt may have run when they return. */
+#define FARKAS_BARRIER (__extension__({__asm__ __volatile__("");}))
+#define __COMPILER_BARRIER() FARKAS_BARRIER
+#define __NOP() FARKAS_BARRIER
+#define __DSB() FARKAS_BARRIER
+#define __DMB() FARKAS_BARRIER
+#define __ISB() FARKAS_BARRIER
+#define __SEV() FARKAS_BARRIER
+#define __CLREX() FARKAS_BARRIER
+#define __nop() FARKAS_BARRIER
+#define __no_operation() FARKAS_BARRIER
+#define __sev() FARKAS_BARRIER
+#define __clrex() FARKAS_BARRIER
+#define __schedule_barrier() FARKAS_BARRIER
+#define __memory_changed() FARKAS_BARRIER
+#define __dsb(argument) FARKAS_BARRIER
+#define __dmb(argument) FARKAS_BARRIER
+#define __isb(argument) FARKAS_BARRIER
+#define __delay_cycles(argument) FARKAS_BARRIER
 
 /* Waiting, interrupt masks and special registers. */
 void __WFI(void);

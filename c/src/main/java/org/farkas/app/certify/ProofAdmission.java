@@ -1,0 +1,140 @@
+package org.farkas.app.certify;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.UnitEngine;
+import org.farkas.base.Budget;
+import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
+import org.farkas.model.NamedAssumption;
+import org.farkas.model.OpenReason;
+import org.farkas.search.StrategyResult;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides which proofs count. The provers explore the surroundings that a test can set up, so their
+ * certificates are only candidates. A claim counts if the checker confirms it in any legal
+ * surroundings, or in those that the user's {@code assume:} allows. Other targets are open again.
+ *
+ * @param ownCallsOnly see {@link Surroundings#ownCallsOnly}
+ * @param whole tells whether the user has interrupted; a check may outlast it
+ */
+@NullMarked
+public record ProofAdmission(
+    UnitEngine engine, GenerateOptions options, boolean ownCallsOnly, Budget whole) {
+  private static final long LEAST_MILLIS = 6_000;
+
+  /** Returns the result with the checked certificates, and corrects the ledger. */
+  public StrategyResult admitted(StrategyResult searched, Ledger ledger, long searchMillis) {
+    StrategyResult found = searched.withoutDoubtfulProofs(ledger);
+    return found.withCertificates(
+        admitted(found.certificates(), ledger, found.effort().refutedByFallback(), searchMillis));
+  }
+
+  /**
+   * Returns the checked certificates, and corrects the ledger.
+   *
+   * @param searchMillis the time that the search had; a check gets as much
+   */
+  public List<Certificate> admitted(
+      List<Certificate> certificates, Ledger ledger, boolean foundWithZ3, long searchMillis) {
+    List<Certificate> admitted = new ArrayList<>();
+    for (Certificate each : certificates) {
+      if (each.checked().isPresent()) {
+        admitted.add(each);
+      } else {
+        CheckingSolver solver =
+            CheckingSolver.byDefault(foundWithZ3, options.work().deterministic(), whole);
+        admitted.addAll(checked(each, ledger, solver, Math.max(LEAST_MILLIS, searchMillis)));
+      }
+    }
+    Set<String> confirmed = new HashSet<>();
+    admitted.forEach(each -> each.claims().forEach(claim -> confirmed.add(claim.target())));
+    ledger.withdrawProofs(
+        target -> !confirmed.contains(target.id()),
+        OpenReason.unconfirmed("there is no certificate"));
+    return admitted;
+  }
+
+  private List<Certificate> checked(
+      Certificate candidate, Ledger ledger, CheckingSolver solver, long millis) {
+    Set<String> ids =
+        candidate.claims().stream().map(Certificate.Claim::target).collect(Collectors.toSet());
+    List<Target> claimed =
+        ledger.targets().stream()
+            .filter(each -> ids.contains(each.id()))
+            .filter(
+                each ->
+                    ledger.verdict(each) instanceof Verdict.Infeasible proof
+                        && proof.certificate().equals(candidate.id()))
+            .toList();
+    if (claimed.isEmpty()) {
+      return List.of();
+    }
+    ClaimsCheck check =
+        new ClaimsCheck(engine, candidate, options.shapes(), options.precondition(), solver, whole);
+    NeededAssumptions needed = new NeededAssumptions(check, solver, ownCallsOnly, millis);
+    List<Certificate> results = new ArrayList<>();
+    Set<Target> unconfirmed = new LinkedHashSet<>(claimed);
+    needed
+        .of(claimed, each -> reason(each).isPresent())
+        .forEach(
+            (assumptions, targets) -> {
+              List<NamedAssumption> missing =
+                  assumptions.stream().filter(each -> reason(each).isEmpty()).toList();
+              if (!missing.isEmpty()) {
+                ledger.withdrawProofs(targets::contains, new OpenReason.Conditional(missing));
+              } else if (assumptions.isEmpty() || needed.confirms(targets, assumptions)) {
+                String suffix = assumptions.isEmpty() ? "" : "-assumed-" + (results.size() + 1);
+                Certificate result =
+                    narrowed(candidate, targets, assumptions, solver)
+                        .withId(candidate.id() + suffix);
+                targets.forEach(it -> ledger.markInfeasible(it, result.id(), result.assumptions()));
+                results.add(result);
+              } else {
+                return;
+              }
+              targets.forEach(unconfirmed::remove);
+            });
+    unconfirmed.forEach(each -> ledger.withdrawProofs(each::equals, refusal(needed.whyNot(each))));
+    return results;
+  }
+
+  private Optional<String> reason(NamedAssumption assumption) {
+    return options.contract().assumed().reason(assumption);
+  }
+
+  private OpenReason refusal(String why) {
+    return whole.cancelled()
+        ? new OpenReason.OutOfBudget("the run was interrupted before its proof was checked")
+        : OpenReason.unconfirmed(why);
+  }
+
+  private Certificate narrowed(
+      Certificate candidate,
+      List<Target> targets,
+      Set<NamedAssumption> accepted,
+      CheckingSolver solver) {
+    return new Certificate(
+        candidate.id(),
+        candidate.file(),
+        candidate.function(),
+        targets.stream().map(Certificate.Claim::of).toList(),
+        candidate.argument(),
+        Stream.concat(
+                candidate.assumptions().stream()
+                    .filter(each -> !ListedSurroundings.needsAcceptance(each, engine.source())),
+                accepted.stream().map(each -> each.accepted(reason(each).orElseThrow())))
+            .toList(),
+        Optional.of(new Certificate.Checked(solver.name(), ownCallsOnly)));
+  }
+}

@@ -1,0 +1,46 @@
+package org.farkas.exec.library;
+
+import java.util.regex.Pattern;
+import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceModel;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Functions of C and POSIX that write only through their arguments. They keep no pointer, call no
+ * function of the program, and do not synchronise with other threads.
+ */
+@NullMarked
+final class SelfContainedFunctions {
+  private static final Pattern NAMES =
+      Pattern.compile(
+          String.join(
+              "|",
+              "w?mem(chr|cmp|cpy|move|set|rchr|mem)|(explicit_)?bzero|strerror(_r)?|str[fp]time",
+              "(str|wcs)(n?(case)?cmp|[nl]?cpy|[nl]?cat|n?len|r?chr|(case)?str|c?spn|pbrk|coll)",
+              "(str|wcs)to(u?ll?|[iu]max|f|l?d)|isw?(alnum|alpha|digit|lower|upper|space|print)",
+              "tow?(lower|upper)|v?sn?printf|[hn]to[nh][sl]|inet_(pton|ntop|addr)",
+              "s?rand(_r|om)?|[dln]rand48|getenv|time|clock(_gettime)?|gettimeofday|gmtime(_r)?",
+              "f(open|close|seeko?|tello?|eof|error|ileno)|rewind|clearerr|remove|rename",
+              "open|close|write|lseek|[fl]?stat|unlink|access|getpid"));
+
+  private SelfContainedFunctions() {}
+
+  /** Whether a function without a body is one. */
+  static boolean contains(String name, SourceModel source) {
+    if (LibraryModels.treatment(name) != LibraryModels.Treatment.STUB) {
+      return true;
+    }
+    return source
+        .function(name)
+        .filter(FunctionInfo::fromSystemHeader)
+        .filter(each -> NAMES.matcher(LibraryNames.spelled(name)).matches() || isMath(each.type()))
+        .isPresent();
+  }
+
+  private static boolean isMath(CType.Function type) {
+    return type.result() instanceof CType.Floating
+        && type.parameters().stream().anyMatch(CType.Floating.class::isInstance)
+        && type.parameters().stream().noneMatch(CType::containsPointer);
+  }
+}
