@@ -141,9 +141,12 @@ public sealed interface OpenReason {
   record Conditional(List<NamedAssumption> needed) implements OpenReason {
     @Override
     public String text() {
+      List<String> sentences = needed.stream().map(NamedAssumption::sentence).toList();
       return "dead only if %s (assume: %s)"
           .formatted(
-              String.join(", and ", needed.stream().map(NamedAssumption::sentence).toList()),
+              needed.size() > 2
+                  ? needed.size() + " assumptions hold"
+                  : String.join(", and ", sentences),
               String.join(", ", needed.stream().map(NamedAssumption::key).toList()));
     }
   }

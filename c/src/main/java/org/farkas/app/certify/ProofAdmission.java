@@ -105,7 +105,8 @@ public record ProofAdmission(
               }
               targets.forEach(unconfirmed::remove);
             });
-    unconfirmed.forEach(each -> ledger.withdrawProofs(each::equals, refusal(needed.whyNot(each))));
+    unconfirmed.forEach(
+        each -> ledger.withdrawProofs(each::equals, refusal(candidate, needed.whyNot(each))));
     return results;
   }
 
@@ -113,9 +114,15 @@ public record ProofAdmission(
     return options.contract().assumed().reason(assumption);
   }
 
-  private OpenReason refusal(String why) {
-    return whole.cancelled()
-        ? new OpenReason.OutOfBudget("the run was interrupted before its proof was checked")
+  private OpenReason refusal(Certificate candidate, String why) {
+    if (whole.cancelled()) {
+      return new OpenReason.OutOfBudget("the run was interrupted before its proof was checked");
+    }
+    return ListedSurroundings.unaccepted(candidate, engine.source())
+        ? new OpenReason.Unconfirmed(
+            "a prover calls it dead only if callees, devices and callers act as in tests, and the"
+                + " check fails even then: "
+                + why)
         : OpenReason.unconfirmed(why);
   }
 

@@ -1,12 +1,14 @@
 package org.farkas.app.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.base.json.RecordJson;
 import org.farkas.report.coverage.Proof;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,6 +18,7 @@ final class Proofs {
   private final Path out;
   private final Predicate<Path> checked;
   private final Map<Path, Optional<String>> arguments = new HashMap<>();
+  private final Map<Path, Proof.Check> answers = new HashMap<>();
 
   /**
    * Creates a reader.
@@ -44,8 +47,16 @@ final class Proofs {
         argument.orElse("The argument cannot be shown."),
         argument.isEmpty()
             ? Proof.Check.failed("the certificate is missing or damaged")
-            : checked.test(unit.folder())
-                ? unit.language().check(folder, id, target)
+            : checked.test(unit.folder()) ? unit.language().check(folder, id, target) : kept(file));
+  }
+
+  /** The answer that the checker gave when the certificate was made. */
+  private Proof.Check kept(Path file) {
+    return answers.computeIfAbsent(
+        file,
+        _ ->
+            RecordJson.tree(file).at("/checked/solver") instanceof TextNode solver
+                ? Proof.Check.confirmed("confirmed by " + solver.asText() + " during generate")
                 : Proof.Check.NOT_RUN);
   }
 }

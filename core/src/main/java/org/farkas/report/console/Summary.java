@@ -67,6 +67,7 @@ public final class Summary {
               .formatted(header.volatileReads() == 1 ? "read" : header.volatileReads() + " reads"));
     }
     totals();
+    assumed();
     perCriterion();
     refinement();
     independence();
@@ -183,13 +184,6 @@ public final class Summary {
                     + (faulty == 0 ? "" : " and %d with a fault".formatted(faulty)),
                 hasProofs() ? totals.infeasible() + " infeasible, " : "",
                 totals.open() == 0 ? "0" : style.attention(String.valueOf(totals.open()))));
-    long assumed =
-        report.items().stream()
-            .filter(item -> item.verdict() instanceof Verdict.Infeasible proof && proof.assumed())
-            .count();
-    if (assumed > 0) {
-      line("  " + Phrases.count(assumed, "target") + " infeasible only under accepted assumptions");
-    }
     notInSuite(totals);
     line("  " + CoverageFigures.percentages(totals, hasProofs()));
     CoverageFigures.mcdcParts(report).ifPresent(parts -> line("  " + parts));
@@ -281,6 +275,16 @@ public final class Summary {
   private void more(int left, String member) {
     if (left > 0) {
       line("  ... and %d more; see \"%s\" in result.json".formatted(left, member));
+    }
+  }
+
+  private void assumed() {
+    long assumed =
+        report.items().stream()
+            .filter(item -> item.verdict() instanceof Verdict.Infeasible proof && proof.assumed())
+            .count();
+    if (assumed > 0) {
+      line("  " + Phrases.count(assumed, "target") + " infeasible only under accepted assumptions");
     }
   }
 
