@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 
 /**
  * Something taken for granted about the inputs or their environment that limits which runs are
- * considered. An infeasibility verdict may rest only on assumptions that the user fixed, and on
- * those about what C leaves open, which every verdict names where they apply: {@link
+ * considered. A prover's certificate may rest only on assumptions that the user fixed, and on those
+ * about what C leaves open, which every verdict names where they apply: {@link
  * Kind#NO_UNDEFINED_BEHAVIOUR}, {@link Kind#STUB_EFFECTS}, {@link Kind#DECLARED_ARRAY}, {@link
  * Kind#POINTER_VALUES}, {@link Kind#VOLATILE}, {@link Kind#EFFECTIVE_TYPES}, {@link
  * Kind#BIT_FIELDS}, {@link Kind#ENUMERATORS}, {@link Kind#EVALUATION_ORDER}, {@link Kind#PADDING},
  * {@link Kind#WEAK_DEFINITIONS}, {@link Kind#IMPLEMENTATION}, {@link Kind#LOCALE}, {@link
- * Kind#DATA_MODEL}.
+ * Kind#DATA_MODEL}. The checker must do without those that have a {@link NamedAssumption}.
  *
  * @param subject what it is about: a path such as {@code list->items}, or empty
  * @param detail for a reader: {@code at most 8 elements}
