@@ -1,5 +1,6 @@
 package org.farkas.oracle;
 
+import org.farkas.exec.library.Surroundings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -367,7 +368,9 @@ class CheckerTrapsTest {
         }
       }
       assertThat(claimed).isNotEmpty();
-      Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
+      // Accepted assumptions take the checker through its exact rules for stubs and registers.
+      Unit any = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
+      Unit unit = any.in(Surroundings.OF_TESTS);
       List<String> confirmed = new ArrayList<>();
       List<Hints> all =
           List.of(
@@ -395,6 +398,11 @@ class CheckerTrapsTest {
       }
       if (reached) {
         assertThat(confirmed).isEmpty();
+        
+          ProofCheck check = new ProofCheck(any, new CompleteSolver(new BitwuzlaTextSolver()), CountedWork.HANG_GUARD_MILLIS);
+          Set<Assumption.Kind> named = EnumSet.allOf(Assumption.Kind.class);
+          assertThat(List.of(check.check(claimed, ProofCheck.NO_FACTS, named), check.check(claimed, List.of(new Hints(3, List.of())), named)))
+          .as("in any surroundings").allSatisfy(each -> assertThat(each.whyNot()).hasSameSizeAs(claimed));
         assertThat(
                 Traps.finished(
                         new ProofCheck(
