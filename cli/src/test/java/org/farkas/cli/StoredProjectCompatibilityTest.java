@@ -22,14 +22,7 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
 
   @BeforeEach
   void copyStoredOutput() throws IOException {
-    try (Stream<Path> files = Files.walk(RELEASE)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy =
-            folder.resolve(RELEASE.relativize(file).toString().replace(".java.txt", ".java"));
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy);
-      }
-    }
+    StoredFiles.copy(RELEASE, folder);
   }
 
   @ParameterizedTest

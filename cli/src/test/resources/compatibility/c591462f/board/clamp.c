@@ -1,0 +1,8 @@
+#include "clamp.h"
+
+int clamp(signed char value)
+{
+    if (value > LIMIT)
+        return LIMIT;
+    return value;
+}

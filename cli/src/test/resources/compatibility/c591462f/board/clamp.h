@@ -1,0 +1,3 @@
+#define LIMIT 9
+
+int clamp(signed char value);

@@ -1,0 +1,3 @@
+files:
+  edge.c:
+    calls: 2

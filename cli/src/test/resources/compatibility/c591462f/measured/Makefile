@@ -1,0 +1,3 @@
+check:
+	$(CC) -o check_sign sign.c tests/check_sign.c
+	./check_sign
