@@ -43,15 +43,24 @@ abstract class CertifyFixture extends CommandLineFixture {
 
   /** Edits the certificate as a forger would, who knows how to make its digest. */
   void edit(Consumer<ObjectNode> change) throws IOException {
-    editCarelessly(change.andThen(root -> root.remove("digest")));
-    Files.writeString(certificate(), CertificateDigest.sealed(Files.readString(certificate())));
+    forge(certificate(), change);
   }
 
   void editCarelessly(Consumer<ObjectNode> change) throws IOException {
+    rewrite(certificate(), change);
+  }
+
+  /** Edits any certificate, and gives it a correct digest. */
+  static void forge(Path certificate, Consumer<ObjectNode> change) throws IOException {
+    rewrite(certificate, change.andThen(root -> root.remove("digest")));
+    Files.writeString(certificate, CertificateDigest.sealed(Files.readString(certificate)));
+  }
+
+  private static void rewrite(Path certificate, Consumer<ObjectNode> change) throws IOException {
     ObjectMapper mapper = new ObjectMapper();
-    ObjectNode root = (ObjectNode) mapper.readTree(certificate().toFile());
+    ObjectNode root = (ObjectNode) mapper.readTree(certificate.toFile());
     change.accept(root);
-    mapper.writeValue(certificate().toFile(), root);
+    mapper.writeValue(certificate.toFile(), root);
   }
 
   /** The claims of a certificate about one outcome, about the other one. */

@@ -1,0 +1,38 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The checker of each kind of C proof rejects a false claim in a certificate with a correct digest.
+ * The certificates are stored ones, so no search runs and every gate can afford all cases.
+ */
+class ForgedCertificatesTest extends CompatibilityFixture {
+  @ParameterizedTest
+  @CsvSource({
+    "pump_step, exhaustion",
+    "by_intervals, intervals",
+    "by_induction, k-induction",
+    "by_invariants, invariants",
+    "by_refinement, refinement",
+    "thermostat, unrolling"
+  })
+  void aClaimAboutTheOppositeOutcomeIsNotConfirmed(String unit, String kind) throws IOException {
+    Path output = results().resolve(unit);
+    Path certificate = output.resolve("certificates/" + kind + "-1.json");
+    CertifyFixture.forge(
+        certificate, root -> root.withObject("basis").put("folder", folder.toString()));
+    assertThat(farkas("certify", output.toString())).as(said()).isZero();
+
+    CertifyFixture.forge(certificate, CertifyFixture::turn);
+
+    assertThat(farkas("certify", output.toString())).as(said()).isOne();
+    assertThat(said())
+        .contains(kind + "-1: not confirmed")
+        .containsAnyOf("an input that may reach it", "does not exclude it");
+  }
+}
