@@ -18,6 +18,6 @@ public @interface InTier {
   /** The first tier that runs the tests. */
   Tier value();
 
-  /** False keeps a method of {@link Tier#ALL} out of the gate, if load can change its outcome. */
+  /** False keeps tests of {@link Tier#ALL} out of the gate, if load can change their outcome. */
   boolean rotates() default true;
 }

@@ -67,7 +67,7 @@ record Rotation(String name, Tier tier, int period, int remainder) {
   /** A class of {@link Tier#ALL} rotates as a whole, so that it is set up once. */
   static Optional<Rotation> of(Class<?> test) {
     return isInAll(test)
-        ? Optional.of(SHARES.of(nameOf(test), nameOf(test).hashCode()))
+        ? Optional.of(inAll(test, nameOf(test), nameOf(test).hashCode()))
         : Optional.empty();
   }
 
@@ -84,12 +84,16 @@ record Rotation(String name, Tier tier, int period, int remainder) {
     // The hash keeps tests with the same cases, such as the frameworks, from choosing the same one.
     int position = (family.hashCode() >>> 8) + number;
     if (isInAll(method)) {
-      boolean rotates = method.getAnnotation(InTier.class).rotates();
-      return Optional.of(
-          rotates ? SHARES.of(name, position) : new Rotation(name, Tier.ALL, 1, NEVER));
+      return Optional.of(inAll(method, name, position));
     }
     return Optional.ofNullable(method.getAnnotation(Sampled.class))
         .map(sampled -> new Rotation(name, Tier.GATE, sampled.every(), position % sampled.every()));
+  }
+
+  private static Rotation inAll(AnnotatedElement element, String name, int hash) {
+    return element.getAnnotation(InTier.class).rotates()
+        ? SHARES.of(name, hash)
+        : new Rotation(name, Tier.ALL, 1, NEVER);
   }
 
   private static boolean isInAll(AnnotatedElement element) {

@@ -43,6 +43,9 @@ class RotationTest {
   @InTier(Tier.ALL)
   private interface SlowClass {}
 
+  @InTier(value = Tier.ALL, rotates = false)
+  private interface ClassThatDependsOnLoad {}
+
   private static Method method(String name) throws NoSuchMethodException {
     return Examples.class.getDeclaredMethod(name);
   }
@@ -92,6 +95,13 @@ class RotationTest {
   void noSeedRunsATestThatDoesNotRotate() throws Exception {
     Rotation test = Rotation.of(Examples.class, method("dependsOnLoad"), METHOD).orElseThrow();
     assertThat(LongStream.range(0, 100)).noneMatch(test::runsWith);
+  }
+
+  @Test
+  void noSeedRunsAClassThatDoesNotRotate() {
+    Rotation test = Rotation.of(ClassThatDependsOnLoad.class).orElseThrow();
+    assertThat(LongStream.range(0, 100)).noneMatch(test::runsWith);
+    assertThat(RotationCondition.runs(test, Tier.ALL, false, 0)).isTrue();
   }
 
   @Test
