@@ -1,7 +1,6 @@
 package org.farkas.emit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.FrameworkTrial;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,7 +43,7 @@ class FrameworkTrialTest {
     List<String> flags = List.of("-I", "src/test/resources/unity");
     Optional<FrameworkLibrary> library =
         FrameworkLibrary.find(framework, flags, Path.of(""), folder.resolve("probe"));
-    assumeTrue(library.isPresent(), name + " is not installed here");
+    Tools.require(library.isPresent(), name);
     for (String each : GoldenSuiteTest.suites().keySet()) {
       GoldenSuiteTest.Suite suite = GoldenSuiteTest.suites().get(each);
       Path own = Files.createDirectories(folder.resolve(each));

@@ -1,7 +1,6 @@
 package org.farkas.emit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.testcase.InputVector;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,7 +71,7 @@ class OneProcessTest {
     TestFramework check = TestFramework.named("check").orElseThrow();
     Optional<FrameworkLibrary> library =
         FrameworkLibrary.find(check, List.of(), folder, folder.resolve("scratch"));
-    assumeTrue(library.isPresent(), "Check is not installed here");
+    Tools.require(library.isPresent(), "Check");
     try (EmissionTrial trial = new EmissionTrial(folder, COUNTER)) {
       Files.writeString(folder.resolve("suite.c"), emit(trial, check).content());
     }

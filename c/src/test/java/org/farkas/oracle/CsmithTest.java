@@ -23,6 +23,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,9 +66,7 @@ class CsmithTest {
   @MethodSource("seeds")
   @Sampled(every = 3)
   void theMachineComputesTheChecksum(long seed) throws IOException {
-    assumeTrue(
-        Commands.available("csmith") && Files.isDirectory(HEADERS),
-        "csmith is not installed: nothing is compared");
+    Tools.require(Commands.available("csmith") && Files.isDirectory(HEADERS), "csmith");
     OptionalLong expected = nativeChecksum(seed);
     assumeTrue(expected.isPresent(), "seed " + seed + " runs too long");
     assertThat(machineChecksum(seed)).isEqualTo(expected.getAsLong());

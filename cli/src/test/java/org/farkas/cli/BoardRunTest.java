@@ -1,7 +1,6 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,8 +48,7 @@ class BoardRunTest extends RunFixture {
   @ParameterizedTest
   @ValueSource(strings = {"cortex-m3", "riscv32", "avr"})
   void aFaultOrAHangFailsOneTestAndTheOthersRun(String board) throws IOException {
-    // CI installs only the Cortex-M3.
-    assumeTrue(Boards.missing(Boards.named(board, Optional.empty())).isEmpty());
+    Tools.require(Boards.missing(Boards.named(board, Optional.empty())).isEmpty(), board);
     String text =
         """
         #include <errno.h>

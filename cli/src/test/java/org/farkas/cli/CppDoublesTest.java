@@ -1,7 +1,6 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 
 /** What stands for the other files of a C++ program. */
@@ -273,7 +273,7 @@ class CppDoublesTest extends CppFixture {
   @Test
   @InTier(Tier.ALL)
   void fakesAreMocksInASuiteForGoogleTest() throws IOException {
-    assumeTrue(Files.exists(Path.of("/usr/include/gmock/gmock.h")));
+    Tools.require(Files.exists(Path.of("/usr/include/gmock/gmock.h")), "GoogleMock");
     assertThat(notCoveredBy("poll_bus", BUS + DRIVER, "--strengthen", "off")).isEmpty();
 
     assertThat(suite("poll_bus"))

@@ -1,7 +1,6 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.farkas.replay.build.NarrowTarget;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class CrossCompilerTest extends ProjectFixture {
     try {
       NarrowTarget.requireRunnable(List.of("-m32"), folder);
     } catch (DiagnosticException e) {
-      abort(e.getMessage());
+      Tools.require(false, "gcc-multilib (" + e.getMessage() + ")");
     }
   }
 

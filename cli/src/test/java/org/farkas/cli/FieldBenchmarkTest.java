@@ -3,7 +3,6 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.farkas.cli.Programs.CHECKOUT;
 import static org.farkas.cli.Programs.run;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +33,9 @@ class FieldBenchmarkTest {
   @BeforeEach
   void prepare() throws Exception {
     String tools = "bwrap --unshare-all --ro-bind / / clang-19 --version && llvm-cov-19 --version";
-    assumeTrue(run(folder, "sh", "-c", tools + " && echo usable || true").contains("usable"));
+    Tools.require(
+        run(folder, "sh", "-c", tools + " && echo usable || true").contains("usable"),
+        "a working bubblewrap, clang-19 and llvm-19");
     Path project = Files.createDirectories(folder.resolve("acme/same"));
     Files.writeString(project.resolve("same.c"), SOURCE);
     Files.writeString(

@@ -1,14 +1,13 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.farkas.base.Executables;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 
 /** Maven and Gradle name the test set-up, and run the suites that {@code --install} writes. */
@@ -147,7 +146,7 @@ class JavaBuildsTest extends ProjectFixture {
   @Test
   @InTier(Tier.ALL)
   void aGradleBuildGetsSuitesThatItRuns() throws Exception {
-    assumeTrue(Executables.find("gradle").isPresent(), "needs gradle on the PATH");
+    Tools.require("gradle");
     threeModules();
     file("gradlew", "exit 1");
     file("settings.gradle", "include 'core', 'engine', 'app'");

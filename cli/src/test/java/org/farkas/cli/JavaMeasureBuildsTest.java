@@ -1,14 +1,13 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.farkas.base.Executables;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 
 /** Maven and Gradle run a project's own tests, in each framework, for {@code farkas measure}. */
@@ -188,7 +187,7 @@ class JavaMeasureBuildsTest extends JavaMeasureFixture {
   @Test
   @InTier(Tier.ALL)
   void gradleGoesOnAfterFailuresAndCrashes() throws IOException {
-    assumeTrue(Executables.find("gradle").isPresent(), "needs gradle on the PATH");
+    Tools.require("gradle");
     threeFrameworks();
     file("settings.gradle", "include 'four', 'five', 'ng'");
     file(

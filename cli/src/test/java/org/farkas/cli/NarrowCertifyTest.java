@@ -1,13 +1,13 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.replay.build.NarrowTarget;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -64,7 +64,7 @@ class NarrowCertifyTest extends CertifyFixture {
     try {
       NarrowTarget.requireRunnable(List.of("-m32"), folder);
     } catch (DiagnosticException e) {
-      abort(e.getMessage());
+      Tools.require(false, "gcc-multilib (" + e.getMessage() + ")");
     }
     generated(TEXT, function, "--strategy", strategy, "--", "-m32");
     assertThat(notCovered(result(function))).singleElement().asString().endsWith("true infeasible");

@@ -1,7 +1,6 @@
 package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import org.farkas.replay.build.NarrowTarget;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +21,7 @@ class NarrowTargetTest extends CommandLineFixture {
     try {
       NarrowTarget.requireRunnable(List.of("-m32"), folder);
     } catch (DiagnosticException e) {
-      abort(e.getMessage());
+      Tools.require(false, "gcc-multilib (" + e.getMessage() + ")");
     }
     List<String> all = new ArrayList<>(List.of(options));
     all.addAll(List.of("--", "-m32", "-I", "../c/src/test/resources/unity"));

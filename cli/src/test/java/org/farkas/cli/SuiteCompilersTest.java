@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.farkas.base.Executables;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
-import org.junit.jupiter.api.Assumptions;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,7 @@ class SuiteCompilersTest extends CommandLineFixture {
 
   @BeforeEach
   void gccIsHere() {
-    Assumptions.assumeTrue(Executables.find("gcc").isPresent());
+    Tools.require("gcc");
   }
 
   /** gcc 12 takes such builtins for functions, later ones refuse them. */

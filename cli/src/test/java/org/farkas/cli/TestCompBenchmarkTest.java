@@ -6,10 +6,9 @@ import static org.farkas.cli.Programs.CHECKOUT;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.farkas.base.ContentHash;
-import org.farkas.base.Executables;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
-import org.junit.jupiter.api.Assumptions;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code benchmarks/testcomp} on a task of our own. */
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class TestCompBenchmarkTest extends ProjectFixture {
   @Test
   void testCompMeasuresAllThreeGeneratorsWithGcov() throws Exception {
-    Assumptions.assumeTrue(Executables.find("clang-19").isPresent());
+    Tools.require("clang-19");
     // One branch of eight is dead unless a run sees the variable of an earlier one.
     file(
         "own/tasks/key.c",
@@ -34,7 +33,8 @@ class TestCompBenchmarkTest extends ProjectFixture {
           return 0;
         }
         """);
-    Assumptions.assumeTrue(shell("echo 'int main() {}' | g++ -m32 -xc++ -o ../probe -") == 0);
+    Tools.require(
+        shell("echo 'int main() {}' | g++ -m32 -xc++ -o ../probe -") == 0, "g++-multilib");
     Path manifest =
         Files.writeString(
             folder.resolve("tasks.json"),

@@ -1,7 +1,6 @@
 package org.farkas.crosscheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.farkas.cli.Main;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +29,7 @@ class CrossCheckTest {
 
   @BeforeAll
   static void generate() throws IOException {
-    assumeTrue(UnitCheck.hasGcov() || UnitCheck.hasClang(), "neither gcov nor clang-19 is here");
+    Tools.require(UnitCheck.hasGcov() || UnitCheck.hasClang(), "gcov or clang-19");
     Path resources = Path.of("src/test/resources/org/farkas/crosscheck");
     for (String name : List.of("conditions.h", "conditions.c")) {
       Files.copy(resources.resolve(name), folder.resolve(name));
@@ -69,7 +69,7 @@ class CrossCheckTest {
 
   @Test
   void gcovCountsInEachTestWhatTheLedgerSays() {
-    assumeTrue(UnitCheck.hasGcov(), "gcc and gcov are not both here");
+    Tools.require(UnitCheck.hasGcov(), "gcc and gcov");
     for (UnitCheck check : CHECKS.values()) {
       assertThat(check.gcov().orElseThrow().agreements()).as(check.name()).isGreaterThan(7);
       assertThat(check.gcov().orElseThrow().differences()).as(check.name()).isEmpty();
@@ -83,7 +83,7 @@ class CrossCheckTest {
 
   @Test
   void clangCountsOverTheSuiteWhatTheLedgerSays() {
-    assumeTrue(UnitCheck.hasClang(), "clang-19, llvm-profdata-19 and llvm-cov-19 are not all here");
+    Tools.require(UnitCheck.hasClang(), "clang-19 and llvm-19");
     for (UnitCheck check : CHECKS.values()) {
       assertThat(check.branches().orElseThrow().agreements()).as(check.name()).isGreaterThan(7);
       assertThat(check.branches().orElseThrow().differences()).as(check.name()).isEmpty();
@@ -101,7 +101,7 @@ class CrossCheckTest {
 
   @Test
   void aWrongRowIsNoticedByBoth() throws IOException {
-    assumeTrue(UnitCheck.hasGcov() && UnitCheck.hasClang(), "gcov and clang-19 are not both here");
+    Tools.require(UnitCheck.hasGcov() && UnitCheck.hasClang(), "gcov and clang-19");
     UnitCheck wrong =
         falsified("macros", text -> text.replaceFirst("\"values\" ?: ?\"F\"", "\"values\":\"T\""));
     assertThat(wrong.gcov().orElseThrow().differences()).isNotEmpty();
@@ -110,7 +110,7 @@ class CrossCheckTest {
 
   @Test
   void aRowThatNoTestShowsIsNoticedByMcdc() throws IOException {
-    assumeTrue(UnitCheck.hasClang(), "clang-19 is not here");
+    Tools.require(UnitCheck.hasClang(), "clang-19");
     UnitCheck wrong =
         falsified("macros", text -> text.replaceAll("\"values\" ?: ?\"TT\"", "\"values\":\"TF\""));
     assertThat(wrong.pairs().orElseThrow().differences()).isNotEmpty();

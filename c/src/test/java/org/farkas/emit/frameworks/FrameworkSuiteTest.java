@@ -24,6 +24,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,13 +89,13 @@ class FrameworkSuiteTest {
     return new StyledEmitter(named(framework)).emit(trial.request(function, trial.tests(vectors)));
   }
 
-  /** What is wrong with a suite; skips the test where the framework is not installed. */
+  /** What is wrong with a suite. The framework must be installed. */
   private Optional<String> problem(
       String framework, EmissionTrial trial, List<EmittedFile> files, int tests) {
     Path scratch = folder.resolve("framework-scratch");
     Optional<FrameworkLibrary> library =
         FrameworkLibrary.find(named(framework), UNITY, Path.of("").toAbsolutePath(), scratch);
-    assumeTrue(library.isPresent(), framework + " is not installed here");
+    Tools.require(library.isPresent(), framework);
     return new FrameworkTrial(library.get(), trial.source(scratch))
         .problem(files, tests)
         .map(TrialFailure::reason);

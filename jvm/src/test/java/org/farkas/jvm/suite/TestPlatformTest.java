@@ -1,7 +1,6 @@
 package org.farkas.jvm.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import org.farkas.jvm.run.ToolJars;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -173,7 +173,7 @@ class TestPlatformTest extends SuiteFixture {
 
   private static Jdk jdk17() {
     Jdk jdk = Jdk.find(17);
-    assumeTrue(jdk.home().isPresent(), "needs JDK 17");
+    Tools.require(jdk.home().isPresent(), "JDK 17");
     return jdk;
   }
 }
