@@ -31,6 +31,9 @@ public final class ProofCheck {
   private final TextSolver solver;
   private final long timeoutMillis;
 
+  /** Whether the last attempt had to abstract a loop. */
+  private boolean loopsCut;
+
   /** Enough for what the code on the way excludes by itself, however the inputs share memory. */
   public static final Certificate.Invariant NO_FACTS =
       new Certificate.Invariant(
@@ -77,16 +80,24 @@ public final class ProofCheck {
         argument instanceof Certificate.Exhaustion
             && unit.source().decisions().stream().anyMatch(each -> each.kind().iterations() > 0);
     if (!duPaths && !unit.source().language().has(Trait.CLASS_LIBRARY)) {
-      return merged(targets, argument, named);
+      Outcome first = merged(targets, argument, named);
+      List<Target> open = first.open(targets);
+      // A single path follows a loop of any length, as long as no input decides its course.
+      return open.isEmpty() || !loopsCut || !(argument instanceof Certificate.Exhaustion)
+          ? first
+          : first.then(byPaths(open, named, timeoutMillis / 2), "paths-", false);
     }
     // Single paths suit containers, exceptions and the counters of du-paths, but they may be many
     // unless a search listed them.
     long millis = argument instanceof Certificate.Exhaustion ? timeoutMillis : timeoutMillis / 4;
-    Attempt attempt = new Attempt(unit, solver, new Hints(MANY_ITERATIONS, List.of()), named);
-    Outcome first =
-        Outcome.untried(targets).then(attempt.runByPaths(targets, millis), "paths-", true);
+    Outcome first = Outcome.untried(targets).then(byPaths(targets, named, millis), "paths-", true);
     List<Target> open = first.open(targets);
     return open.isEmpty() ? first : first.then(merged(open, argument, named), "", false);
+  }
+
+  private Outcome byPaths(List<Target> targets, Set<Assumption.Kind> named, long millis) {
+    return new Attempt(unit, solver, new Hints(MANY_ITERATIONS, List.of()), named)
+        .runByPaths(targets, millis);
   }
 
   private Outcome merged(
@@ -196,7 +207,8 @@ public final class ProofCheck {
               attempt.run(outcome.open(targets), most, left),
               "attempt-%d-".formatted(i + 1),
               explains);
-      if (!attempt.loopsCut()) {
+      loopsCut = attempt.loopsCut();
+      if (!loopsCut) {
         break; // another one would ask the same
       }
     }

@@ -151,13 +151,16 @@ class CallVerdictsTest extends SequenceFixture {
         struct node *made(struct node *p)
         {
             static struct node *kept;
+            static unsigned char calls;
             if (p && p == kept) return 0;
+            if (calls++ == 9) return 0;
             kept = malloc(sizeof *kept);
             return kept;
         }
         """;
     assertThat(tests(text, "made", "--calls=2", "--criterion=branch")).isEqualTo(1);
-    assertThat(notCovered("made")).containsExactly("p && p == kept true open");
+    assertThat(notCovered("made"))
+        .containsExactly("p && p == kept true open", "calls++ == 9 true open");
     assertThat(said().replaceAll("\\s+", " "))
         .contains("more calls, or other code between the calls, may reach it");
     try (var certificates = Files.list(unit("made").resolve("certificates"))) {

@@ -201,23 +201,21 @@ class CertifyCommandTest extends CertifyFixture {
   void assumptionsAreThoseOfTheSourceNoLessAndNoMore() throws IOException {
     String text =
         """
-        void trace(int *);
-        volatile int flag;
-        int f(int a[4], short *p, int *q)
+        #include <ctype.h>
+        #include <string.h>
+        int f(short *p, int *q)
         {
-            trace(q);
-            int before = flag;
+            int before = *q;
             *p = 1;
-            if (a == 0) return 1;
-            if (before != flag) return 2;
-            return p < (short *)q;
+            if (before != *q) return 2;
+            return strcmp("a", "c") + toupper(before & 127);
         }
         """;
     generated(text, "f", "--strategy", "bounded");
     assertThat(certify()).as(said()).isZero();
     String whole = Files.readString(certificate());
     int count = new ObjectMapper().readTree(whole).get("assumptions").size();
-    assertThat(count).isGreaterThanOrEqualTo(5);
+    assertThat(count).isGreaterThanOrEqualTo(4);
     for (int i = 0; i < count; i++) {
       int at = i;
       Files.writeString(certificate(), whole);

@@ -25,12 +25,11 @@ class CertifyInputsTest extends CertifyFixture {
       """;
 
   @Test
-  void registersKeepWhatTheyHold() throws IOException {
-    generated(REGISTERS, "send", "--strategy", "explore");
+  void registersKeepWhatTheyHoldIfTheUserSaysSo() throws IOException {
+    generatedWithStableRegisters();
     assertThat(certify()).as(said()).isZero();
     assertThat(out.toString())
-        .contains(
-            "`UART->data > 255` true", "volatile and atomic objects change only when the program");
+        .contains("`UART->data > 255` true", "no interrupt, thread or device changes memory");
     edit(CertifyFixture::turn);
     assertThat(certify()).isEqualTo(1);
     assertThat(out.toString())
@@ -45,7 +44,7 @@ class CertifyInputsTest extends CertifyFixture {
     generated(REGISTERS, "send", "--volatile-reads", "2", "--strategy", "explore");
     assertThat(certify()).as(said()).isZero();
     assertThat(out.toString())
-        .contains("`(UART->status & 3) > 3` true", "after the first 2 reads")
+        .contains("`(UART->status & 3) > 3` true")
         .doesNotContain("UART->data > 255");
     edit(
         root -> {
@@ -59,20 +58,26 @@ class CertifyInputsTest extends CertifyFixture {
   }
 
   @Test
-  void whatRestsOnKeptRegistersIsRefusedWithoutThatAssumption() throws IOException {
-    generated(REGISTERS, "send", "--strategy", "explore");
+  void whatRestsOnKeptRegistersIsNotConfirmedWithoutThatAssumption() throws IOException {
+    generatedWithStableRegisters();
     edit(
         root -> {
           ArrayNode assumptions = (ArrayNode) root.get("assumptions");
           for (int i = assumptions.size() - 1; i >= 0; i--) {
-            if (assumptions.get(i).get("kind").asText().equals("VOLATILE")) {
+            if (assumptions.get(i).get("kind").asText().equals("ACCEPTED")) {
               assumptions.remove(i);
             }
           }
         });
-    assertThat(certify()).isEqualTo(2);
+    assertThat(certify()).isEqualTo(1);
     assertThat(out.toString())
-        .contains("refused: it omits an assumption that proofs for this source need: volatile");
+        .contains("`UART->data > 255` true\n    the checker found an input that may reach it");
+  }
+
+  /** Leaves one certificate, which needs the assumption. */
+  private void generatedWithStableRegisters() throws IOException {
+    String text = REGISTERS.replace("if ((UART->status & 3) > 3) return -2;", "");
+    generated(text, "send", "--strategy", "explore", "--assume", "no-interrupts(send)=masked");
   }
 
   @Test

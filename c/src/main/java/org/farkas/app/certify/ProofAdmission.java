@@ -11,12 +11,14 @@ import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
+import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.NamedAssumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.search.StrategyResult;
 import org.jspecify.annotations.NullMarked;
 
@@ -75,7 +77,8 @@ public record ProofAdmission(
             .filter(
                 each ->
                     ledger.verdict(each) instanceof Verdict.Infeasible proof
-                        && proof.certificate().equals(candidate.id()))
+                        ? proof.certificate().equals(candidate.id())
+                        : !ledger.covered(each))
             .toList();
     if (claimed.isEmpty()) {
       return List.of();
@@ -92,22 +95,34 @@ public record ProofAdmission(
               List<NamedAssumption> missing =
                   assumptions.stream().filter(each -> reason(each).isEmpty()).toList();
               if (!missing.isEmpty()) {
-                ledger.withdrawProofs(targets::contains, new OpenReason.Conditional(missing));
+                targets.forEach(it -> reopen(ledger, it, new OpenReason.Conditional(missing)));
               } else if (assumptions.isEmpty() || needed.confirms(targets, assumptions)) {
                 String suffix = assumptions.isEmpty() ? "" : "-assumed-" + (results.size() + 1);
                 Certificate result =
                     narrowed(candidate, targets, assumptions, solver)
                         .withId(candidate.id() + suffix);
-                targets.forEach(it -> ledger.markInfeasible(it, result.id(), result.assumptions()));
+                // A claim about a bounded number of calls leaves its target open.
+                targets.stream()
+                    .filter(it -> ledger.verdict(it) instanceof Verdict.Infeasible)
+                    .forEach(it -> ledger.markInfeasible(it, result.id(), result.assumptions()));
                 results.add(result);
               } else {
                 return;
               }
               targets.forEach(unconfirmed::remove);
             });
-    unconfirmed.forEach(
-        each -> ledger.withdrawProofs(each::equals, refusal(candidate, needed.whyNot(each))));
+    unconfirmed.forEach(each -> reopen(ledger, each, refusal(candidate, needed.whyNot(each))));
     return results;
+  }
+
+  private static void reopen(Ledger ledger, Target target, OpenReason reason) {
+    if (ledger.verdict(target) instanceof Verdict.Infeasible) {
+      ledger.withdrawProofs(target::equals, reason);
+    } else {
+      OpenReason more =
+          new OpenReason.OtherBound("more calls, or other code between the calls, may reach it");
+      ledger.markOpen(target, more.withRemedy(Remedy.Kind.CALLS), SourceSpan.UNKNOWN);
+    }
   }
 
   private Optional<String> reason(NamedAssumption assumption) {
