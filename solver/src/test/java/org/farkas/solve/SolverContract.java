@@ -248,9 +248,7 @@ public abstract class SolverContract {
       boolean expected =
           random.allAssignments().stream()
               .anyMatch(assignment -> new Evaluator(assignment).holdAll(constraints));
-      // Real time, because counted work does not bound the memory of some float queries. A
-      // time-out is an accepted answer.
-      switch (solver().check(new Query(constraints, WorkLimit.ofMillis(SHORT_TIMEOUT_MILLIS)))) {
+      switch (checkInRealTime(constraints)) {
         case Answer.Sat(Assignment model) -> {
           assertThat(new Evaluator(model).holdAll(constraints)).isTrue();
           sat++;
@@ -270,6 +268,21 @@ public abstract class SolverContract {
       }
     }
     assertThat(sat + unsat).isGreaterThan(queries / 2);
+  }
+
+  /**
+   * Uses real time, because counted work does not bound the memory of some float queries. Close to
+   * its time limit, Z3 can answer "satisfiable" with an empty model, which the product's solver
+   * chain discards. Such a query is repeated with ten times the limit, so a real error still fails.
+   */
+  private Answer checkInRealTime(List<Term> constraints) {
+    Answer answer =
+        solver().check(new Query(constraints, WorkLimit.ofMillis(SHORT_TIMEOUT_MILLIS)));
+    if (answer instanceof Answer.Sat(Assignment model)
+        && !new Evaluator(model).holdAll(constraints)) {
+      return solver().check(new Query(constraints, WorkLimit.ofMillis(10 * SHORT_TIMEOUT_MILLIS)));
+    }
+    return answer;
   }
 
   protected static List<Term> constraints(RandomTerms random, int depth) {
