@@ -99,7 +99,6 @@ class JavaBuildsTest extends ProjectFixture {
   }
 
   @Test
-  @InTier(Tier.ALL)
   void oneModuleOfAReactorGetsSuitesThatMavenRuns() throws Exception {
     reactor();
 
@@ -144,7 +143,6 @@ class JavaBuildsTest extends ProjectFixture {
   }
 
   @Test
-  @InTier(Tier.ALL)
   void aGradleBuildGetsSuitesThatItRuns() throws Exception {
     Tools.require("gradle");
     threeModules();

@@ -53,6 +53,11 @@ abstract class JavaFixture extends CommandLineFixture {
 
   /** Compiles into a new class folder. */
   Path compiled(int release, Map<String, String> sources) throws IOException {
+    return compiled(folder, release, sources);
+  }
+
+  /** Compiles into a new class folder inside {@code folder}. */
+  static Path compiled(Path folder, int release, Map<String, String> sources) throws IOException {
     Javac.Output output = Javac.compile(sources, ToolJars.junit(), List.of(), release);
     assertThat(output.problems()).isEmpty();
     Path classes = Files.createTempDirectory(folder, "classes");
@@ -77,10 +82,11 @@ abstract class JavaFixture extends CommandLineFixture {
   }
 
   /** Loads the classes afresh, and runs the suite with these configuration parameters of JUnit. */
-  List<Long> underJunit(String className, Path classes, Map<String, String> configuration)
+  static List<Long> underJunit(String className, Path classes, Map<String, String> configuration)
       throws Exception {
     try (URLClassLoader loader =
-        new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+        new URLClassLoader(
+            new URL[] {classes.toUri().toURL()}, JavaFixture.class.getClassLoader())) {
       SummaryGeneratingListener listener = new SummaryGeneratingListener();
       LauncherFactory.create()
           .execute(
