@@ -19,6 +19,8 @@ import org.farkas.report.json.JsonSchema;
 import org.farkas.testing.CountedWork;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole command line on C files in a temporary folder, and what it says and leaves there. */
@@ -35,6 +37,7 @@ abstract class CommandLineFixture {
   final StringWriter errors = new StringWriter();
 
   private final long mostMillis;
+  private boolean unstrengthened;
 
   CommandLineFixture() {
     this(120_000);
@@ -49,26 +52,28 @@ abstract class CommandLineFixture {
     this.mostMillis = mostMillis;
   }
 
-  /** Runs a command and returns its exit code. {@code generate} uses counted work. */
-  int farkas(List<String> arguments) {
-    List<String> counted = new ArrayList<>(arguments);
-    if (counted.indexOf("generate") == 0 && !counted.contains("--deterministic")) {
-      counted.add(1, "--deterministic");
-    }
-    if (counted.indexOf("generate") == 0
-        && !strengthens()
-        && counted.stream().noneMatch(each -> each.matches("--strengthen.*|.*\\bmutation\\b.*"))) {
-      counted.add(1, "--strengthen=off");
-    }
-    return farkasInRealTime(counted);
+  @BeforeEach
+  void readAnnotations(TestInfo test) {
+    unstrengthened =
+        getClass().isAnnotationPresent(Unstrengthened.class)
+            || test.getTestMethod().orElseThrow().isAnnotationPresent(Unstrengthened.class);
   }
 
   /**
-   * Whether {@code generate} strengthens its suites, as it does by default for users. Most tests
-   * are about the search, and expect its simplest values.
+   * Runs a command and returns its exit code. {@code generate} uses counted work, and otherwise has
+   * the defaults that users get, unless the test is {@link Unstrengthened}.
    */
-  boolean strengthens() {
-    return false;
+  int farkas(List<String> arguments) {
+    List<String> counted = new ArrayList<>(arguments);
+    if (counted.indexOf("generate") == 0) {
+      if (!counted.contains("--deterministic")) {
+        counted.add(1, "--deterministic");
+      }
+      if (unstrengthened) {
+        counted.add(1, "--strengthen=off");
+      }
+    }
+    return farkasInRealTime(counted);
   }
 
   /** Runs a command as given. The caller may only assert what holds under any load. */

@@ -132,6 +132,7 @@ class CppAssertionsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void whatAMethodProducesIsAssertedAndAccidentsAreNot() throws Exception {
     generated(TILL, "--function", "Till::add");
     Path suite = results().resolve("Till_add/tests/test_Till_add.cpp");
@@ -208,6 +209,7 @@ class CppAssertionsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void debugOutputAndMembersThatNoCodeReadsAreLeftOut() throws IOException {
     generated(
         """
@@ -252,6 +254,7 @@ class CppAssertionsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void allCallsAreCountedOnRequest() throws IOException {
     generated(TILL, "--function", "Till::add", "--assert-calls", "all");
 
@@ -261,6 +264,7 @@ class CppAssertionsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void testsFreeWhatTheyOwnAndHaveNoUndefinedBehaviour() throws Exception {
     String text =
         """

@@ -12,6 +12,7 @@ class CppHistoryTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void longSequencesAreFoundAndShortened() throws Exception {
     file(
         "unit.cpp",

@@ -76,6 +76,7 @@ class CppInputsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aConstructorGetsAFakeAndAnObjectAndTheUnitGetsStubs() throws IOException {
     assertThat(plainly("Heater::step", HEATER)).isEmpty();
 
@@ -139,6 +140,7 @@ class CppInputsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aggregatesSpansAndCallbacksAreInputsAndContentsAreCompared() throws IOException {
     String text =
         """

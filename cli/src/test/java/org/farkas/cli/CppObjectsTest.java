@@ -50,6 +50,7 @@ class CppObjectsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aMethodIsCalledAfterOthersAndTheirNumberIsNoProof() throws IOException {
     assertThat(notCoveredBy("ns::Pump::step", PUMP, "--strategy", "explore"))
         .containsExactly("++steps_ == 5 true open");
@@ -97,6 +98,7 @@ class CppObjectsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void containersAreInputsAndALengthIsNoProof() throws IOException {
     String text =
         """

@@ -48,6 +48,7 @@ class CppProjectTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aChangedResultIsReportedButANewMethodIsNot() throws Exception {
     file(
         "pump.cpp",

@@ -280,6 +280,7 @@ class EndToEndTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void inputsAreAsSimpleAsTheTargetsAllowAndCoverAsMuch() throws IOException {
     Path file =
         source(

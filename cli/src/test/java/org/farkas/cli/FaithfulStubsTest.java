@@ -112,6 +112,7 @@ class FaithfulStubsTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void stubsFillArraysAndGiveTypedObjects() throws IOException {
     assertAllInSuite(
         """
@@ -141,6 +142,7 @@ class FaithfulStubsTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void aHandleKeepsItsPointers() throws IOException {
     assertAllInSuite(
         """

@@ -77,6 +77,7 @@ class FilesTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void streamsThatTheUnitIsGivenAreInputs() throws IOException {
     assertThat(
             notCoveredAndReplayed(

@@ -101,6 +101,7 @@ class FirmwareTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void countersInStaticLocalsAreReachedByLoopsOfCalls() throws Exception {
     file(
         "a.c",

@@ -15,6 +15,7 @@ class FlexibleArraysTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void theirElementsAreInputs() throws IOException {
     assertThat(
             notCoveredIn(

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code farkas run} on this machine. */
 @InTier(Tier.ALL)
+@Unstrengthened
 class HostRunTest extends RunFixture {
   private static final String SIGN =
       """

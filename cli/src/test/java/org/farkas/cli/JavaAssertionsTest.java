@@ -37,6 +37,7 @@ class JavaAssertionsTest extends JavaFixture {
 
   @Test
   @InTier(Tier.GATE)
+  @Unstrengthened
   void theElementsOfCollectionsAndRecordsAreAsserted() throws Exception {
     String suite =
         suiteFor(
@@ -98,6 +99,7 @@ class JavaAssertionsTest extends JavaFixture {
   }
 
   @Test
+  @Unstrengthened
   void commandsOfFakesAreAssertedButNeitherQueriesNorTheCallsOfTheSetUp() throws Exception {
     String suite =
         suiteFor(
@@ -237,6 +239,7 @@ class JavaAssertionsTest extends JavaFixture {
   }
 
   @Test
+  @Unstrengthened
   void ofALibrarysObjectOnlyWhatTheCodeHasPutInIsAsserted() throws Exception {
     Path library =
         compiled(
@@ -426,6 +429,7 @@ class JavaAssertionsTest extends JavaFixture {
   }
 
   @Test
+  @Unstrengthened
   void accidentsAreNotAsserted() throws Exception {
     String suite =
         suiteFor(
@@ -472,6 +476,7 @@ class JavaAssertionsTest extends JavaFixture {
   }
 
   @Test
+  @Unstrengthened
   void testsUseTheSubjectsConstantsAndNameTheRealCause() throws Exception {
     String suite =
         suiteFor(

@@ -18,6 +18,7 @@ class JavaClassTest extends JavaFixture {
       Path.of("../examples/bank/src/main/java/com/acme/Account.java");
 
   @Test
+  @Unstrengthened
   void theExampleIsCoveredBySuiteThatJunitRunsAndThatNoticesAChange() throws Exception {
     assertThat(generateFor(java("com.acme.Account", Files.readString(ACCOUNT))))
         .as(said())

@@ -130,6 +130,7 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void onlyTheGapGetsTestsAndInstalledSuitesAreNotTheTeams() throws IOException {
     grade("", "Done");
     test(

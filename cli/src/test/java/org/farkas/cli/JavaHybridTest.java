@@ -32,6 +32,7 @@ class JavaHybridTest extends JavaFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void theMotivatingUnitIsCoveredAndItsDeadBranchesAreProved() throws IOException {
     assertThat(generateFor(java("Foo", FOO), "--strategy", "evolve", "--budget", "1s"))
         .as(said())

@@ -51,6 +51,7 @@ class McdcStructureTest extends CertifyFixture {
   }
 
   @Test
+  @Unstrengthened
   void aFunctionWithoutDecisionsGetsOneTestAndAComparisonGetsAHint() throws IOException {
     String text =
         """

@@ -37,6 +37,7 @@ class NotInSuiteTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aLeftOutTestIsReplaced() throws IOException {
     JsonNode result = generated(ABORTS_WITH_GCC.formatted("x == 1"));
 
@@ -50,6 +51,7 @@ class NotInSuiteTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aTestWhoseReplacementsAreLeftOutTooIsCountedApart() throws IOException {
     JsonNode result = generated(ABORTS_WITH_GCC.formatted("1"));
 

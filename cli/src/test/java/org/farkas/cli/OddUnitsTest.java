@@ -267,6 +267,7 @@ class OddUnitsTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void whatMainReturnsAtItsClosingBraceIsNotRead() throws IOException {
     String open = "int main(int c, char **v) { if (c > 1) return 7; }";
     assertThat(generate(open, "--function", "main")).as(said()).isZero();

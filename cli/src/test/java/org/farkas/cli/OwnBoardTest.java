@@ -29,6 +29,7 @@ class OwnBoardTest extends RunFixture {
   }
 
   @Test
+  @Unstrengthened
   void aRunCommandNeedNotEndAndSuitesAreSplitToFit() throws IOException {
     assertThat(generate(SOURCE, "--format", "none", "--", "-I" + folder, "-DTEXT=\"a b\""))
         .isZero();
@@ -46,6 +47,7 @@ class OwnBoardTest extends RunFixture {
   }
 
   @Test
+  @Unstrengthened
   void onlyTheRecordsOfThisImageCount() throws IOException {
     assertThat(generate(SOURCE, "--function", "count", "--format", "none")).as(said()).isZero();
 

@@ -122,6 +122,7 @@ class ProbeCriteriaTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void boundaryTestsLetTheOutcomeReachTheResult() throws IOException {
     generate(
         "int f(int level, int gain) { int on = 0; if (level >= 90) on = 1; return on * (gain &"

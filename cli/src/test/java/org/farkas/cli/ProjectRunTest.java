@@ -150,6 +150,7 @@ class ProjectRunTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void testsOfALargeStructureStayShort() throws IOException {
     file(
         "a.c",
@@ -165,6 +166,7 @@ class ProjectRunTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aSuiteNoticesAChangeThatItDoesNotName() throws Exception {
     file(
         "a.c",

@@ -26,6 +26,7 @@ class ReadableSuitesTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void namesAndValuesAreInTheWordsOfTheSource() throws IOException {
     String suite =
         suiteOf(
@@ -62,6 +63,7 @@ class ReadableSuitesTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void aLoggingMacroIsNoCauseButAGuardInAMacroIs() throws IOException {
     String suite =
         suiteOf(
@@ -102,6 +104,7 @@ class ReadableSuitesTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void testsShareTheSetUpOfVariables() throws IOException {
     String suite =
         suiteOf(

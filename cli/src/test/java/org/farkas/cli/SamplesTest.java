@@ -127,6 +127,7 @@ class SamplesTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void searchesGoOnFromASampleThatAddsNothingToTheExistingTests() throws IOException {
     file(
         "a.c",
@@ -178,6 +179,7 @@ class SamplesTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void cppStringsGetTheSamples() throws IOException {
     Path source =
         file(
@@ -201,6 +203,7 @@ class SamplesTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void changedSamplesAreSearchedAgain() throws IOException {
     file("a.c", SCANNER.replaceFirst("(?s)static int drain.*", "") + BUFFER);
     file("farkas.yaml", "budget: 300ms\nfiles: {a.c: {functions: {buffer: {samples: samples}}}}\n");

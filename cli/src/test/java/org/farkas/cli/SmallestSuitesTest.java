@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Unstrengthened
 class SmallestSuitesTest extends CommandLineFixture {
   private static final String MINIMAL = "the suite is minimal among the confirmed tests";
 

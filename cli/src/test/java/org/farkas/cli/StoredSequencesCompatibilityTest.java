@@ -23,11 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredSequencesCompatibilityTest extends CommandLineFixture {
   private static final Path RELEASE = Path.of("src/test/resources/compatibility/c591462f");
 
-  @Override
-  boolean strengthens() {
-    return true;
-  }
-
   @BeforeEach
   void copyStoredOutput() throws IOException {
     StoredFiles.copy(RELEASE, folder);

@@ -48,11 +48,6 @@ class StrengtheningTest extends ProjectFixture {
           List.of("r->head + r->count", "r->head - r->count"),
           List.of("r->full = 0;", ";"));
 
-  @Override
-  boolean strengthens() {
-    return true;
-  }
-
   /** The slips on which the suite still passes. It must pass without them. */
   private List<String> missed(String name, List<List<String>> slips) throws Exception {
     String original = text(name);

@@ -163,6 +163,7 @@ class SuiteChecksTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void testsSayIfTheyCheckNothingOrCannotAvoidUndefinedBehaviour() throws Exception {
     String source = "void idle(void) {}\nint sign(void) { int one = -1; return one << 3; }\n";
     assertThat(generate(source)).as(said()).isZero();

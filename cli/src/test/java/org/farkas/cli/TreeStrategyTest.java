@@ -120,6 +120,7 @@ class TreeStrategyTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void symbolicIndexesAndFaultsAfterTheTargetNeedNoHelp() throws IOException {
     JsonNode result =
         trees(
