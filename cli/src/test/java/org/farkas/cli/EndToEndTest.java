@@ -377,6 +377,7 @@ class EndToEndTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened // counted work omits the copies of `line`, so strengthening takes minutes
   void aUnitThatPrintsMoreThanAnyFileHoldsIsDelivered() throws IOException {
     Path file =
         source(

@@ -98,7 +98,7 @@ class SharedCppProjectTest extends SharedProjectFixture {
 
     CertifyFixture.forge(certificate(), CertifyFixture::turn);
     assertThat(onOutput("certify")).as(said()).isOne();
-    assertThat(said()).contains("not confirmed", "an input that may reach it");
+    assertThat(said()).contains("intervals-1: not confirmed", "`parts > 300` false");
   }
 
   @Test
