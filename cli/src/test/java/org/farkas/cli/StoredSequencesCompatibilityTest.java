@@ -101,13 +101,16 @@ class StoredSequencesCompatibilityTest extends CommandLineFixture {
     List<String> before = testLines(files);
     JsonNode stored = JSON.readTree(output.resolve(module + "/result.json").toFile());
 
-    assertThat(generateAgain(project)).as(said()).isZero();
+    // The proofs of port_send need assumptions that nobody has accepted, so its targets reopen.
+    boolean reopens = project.equals("c");
+    assertThat(generateAgain(project)).as(said()).isEqualTo(reopens ? 1 : 0);
+    assertThat(said().contains("because 4 targets are open")).as(said()).isEqualTo(reopens);
 
     assertThat(testLines(files)).containsSubsequence(before);
     JsonNode current = result(output, module);
     assertThat(targets(current, "covered")).containsAll(targets(stored, "covered"));
     if (dead != null) {
-      assertThat(targets(current, "infeasible")).anyMatch(target -> target.contains(dead));
+      assertThat(targets(current, "infeasible")).singleElement().asString().contains(dead);
     }
   }
 
