@@ -1,5 +1,7 @@
 package org.farkas.app.certify;
 
+import org.farkas.model.NamedAssumption;
+import org.farkas.base.DebugLog;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.UnitEngine;
@@ -116,12 +118,17 @@ final class ClaimsCheck {
           certificate.assumptions().stream()
               .anyMatch(each -> each.subject().equals(MathRanges.SUBJECT));
       Unit code = own && ranges ? checked.with(MathRanges.applied(checked.module())) : checked;
-      outcome =
+      long start = solver.nanoTime();
+int asked = open().size();
+outcome =
           outcome.then(
               new ProofCheck(code, solver, millis)
                   .check(open(), argument, certificate.assumptions()),
               ++count == 1 ? "" : "try-%d-".formatted(count),
               own);
+      DebugLog.log("check of %s, assuming %s: %d of %d claims left after %d of %d ms %s", certificate.id(),
+          checked.surroundings().accepted().stream().map(NamedAssumption::key).sorted().toList(), open().size(), asked,
+          (solver.nanoTime() - start) / 1_000_000, millis, outcome.whyNot().values().stream().distinct().limit(2).toList());
     }
   }
 }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.NullMarked;
 /** Finds out which assumptions about the surroundings each claim of a certificate needs. */
 @NullMarked
 final class NeededAssumptions {
+  /** The time for what decides no verdict, but only its wording. */
+  private static final long ADVICE_MILLIS = 3_000;
+
   /** By what the time is divided for a try without some assumption. */
   private static final int SHORT = 4;
 
@@ -50,13 +53,13 @@ final class NeededAssumptions {
     for (List<NamedAssumption> some :
         Stream.of(List.<NamedAssumption>of(), accepted, all).distinct().toList()) {
       if (!open.isEmpty()) {
-        Outcome outcome = check.of(open, in(some), millis);
+        Outcome outcome = check.of(open, in(some), accepted.containsAll(some) ? millis : ADVICE_MILLIS);
         note(open, outcome, new LinkedHashSet<>(some));
         whyNot.putAll(outcome.whyNot());
         open = outcome.open(open);
       }
     }
-    long end = clock.nanoTime() + 1_000_000 * millis;
+    long end = clock.nanoTime() + 1_000_000 * ADVICE_MILLIS;
     dropAny(all.stream().filter(isAccepted.negate()).toList(), end);
     dropAny(accepted, end);
     return groups();
@@ -87,7 +90,7 @@ final class NeededAssumptions {
         Outcome outcome =
             fewer.isEmpty()
                 ? Outcome.untried(claims)
-                : check.quickly(claims, in(fewer), millis / SHORT);
+                : check.quickly(claims, in(fewer), ADVICE_MILLIS / SHORT);
         note(claims, outcome, fewer);
         kept |= !outcome.whyNot().isEmpty();
       }

@@ -85,6 +85,7 @@ final class Inputs {
     memory.add(Place.object(Place.Kind.VARIABLE, "other memory", 0, false, false));
     layout.objects().stream().filter(object -> !object.holdsInput()).forEach(this::fill);
     assumptions.addAll(fixed.equalPointers(layout));
+    layout.objects().forEach(object -> object.slots().forEach(slot -> terminate(object, slot, options)));
   }
 
   /** What the user fixed about the inputs, and that selectors select something. */
@@ -319,6 +320,30 @@ final class Inputs {
       assumptions.add(terms.eq(last, terms.constant(last.widthBits(), 0)));
     }
     object.slots().forEach(slot -> fill(place, object.id(), slot));
+  }
+
+  /** A string whose capacity the user has fixed ends there, whatever object it is a part of. */
+  private void terminate(InputObject owner, PointerSlot slot, ShapeOptions options) {
+    Optional<Long> capacity = options.stringAt(slot.path());
+    if (capacity.isEmpty() || owner.holdsInput() || slot.type().pointee().sizeBytes() != 1) {
+      return;
+    }
+    Term selector = FixedByUser.selector(terms, owner.id(), slot);
+    for (int i = 0; i < slot.choices().size(); i++) {
+      if (slot.choices().get(i) instanceof PointerTarget.Into into
+          && objects.get(into.object()) instanceof Place place
+          && into.offsetBytes() + capacity.get() < MOST_BYTES) {
+        int at = (int) (into.offsetBytes() + capacity.get());
+        Datum last =
+            at < place.sizeBytes()
+                ? memory.load(place, at, 1, false)
+                : memory.unknown(place, data.offset(at), 1, false);
+        assumptions.add(
+            terms.or(
+                terms.not(terms.eq(selector, terms.constant(8, i))),
+                terms.eq(data.number(last), terms.constant(8, 0))));
+      }
+    }
   }
 
   private static int endByte(ScalarCell cell) {
