@@ -33,6 +33,7 @@ final class Justifications {
         text(entry, "function"),
         text(entry, "file"),
         Optional.empty(),
+        Optional.empty(),
         text(entry, "text"),
         text(entry, "outcome"),
         text(entry, "reason").orElseThrow(() -> lacks(entry, "reason")).strip(),

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param file the end of a file's path, or a folder from the project's root
  * @param lines present for a comment: those of {@code file} that it applies to
+ * @param entry present for a comment at the start of a block
  * @param reviewed the hash of the code that the reason was checked against
  * @param where it stands in the configuration or the source
  */
@@ -22,6 +23,7 @@ public record Justification(
     Optional<String> function,
     Optional<String> file,
     Optional<Lines> lines,
+    Optional<BlockEntry> entry,
     Optional<String> text,
     Optional<String> outcome,
     String reason,
@@ -36,9 +38,14 @@ public record Justification(
 
   boolean matches(ModuleReport.Gap gap) {
     return gap.kind().needsJustification()
-        && appliesAt(gap.where().file(), gap.where().line(), gap.function())
+        && (appliesAt(gap.where().file(), gap.where().line(), gap.function()) || leadsHere(gap))
         && text.stream().allMatch(each -> quotes(compact(each), gap))
         && outcome.stream().allMatch(gap.outcome()::equalsIgnoreCase);
+  }
+
+  private boolean leadsHere(ModuleReport.Gap gap) {
+    return gap.where().file().equals(where.file())
+        && entry.filter(each -> each.matches(gap)).isPresent();
   }
 
   /** The signature of a Java method stands for the exceptional exits of all its branches. */
@@ -83,7 +90,7 @@ public record Justification(
         .orElseThrow();
   }
 
-  private static String compact(String code) {
+  static String compact(String code) {
     return code.replaceAll("\\s+", "");
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
@@ -19,13 +20,22 @@ import org.jspecify.annotations.NullMarked;
 final class JustificationComments {
   /** What is probably meant as a justification, so that a slip gives a warning. */
   private static final Pattern MARKER =
-      Pattern.compile("(?is)farkas\\W{1,3}ju.*|farkas ?: ?\\w+:.*");
+      Pattern.compile(
+          "(?is)farkas\\W{1,3}ju.*|farkas ?: ?\\w+:.*|.*farkas(?:[\\W_]{0,3}justif| ?: ?ju).*");
+
+  /** The rest of the marker may follow in the next line. */
+  private static final Pattern HEADING = Pattern.compile("(?i)farkas ?:");
+
+  /** A line of code that was commented out. */
+  private static final Pattern CODE = Pattern.compile("(?s).*(?:[{}]|[)}] ?;)");
 
   private static final Pattern FORM =
       Pattern.compile(
-          "(?is)farkas ?: ?justify(?: `(?<text>[^`]+)`)?(?: (?<outcome>[a-z]+))?"
+          "(?is)[@\\\\]?farkas ?: ?justify(?: `(?<text>[^`]+)`)?(?: (?<outcome>[a-z]+))?"
               + "(?: reviewed ?= ?(?<hash>\\w+))? ?:(?<reason>.*)");
   private static final Set<String> OPERATORS = Set.of("&", "|", "?");
+  private static final Set<String> DECIDING =
+      Set.of("if", "while", "for", "switch", "case", "default", "?", "&&", "||");
 
   private final String path;
   private final SourceTokens file;
@@ -40,7 +50,7 @@ final class JustificationComments {
   /**
    * The justifications of a file.
    *
-   * @param warnings gets a message for each malformed one
+   * @param warnings gets a message for each one that is malformed, or stands before no code
    */
   static List<Justification> read(
       String path, SourceTokens file, List<FunctionText> functions, Consumer<String> warnings) {
@@ -50,21 +60,51 @@ final class JustificationComments {
       SourceTokens.Comment comment = file.comments().get(i);
       List<String> own = lines(comment);
       for (int line = 0; line < own.size(); line++) {
-        if (MARKER.matcher(own.get(line)).matches()) {
-          SourceSpan where = new SourceSpan(path, comment.line() + line, 0);
-          reader
-              .parse(reader.paragraph(i, line), comment, where)
-              .ifPresentOrElse(
-                  found::add,
-                  () ->
-                      warnings.accept(
-                          where
-                              + ": warning: this justification is malformed and is ignored; write"
-                              + " 'farkas: justify [`TEXT`] [OUTCOME] [reviewed=HASH]: REASON'"));
+        String first = own.get(line);
+        String marked = HEADING.matcher(first).matches() ? reader.paragraph(i, line) : first;
+        if (!MARKER.matcher(marked).matches()) {
+          continue;
+        }
+        SourceSpan where = new SourceSpan(path, comment.line() + line, 0);
+        Optional<Justification> parsed = reader.parse(reader.paragraph(i, line), comment, where);
+        if (parsed.isEmpty()) {
+          warnings.accept(
+              where
+                  + ": warning: this justification is malformed and is ignored; start a line of the"
+                  + " comment with 'farkas: justify [`TEXT`] [OUTCOME] [reviewed=HASH]: REASON'");
+        } else if (reader.isDetached(i)) {
+          warnings.accept(
+              where
+                  + ": warning: this justification is ignored, because an empty line or"
+                  + " commented-out code follows it; put it directly before its code, or delete"
+                  + " it");
+        } else {
+          found.add(parsed.get());
         }
       }
     }
     return found;
+  }
+
+  /** Whether the code that a comment was written for may have been removed. */
+  private boolean isDetached(int index) {
+    List<SourceTokens.Comment> comments = file.comments();
+    SourceTokens.Comment own = comments.get(index);
+    if (followsCode(own) || own.next() >= file.tokens().size()) {
+      return false;
+    }
+    int lastLine = own.lastLine();
+    for (int i = index + 1; i < comments.size() && comments.get(i).next() == own.next(); i++) {
+      SourceTokens.Comment next = comments.get(i);
+      boolean isCode =
+          !next.text().matches("(?s)/(\\*[*!]|/[/!]).*") // documentation may show code
+              && lines(next).stream().anyMatch(CODE.asMatchPredicate());
+      if (next.line() > lastLine + 1 || isCode) {
+        return true;
+      }
+      lastLine = next.lastLine();
+    }
+    return file.line(own.next()) > lastLine + 1;
   }
 
   /** The lines of a comment without delimiters, and with single blanks. */
@@ -121,6 +161,7 @@ final class JustificationComments {
             Optional.empty(),
             Optional.of(path),
             Optional.of(linesOf(comment)),
+            entryOf(comment),
             Optional.ofNullable(form.group("text")),
             Optional.ofNullable(form.group("outcome")),
             form.group("reason").strip(),
@@ -143,6 +184,23 @@ final class JustificationComments {
                 new Justification.Lines(
                     file.line(token),
                     followsCode(comment) ? file.line(token) : lastLineOfExpression(token)));
+  }
+
+  /** A comment at the first statement of a block is about the block, unless that decides too. */
+  private Optional<BlockEntry> entryOf(SourceTokens.Comment comment) {
+    Justification.Lines lines = linesOf(comment);
+    int[] own =
+        IntStream.range(0, file.tokens().size())
+            .filter(each -> lines.contains(file.line(each)))
+            .toArray();
+    for (int each : own) {
+      if (DECIDING.contains(file.text(each))
+          || DECIDING.contains(file.text(each) + file.text(each + 1))) {
+        return Optional.empty();
+      }
+    }
+    boolean atStatement = followsCode(comment) && file.text(comment.next() - 1).equals(";");
+    return BlockEntry.of(file, atStatement ? own[0] : comment.next());
   }
 
   /** A condition may go on for several lines. */

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.farkas.base.SourceSpan;
+import org.farkas.report.ModuleReport.Gap;
+import org.farkas.report.ModuleReport.GapKind;
 import org.farkas.report.Untested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,11 +152,14 @@ class JustificationCommentsTest {
                 /* farkas: justify because it is so */
                 /* farkas: justfy: typing */
                 /* farkas justify: no colon */
+                /* NOLINT farkas: justify: after another marker */
+                // if (a) return; // farkas: justify: in commented-out code
+                // FARKAS_JUSTIFY: as a macro
                 """))
         .isEmpty();
     assertThat(warnings)
         .map(each -> each.replaceFirst(": warning.*", ""))
-        .containsExactly("a.c:2", "a.c:3", "a.c:4", "a.c:5");
+        .containsExactly("a.c:2", "a.c:3", "a.c:4", "a.c:5", "a.c:6", "a.c:7", "a.c:8");
   }
 
   @Test
@@ -162,5 +168,71 @@ class JustificationCommentsTest {
         "int x; // farkas: justify: \u00dcberlauf\u0085".getBytes(StandardCharsets.ISO_8859_1);
     assertThat(code("a.c", text).comments(warnings::add).getFirst().reason())
         .isEqualTo("\u00dcberlauf\u0085");
+  }
+
+  @Test
+  void theMarkerMayBeATagOrSpanTwoLines() throws IOException {
+    assertThat(read("a.c", "// @farkas: justify: tag\nint a;\n// farkas:\n// justify: two\nint b;"))
+        .containsExactly("line 2||||tag", "line 5||||two");
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void oneThatRemovedCodeLeftBehindGivesAWarningAndJustifiesNothing() throws IOException {
+    assertThat(
+            read(
+                "a.c",
+                """
+                // farkas: justify: deleted
+
+                int one(void) { return 1; }
+                // farkas: justify: commented out
+                // int removed(void) { return 0; }
+                int two(void) { return 2; }
+                /* farkas: justify: documented */
+                /** Call it as three(); */
+                int three(void) { return 3; }
+                """))
+        .containsExactly("line 9||||documented");
+    assertThat(warnings)
+        .map(each -> each.replaceFirst(": warning.*directly before its code.*", ""))
+        .containsExactly("a.c:1", "a.c:4");
+  }
+
+  /** The outcomes of some texts in line 2 that the only comment of a function's body matches. */
+  private List<String> justified(String body, String... texts) throws IOException {
+    byte[] source = ("void f(void) {\n" + body + "\n}").getBytes(StandardCharsets.UTF_8);
+    Justification comment = code("a.c", source).comments(warnings::add).getFirst();
+    List<String> matched = new ArrayList<>();
+    for (String text : texts) {
+      for (String outcome : List.of("true", "false", "taken")) {
+        SourceSpan where = new SourceSpan("a.c", 2, 1);
+        if (comment.matches(
+            new Gap("", "f", where, text, outcome, List.of(), GapKind.OPEN, "", false))) {
+          matched.add(text + " " + outcome);
+        }
+      }
+    }
+    return matched;
+  }
+
+  @Test
+  void oneAtTheStartOfABlockJustifiesTheOutcomesThatLeadThere() throws IOException {
+    String comment = "\n// farkas: justify: why\n";
+
+    assertThat(justified("if (!hook) {" + comment + "return; }", "hook", "!hook"))
+        .containsExactly("hook false", "!hook true");
+    assertThat(justified("if (a && !(b || !c))" + comment + "return;", "a", "b", "c"))
+        .containsExactly("a true", "b false", "c true");
+    assertThat(justified("if (a < 1) { if (b) g(); } else {" + comment + "g(); }", "a < 1", "b"))
+        .containsExactly("a < 1 false");
+    assertThat(justified("while (a)\ng(); // farkas: justify: why", "a")).containsExactly("a true");
+    assertThat(
+            justified("switch (a) { case 1: g(); case 2:" + comment + "g(); }", "case 1", "case 2"))
+        .containsExactly("case 2 taken");
+    assertThat(justified("if ((a && b) || (!a && g(c && d))) {" + comment + "g(); }", "a", "c"))
+        .isEmpty();
+    assertThat(justified("if (a) { g();" + comment + "g(); }", "a")).isEmpty();
+    assertThat(justified("if (a) {" + comment + "if (b) g(); }", "a")).isEmpty();
   }
 }

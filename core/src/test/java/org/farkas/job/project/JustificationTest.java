@@ -17,6 +17,7 @@ class JustificationTest {
             Optional.of("Ratio.of"),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.of(quoted),
             Optional.empty(),
             "",
