@@ -13,7 +13,9 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -44,6 +46,8 @@ public final class Measurement {
   final SequencedMap<String, Integer> passed = new LinkedHashMap<>();
 
   final SequencedSet<ExistingTestRun.Problem> failed = new LinkedHashSet<>();
+  final SortedSet<String> skipped = new TreeSet<>();
+  final SortedSet<String> disabled = new TreeSet<>();
   final SortedMap<String, String> unmeasured = new TreeMap<>();
   final SortedMap<String, MeasuredFile> files = new TreeMap<>();
 
@@ -77,6 +81,15 @@ public final class Measurement {
 
   public void fail(String test, String reason) {
     failed.add(new ExistingTestRun.Problem(test, reason));
+  }
+
+  /** Notes a test that started, but that its runner reports as skipped. */
+  public void skipTest(String test) {
+    skipped.add(test);
+  }
+
+  public void disableTest(String test) {
+    disabled.add(test);
   }
 
   /** Notes a file, named from the root, that was built without instrumentation. */
@@ -216,9 +229,16 @@ public final class Measurement {
     return new ExistingTestRun(
         passed.size(),
         List.copyOf(failed),
+        neverPassed(skipped),
+        neverPassed(disabled),
         unmeasured.entrySet().stream()
             .map(each -> new ExistingTestRun.Problem(each.getKey(), each.getValue()))
             .toList(),
         onlyMeasured);
+  }
+
+  /** A test that one configuration leaves out may pass in another. */
+  private int neverPassed(Set<String> tests) {
+    return (int) tests.stream().filter(each -> !passed.containsKey(each)).count();
   }
 }

@@ -1,5 +1,7 @@
 package org.farkas.job.existing;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param marks what was marked besides decisions
  * @param passed the names of the passing tests
+ * @param skipped missing in older files, as is {@code disabled}
  */
 @NullMarked
 public record MeasurementFile(
@@ -27,6 +30,8 @@ public record MeasurementFile(
     List<Decision.Kind> marks,
     List<String> passed,
     List<ExistingTestRun.Problem> failed,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> skipped,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> disabled,
     Map<String, String> unmeasured,
     Map<String, File> files) {
 
@@ -55,6 +60,8 @@ public record MeasurementFile(
         marks.stream().sorted().toList(),
         List.copyOf(measurement.passed.keySet()),
         List.copyOf(measurement.failed),
+        List.copyOf(measurement.skipped),
+        List.copyOf(measurement.disabled),
         measurement.unmeasured,
         files);
   }
@@ -105,6 +112,8 @@ public record MeasurementFile(
   private void addTo(Measurement into) {
     passed.forEach(into::pass);
     into.failed.addAll(List.copyOf(failed));
+    skipped.forEach(into::skipTest);
+    disabled.forEach(into::disableTest);
     unmeasured.forEach(into::skip);
     files.forEach(
         (name, file) -> {

@@ -131,7 +131,9 @@ public final class ProjectSummary {
     line(
         Phrases.count(run.passed(), "existing test")
             + " passed"
-            + (run.failed().isEmpty() ? "" : ", " + style.bad(run.failed().size() + " failed")));
+            + (run.failed().isEmpty() ? "" : ", " + style.bad(run.failed().size() + " failed"))
+            + (run.skipped() == 0 ? "" : ", " + run.skipped() + " skipped")
+            + (run.disabled() == 0 ? "" : ", " + run.disabled() + " disabled"));
   }
 
   private static List<String> problems(List<ExistingTestRun.Problem> all) {

@@ -4,7 +4,9 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,6 +21,7 @@ public final class TestResults {
 
   private final SortedMap<String, Hits> passed = new TreeMap<>();
   private final SortedMap<String, String> failed = new TreeMap<>();
+  private final SortedSet<String> skipped = new TreeSet<>();
   private final Hits unnamed = new Hits();
   private final BitSet differing = new BitSet();
 
@@ -40,8 +43,10 @@ public final class TestResults {
         passed.computeIfAbsent(run.name, _ -> new Hits()).add(run.hits);
       } else if (run.endMillis.isEmpty()) {
         fail(run.name, "its JVM crashed or exited during the test");
+      } else if (run.problem.orElseThrow().isEmpty()) {
+        skipped.add(run.name);
       } else {
-        run.problem.filter(each -> !each.isEmpty()).ifPresent(each -> fail(run.name, each));
+        fail(run.name, run.problem.orElseThrow());
       }
     }
   }
@@ -71,6 +76,11 @@ public final class TestResults {
   /** The first line of each failure. */
   public SortedMap<String, String> failed() {
     return failed;
+  }
+
+  /** The tests that a failed assumption has ended. */
+  public SortedSet<String> skipped() {
+    return skipped;
   }
 
   /** The hits of programs that use no known framework, and that no test has started. */

@@ -92,16 +92,17 @@ public final class NativeMeter implements ExistingTests.Meter {
     // Before the build, which may write a Makefile.
     String example = TestCommands.example(workspace.copy());
     outdateObjects(workspace.copy());
+    Path programs = Files.createDirectories(scratch.resolve("bin"));
+    CtestResults ctest = new CtestResults(workspace.copy(), scratch, programs);
     int exitCode;
-    try (CompilerWrapper wrapper =
-        new CompilerWrapper(support, scratch.resolve("bin"), build::rewrite)) {
+    try (CompilerWrapper wrapper = new CompilerWrapper(support, programs, build::rewrite)) {
       commands.build().forEach(step -> workspace.build(step, wrapper.environment()));
       // Until the folder exists, no process leaves a record.
       Files.createDirectory(records);
       exitCode = workspace.run(commands.test(), wrapper.environment());
     }
     TestResults results =
-        new TestResults(ProcessRecord.readAll(records), workspace.copy(), exitCode == 0);
+        new TestResults(ProcessRecord.readAll(records), ctest, workspace.copy(), exitCode == 0);
     if (exitCode == 0 && build.units.isEmpty() && build.skipped.isEmpty()) {
       throw workspace.error(
           "nothing-measured",
@@ -109,12 +110,12 @@ public final class NativeMeter implements ExistingTests.Meter {
               .formatted(Printable.line(commands.test())),
           "let the command also build the tests, and name the compiler without its folder");
     }
-    if (results.passed.isEmpty()
-        && results.failed.isEmpty()
-        && (exitCode != 0 || build.skipped.isEmpty())) {
+    if (results.isEmpty() && (exitCode != 0 || build.skipped.isEmpty())) {
       throw workspace.noResults(commands.test(), exitCode, example);
     }
     results.failed.forEach(into::fail);
+    results.skipped.forEach(into::skipTest);
+    results.disabled.forEach(into::disableTest);
     if (exitCode != 0 && results.failed.isEmpty()) {
       into.fail(commands.test(), "it exits with " + exitCode);
     }

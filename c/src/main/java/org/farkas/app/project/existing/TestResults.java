@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,35 +42,65 @@ final class TestResults {
   /** Why each of the others has failed. */
   final SortedMap<String, String> failed = new TreeMap<>();
 
+  /** The tests that were skipped, and those that are disabled. */
+  final SortedSet<String> skipped = new TreeSet<>();
+
+  final SortedSet<String> disabled = new TreeSet<>();
+
   private final Path copy;
 
   /** Judges the processes of a command that has run in a copy of the project. */
-  TestResults(List<ProcessRecord> records, Path copy, boolean succeeded) throws IOException {
+  TestResults(List<ProcessRecord> records, CtestResults ctest, Path copy, boolean succeeded)
+      throws IOException {
     this.copy = copy;
-    NamedTests named = new NamedTests(copy);
+    List<ReportedTest> ofCtest = ctest.read(records);
+    NamedTests named = new NamedTests(ofCtest, copy);
     Map<ProcessRecord, List<ProcessRecord>> unnamed = new LinkedHashMap<>();
     families(records)
         .forEach(
             (head, family) -> {
-              List<NamedTests.Test> tests = named.of(head);
+              List<ReportedTest> tests = named.of(head);
               if (tests.isEmpty()) {
                 unnamed.put(head, family);
-              } else if (tests.stream().allMatch(NamedTests.Test::passed)) {
+              } else if (tests.stream().allMatch(ReportedTest::passed)) {
                 pass(tests.getFirst().name(), family);
               }
             });
-    for (NamedTests.Test test : named.all()) {
-      if (test.passed()) {
-        pass(test.name(), List.of());
-      } else {
-        failed.put(test.name(), "its runner reports a failure");
+    for (ReportedTest test : named.all()) {
+      switch (test.result()) {
+        case PASSED -> pass(test.name(), List.of());
+        case FAILED -> failed.put(test.name(), "its runner reports a failure");
+        case SKIPPED -> skipped.add(test.name());
+        case DISABLED -> disabled.add(test.name());
       }
     }
-    // A process without a name may belong to a named test that has failed.
+    if (ofCtest.isEmpty() && unnamed.keySet().stream().anyMatch(TestResults::isUnderCtest)) {
+      failed.put("ctest", "it left no results; call it as 'ctest' from the PATH, or add -T Test");
+    }
+    // A process without a name may belong to a named test that has failed or was skipped.
+    if (!skipped.isEmpty()) {
+      unnamed.keySet().removeIf(head -> isUnderCtest(head) || isUnderMeson(head));
+    }
     if (failed.isEmpty()) {
       judge(unnamed, succeeded);
     }
     passed.keySet().removeAll(failed.keySet());
+  }
+
+  /** Whether no test has any result. */
+  boolean isEmpty() {
+    return passed.isEmpty() && failed.isEmpty() && skipped.isEmpty() && disabled.isEmpty();
+  }
+
+  private static boolean isUnderCtest(ProcessRecord record) {
+    return record.lineage().stream().anyMatch(CtestResults::isRunner);
+  }
+
+  /** Meson is a script, so its name follows that of the interpreter. */
+  private static boolean isUnderMeson(ProcessRecord record) {
+    return record.lineage().stream()
+        .flatMap(each -> each.words().stream().limit(2))
+        .anyMatch(word -> word.matches("(?s)(.*/)?meson(\\.py)?"));
   }
 
   private static Map<ProcessRecord, List<ProcessRecord>> families(List<ProcessRecord> records) {

@@ -100,7 +100,8 @@ public final class JavaMeter implements ExistingTests.Meter {
     if (succeeded && !results.unnamed().bySlot().isEmpty()) {
       passed.put(command, results.unnamed());
     }
-    boolean noResults = passed.isEmpty() && results.failed().isEmpty();
+    boolean noResults =
+        passed.isEmpty() && results.failed().isEmpty() && results.skipped().isEmpty();
     if (output.compilerFailed() || (noResults && exitCode == 0 && !succeeded)) {
       throw workspace.error(
           "test-command-failed",
@@ -116,6 +117,7 @@ public final class JavaMeter implements ExistingTests.Meter {
       throw workspace.noResults(command, exitCode, commandLine(build.tests().words()));
     }
     results.failed().forEach(into::fail);
+    results.skipped().forEach(into::skipTest);
     output
         .failedSteps()
         .forEach(each -> into.fail(each, "its build failed, so some tests may not have run"));
