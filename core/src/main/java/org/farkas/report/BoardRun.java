@@ -64,8 +64,12 @@ public record BoardRun(
       return !hashes.isEmpty()
           && hashes.entrySet().stream()
               .allMatch(
-                  each ->
-                      ContentHash.ofFile(folder.resolve(each.getKey())).equals(each.getValue()));
+                  each -> {
+                    String now = ContentHash.ofFile(folder.resolve(each.getKey()));
+                    // The machine that writes a report need not have the toolchain.
+                    boolean notInstalled = now.isEmpty() && each.getKey().startsWith("/");
+                    return notInstalled || now.equals(each.getValue());
+                  });
     }
   }
 

@@ -80,6 +80,11 @@ public final class BoardDriver implements ProgramRunner {
     return dataModel.notes(build);
   }
 
+  /** The files that the compiler has read since the last call, with those of the board itself. */
+  public Set<Path> takeReadFiles() {
+    return builder.takeReadFiles();
+  }
+
   @Override
   public Optional<String> preprocess(Path folder, SuiteBuild build) {
     return builder.preprocess(folder, build);

@@ -2,6 +2,7 @@ package org.farkas.app.board;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -27,10 +28,16 @@ public record BuildStep(int exitCode, List<String> output) {
               + "|will not fit|overflow(ed)? by|not within region|cannot (find|open)");
 
   public static BuildStep run(List<String> command, Path folder, Budget budget) {
+    return run(command, folder, Map.of(), budget);
+  }
+
+  static BuildStep run(
+      List<String> command, Path folder, Map<String, String> variables, Budget budget) {
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.put("LC_ALL", "C");
     List<String> output = new ArrayList<>();
     long deadline = RunningCommand.deadline(TIMEOUT_MILLIS);
-    try (RunningCommand running =
-        new RunningCommand(command, folder, Map.of("LC_ALL", "C"), budget)) {
+    try (RunningCommand running = new RunningCommand(command, folder, environment, budget)) {
       RunningCommand.Event event = running.next(deadline);
       for (; event instanceof RunningCommand.Line line; event = running.next(deadline)) {
         if (output.size() < KEPT_LINES) {

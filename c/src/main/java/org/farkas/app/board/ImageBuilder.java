@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.app.FlagPaths;
@@ -30,9 +32,17 @@ final class ImageBuilder {
       Pattern.compile("will not fit|overflowed by|not within region|relocation truncated");
   private static final Pattern OF_LINKER = Pattern.compile("undefined (reference|symbol)");
 
+  /** A word of the build command that names an assembly file or a linker script. */
+  private static final Pattern NAMED_INPUT =
+      Pattern.compile("(?:-T)?([^\\s\"',=]+\\.(?:[sS]|asm|lds?|icf|sct))(?![\\w.])");
+
   private final Board board;
   private final Path scratch;
   private final Budget budget;
+  private final DependencyLog ofSuites;
+
+  /** What the command reads for any program, such as start-up code. */
+  private final DependencyLog ofBoard;
 
   /** Why there is no image. */
   record Failure(Kind kind, String cause) {
@@ -48,6 +58,12 @@ final class ImageBuilder {
     this.board = board;
     this.scratch = scratch;
     this.budget = budget;
+    this.ofSuites = new DependencyLog(scratch);
+    this.ofBoard = new DependencyLog(scratch);
+    NAMED_INPUT
+        .matcher(board.build())
+        .results()
+        .forEach(it -> ofBoard.add(workingFolder(), it.group(1)));
     if (board.builtIn()) {
       BuiltInBoard.of(board).files().forEach(this::write);
     }
@@ -56,6 +72,13 @@ final class ImageBuilder {
   /** Where the board's commands run. */
   Path workingFolder() {
     return board.builtIn() ? scratch : board.folder();
+  }
+
+  /** The files that the builds since the last call have read, and those of the board itself. */
+  Set<Path> takeReadFiles() {
+    Set<Path> all = new HashSet<>(ofSuites.takeFiles());
+    all.addAll(ofBoard.files());
+    return all;
   }
 
   /** The result of the last build. */
@@ -151,7 +174,7 @@ final class ImageBuilder {
       sources.add(write("part" + sources.size() + ".c", text + includes).toString());
     }
     sources.addAll(suite.libraries());
-    return run(flags, sources);
+    return run(flags, sources, ofSuites, DependencyLog.Scope.ALL_HEADERS);
   }
 
   /** Removes the {@code -include} flags, and returns the directives that replace them. */
@@ -172,10 +195,12 @@ final class ImageBuilder {
 
   /** Builds a program that is one file with this text. */
   BuildStep compile(String text, List<String> flags) {
-    return run(flags, List.of(write("probe.c", text).toString()));
+    List<String> sources = List.of(write("probe.c", text).toString());
+    return run(flags, sources, ofBoard, DependencyLog.Scope.SOURCES_AND_OWN_HEADERS);
   }
 
-  private BuildStep run(List<String> flags, List<String> sources) {
+  private BuildStep run(
+      List<String> flags, List<String> sources, DependencyLog log, DependencyLog.Scope scope) {
     try {
       Files.deleteIfExists(image());
     } catch (IOException e) {
@@ -185,7 +210,7 @@ final class ImageBuilder {
         new CommandTemplate(board.build())
             .filled(
                 Map.of("image", image().toString()), Map.of("flags", flags, "sources", sources));
-    BuildStep step = BuildStep.run(command, workingFolder(), budget);
+    BuildStep step = log.run(command, workingFolder(), scope, budget);
     requirePrograms(board, step.exitCode(), step.output());
     return step;
   }

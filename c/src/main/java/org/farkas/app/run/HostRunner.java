@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.farkas.app.board.BoardDriver;
 import org.farkas.app.board.Boards;
 import org.farkas.app.board.BuildStep;
+import org.farkas.app.board.DependencyLog;
 import org.farkas.app.board.RunningCommand;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.Budget;
@@ -33,12 +34,16 @@ final class HostRunner {
   private static final Map<String, String> DEBIAN_PACKAGES =
       Map.of("cmocka", "libcmocka-dev", "check", "check", "cpputest", "libcpputest-dev");
 
+  /** What the compilers have read. */
+  final DependencyLog read;
+
   private final Path scratch;
   private final long timeoutMillis;
   private final Budget budget;
   private final SortedSet<String> usedCompilers = new TreeSet<>();
 
   HostRunner(Path scratch, Optional<Long> timeoutMillis, Budget budget) {
+    this.read = new DependencyLog(scratch);
     this.scratch = scratch;
     this.timeoutMillis = timeoutMillis.orElse(DEFAULT_TIMEOUT_MILLIS);
     this.budget = budget;
@@ -113,7 +118,7 @@ final class HostRunner {
       command.addAll(headers);
       command.add("-DFARKAS_SECONDS=" + Math.ceilDiv(timeoutMillis, 1000));
       command.addAll(List.of("-c", part.source(), "-o", object));
-      BuildStep compiled = BuildStep.run(command, folder, budget);
+      BuildStep compiled = read.run(command, folder, DependencyLog.Scope.ALL_HEADERS, budget);
       if (!compiled.succeeded()) {
         return Optional.of(compiled.cause());
       }

@@ -3,9 +3,7 @@ package org.farkas.app.run;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -107,8 +105,11 @@ public final class RunJob {
       DeliveredSuite suite, StoredSuite stored, Optional<BoardDriver> driver, HostRunner host) {
     SuiteBuild build = stored.build();
     SuiteBuild variant = driver.isPresent() ? build.forBoard() : build;
-    Map<String, String> hashes = new HashMap<>(SourceHashes.of(out, stored.tests(), build));
-    hashes.putAll(SourceHashes.of(out, stored.tests(), variant));
+    SourceHashes hashes = new SourceHashes(out);
+    hashes.addSources(stored, build, budget);
+    if (driver.isPresent() && !build.redirected().isEmpty()) {
+      hashes.addSources(stored, variant, budget);
+    }
     List<String> names = TestListing.in(stored.tests(), build);
     Optional<String> changed = stored.changedOriginal(variant);
     List<String> notes = new ArrayList<>();
@@ -136,7 +137,8 @@ public final class RunJob {
       }
       tests = driver.get().run(stored.tests(), build).stream().map(TestRun::outcome).toList();
     }
-    return new BoardRun.Suite(suite.folder(), suite.file(), hashes, notes, tests);
+    hashes.addReported(driver.map(BoardDriver::takeReadFiles).orElseGet(host.read::takeFiles));
+    return new BoardRun.Suite(suite.folder(), suite.file(), hashes.byPath(), notes, tests);
   }
 
   private static String notForBoards(SuiteBuild build) {
@@ -175,7 +177,8 @@ public final class RunJob {
         tests = TestListing.all(names, Status.NOT_BUILT, e.diagnostic().toString());
       }
     }
-    Map<String, String> hashes = SourceHashes.ofOutline(out, suite);
-    return new BoardRun.Suite(suite.folder(), suite.file(), hashes, List.of(), tests);
+    SourceHashes hashes = new SourceHashes(out);
+    hashes.addOutline(suite);
+    return new BoardRun.Suite(suite.folder(), suite.file(), hashes.byPath(), List.of(), tests);
   }
 }

@@ -5,97 +5,108 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.board.BuildStep;
+import org.farkas.app.board.DependencyLog;
 import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
+import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.report.Outline;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Hashes the files that a suite compiles. It follows every {@code #include} that it can resolve,
- * whatever the conditions around it are, so that no compiler is needed.
- */
+/** The hashes of the files that a suite's results depend on, by path from the output folder. */
 @NullMarked
 final class SourceHashes {
-  private static final Pattern INCLUDE =
-      Pattern.compile("(?m)^\\h*#\\h*include(?:_next)?\\h*[\"<]([^\">\\n\\x00]+)");
-  private static final Pattern FOLDER = Pattern.compile("-(?:I|iquote|isystem|idirafter)(.*)");
+  /** The flags that decide which headers are read. Clang may not know the others. */
+  private static final Pattern PREPROCESSOR_FLAG =
+      Pattern.compile("(?s)-(?:[DUI]|iquote|idirafter|include|imacros).*|-std=.*");
 
-  /** A macro that may name a header, as in {@code -DCONFIG="config.h"}. */
-  private static final Pattern NAMED = Pattern.compile("-D\\w+=[\"<]([^\">\\x00]+)[\">]");
+  private static final Pattern TAKES_VALUE =
+      Pattern.compile("-(?:[DUI]|iquote|idirafter|include|imacros)");
 
-  private final List<Path> folders = new ArrayList<>();
-  private final Set<Path> files = new HashSet<>();
+  private final Path root;
+  private final Map<String, String> hashes = new HashMap<>();
 
-  private SourceHashes() {}
-
-  /** By their paths from the output folder, the hashes of a build's files. */
-  static Map<String, String> of(Path out, Path tests, SuiteBuild build) {
-    SourceHashes scan = new SourceHashes();
-    List<String> names = new ArrayList<>();
-    for (SuiteBuild.Part part : build.parts()) {
-      names.add(part.source());
-      String before = "";
-      for (String flag : build.flagsOf(part)) {
-        Matcher folder =
-            FOLDER.matcher(before.matches("-(I|iquote|isystem)") ? before + flag : flag);
-        Matcher named = NAMED.matcher(flag);
-        if (folder.matches()) {
-          scan.folders.add(tests.resolve(folder.group(1)));
-        } else if (named.matches()) {
-          names.add(named.group(1));
-        } else if (before.matches("-include|-imacros")) {
-          names.add(flag);
-        }
-        before = flag;
-      }
-    }
-    build.checksums().ifPresent(names::add);
-    names.forEach(name -> scan.follow(tests, name));
-    return hashes(out, scan.files);
+  SourceHashes(Path out) {
+    this.root = ProjectFiles.real(out);
   }
 
-  /** The same for a suite without a build: its file, and the sources that its outline names. */
-  static Map<String, String> ofOutline(Path out, DeliveredSuite suite) {
-    Path folder = ProjectFiles.real(out.resolve(suite.folder()));
-    Set<Path> files = new HashSet<>(Set.of(ProjectFiles.real(out.resolve(suite.file()))));
+  /**
+   * Adds the sources of a build, and the project's headers that clang reads for them. A board's
+   * compiler may report nothing, and a suite may not get built.
+   */
+  void addSources(StoredSuite suite, SuiteBuild build, Budget budget) {
+    Path tests = suite.tests();
+    build.checksums().ifPresent(name -> add(tests.resolve(name)));
+    suite.originals(build).forEach(name -> add(tests.resolve(name)));
+    for (SuiteBuild.Part part : build.parts()) {
+      add(tests.resolve(part.source()));
+      if (!budget.cancelled()) {
+        includedBy(part, build, tests, budget).forEach(this::add);
+      }
+    }
+  }
+
+  private static Stream<Path> includedBy(
+      SuiteBuild.Part part, SuiteBuild build, Path tests, Budget budget) {
+    List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
+    boolean isValue = false;
+    for (String given : build.flagsOf(part)) {
+      String flag = isValue ? given : given.replaceFirst("^-isystem", "-I"); // -MM omits those
+      if (isValue || PREPROCESSOR_FLAG.matcher(flag).matches()) {
+        command.add(flag);
+      }
+      isValue = !isValue && TAKES_VALUE.matcher(flag).matches();
+    }
+    command.addAll(List.of("-w", "-fno-caret-diagnostics", "-MM", "-MG", part.source()));
+    String rule = String.join("\n", BuildStep.run(command, tests, budget).output());
+    return DependencyLog.prerequisites(rule).stream()
+        .map(tests::resolve)
+        .filter(Files::isRegularFile);
+  }
+
+  /**
+   * Adds what the suite's own compiler has read. The headers of a toolchain keep their absolute
+   * paths, so that the project can be moved.
+   */
+  void addReported(Set<Path> files) {
+    for (Path file : files) {
+      if (root.getNameCount() > 0 && file.getName(0).equals(root.getName(0))) {
+        add(file);
+      } else if (!hashes.containsKey(root.relativize(file).toString())) {
+        hashes.put(file.toString(), ContentHash.ofFile(file));
+      }
+    }
+  }
+
+  /** For a suite without a build: adds its file, and the sources that its outline names. */
+  void addOutline(DeliveredSuite suite) {
+    Path folder = ProjectFiles.real(root.resolve(suite.folder()));
+    add(root.resolve(suite.file()));
     RecordJson.read(folder.resolve(Outline.FILE_NAME), Outline.class)
         .ifPresent(
             outline ->
                 outline.sources().keySet().stream()
-                    .map(name -> ProjectFiles.real(folder.resolve(outline.root()).resolve(name)))
-                    .forEach(files::add));
-    return hashes(out, files);
+                    .map(name -> folder.resolve(outline.root()).resolve(name))
+                    .forEach(this::add));
   }
 
-  private static Map<String, String> hashes(Path out, Set<Path> files) {
-    Path root = ProjectFiles.real(out);
-    return files.stream()
-        .collect(Collectors.toMap(file -> root.relativize(file).toString(), ContentHash::ofFile));
+  /** The first hash counts, so that an edit during the run makes it stale. */
+  private void add(Path file) {
+    hashes.computeIfAbsent(
+        root.relativize(ProjectFiles.real(file)).toString(), _ -> ContentHash.ofFile(file));
   }
 
-  private void follow(Path beside, String name) {
-    Optional<Path> found =
-        Stream.concat(Stream.of(beside), folders.stream())
-            .map(folder -> folder.resolve(name))
-            .filter(Files::isRegularFile)
-            .findFirst();
-    if (found.isPresent() && files.add(ProjectFiles.real(found.get()))) {
-      INCLUDE
-          .matcher(text(found.get()))
-          .results()
-          .forEach(include -> follow(found.get().resolveSibling(""), include.group(1)));
-    }
+  Map<String, String> byPath() {
+    return Map.copyOf(hashes);
   }
 
   /** Empty if the file cannot be read. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.app.delivery.BuildFile;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.store.ModuleState;
@@ -40,12 +41,21 @@ public record StoredSuite(Path results, Path tests, SuiteBuild build) {
 
   /** A source file that has changed since the copy that this build of the suite compiles. */
   Optional<String> changedOriginal(SuiteBuild variant) {
-    return variant.checksums().stream()
-        .flatMap(file -> SourceHashes.text(tests.resolve(file)).lines())
-        .map(CHECKSUM::matcher)
-        .filter(Matcher::matches)
+    return checksums(variant)
         .filter(line -> !ContentHash.ofFile(tests.resolve(line.group(2))).equals(line.group(1)))
         .map(line -> line.group(2))
         .findFirst();
+  }
+
+  /** The files that this build of the suite compiles copies of. */
+  Stream<String> originals(SuiteBuild variant) {
+    return checksums(variant).map(line -> line.group(2));
+  }
+
+  private Stream<Matcher> checksums(SuiteBuild variant) {
+    return variant.checksums().stream()
+        .flatMap(file -> SourceHashes.text(tests.resolve(file)).lines())
+        .map(CHECKSUM::matcher)
+        .filter(Matcher::matches);
   }
 }
