@@ -182,13 +182,19 @@ public record SourceModel(
 
   /** The same with other decisions and conditions. */
   public SourceModel withMarks(List<Decision> allDecisions, List<Condition> allConditions) {
+    return withMarks(allDecisions, allConditions, switches);
+  }
+
+  /** The same with other switches too. */
+  public SourceModel withMarks(
+      List<Decision> allDecisions, List<Condition> allConditions, List<SwitchInfo> allSwitches) {
     return new SourceModel(
         file,
         functions,
         variables,
         allDecisions,
         allConditions,
-        switches,
+        allSwitches,
         dataModel,
         effectiveTypes,
         compilerChoices,

@@ -23,7 +23,7 @@ public final class BranchCriterion implements Criterion {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : source.decisions()) {
       if (decision.kind().controlling()
-          && !decision.constant()
+          && decision.hasTargets()
           && functions.contains(decision.function())) {
         targets.add(Decisions.outcome(decision, true));
         targets.add(Decisions.outcome(decision, false));
@@ -38,7 +38,7 @@ public final class BranchCriterion implements Criterion {
   static List<Target> labels(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (SwitchInfo info : source.switches()) {
-      if (functions.contains(info.function())) {
+      if (info.hasTargets() && functions.contains(info.function())) {
         for (int i = 0; i < info.cases().size(); i++) {
           targets.add(label(info, i));
         }

@@ -40,7 +40,7 @@ final class Decisions {
   /** What was marked on request in the bodies of these functions. */
   static List<Decision> of(Decision.Kind kind, DecisionModel source, Set<String> functions) {
     return source.decisions().stream()
-        .filter(decision -> decision.kind() == kind && !decision.constant())
+        .filter(decision -> decision.kind() == kind && decision.hasTargets())
         .filter(decision -> functions.contains(decision.function()))
         .toList();
   }

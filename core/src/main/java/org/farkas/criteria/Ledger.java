@@ -26,8 +26,10 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.pairs.Coupling;
 import org.farkas.model.Assumption;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.Evaluation;
 import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
+import org.farkas.model.SourceFunction;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.ExistingCoverage;
 import org.farkas.trace.Observations;
@@ -46,6 +48,10 @@ public final class Ledger {
   private static final Verdict NOT_TRIED =
       new Verdict.Open(new OpenReason.NotTried(""), SourceSpan.UNKNOWN);
 
+  private static final OpenReason BY_COMPILER =
+      new OpenReason.Unsupported(
+          "no run reaches it, but the compiler may do so in a constant expression");
+
   private final DecisionModel source;
   private final List<Target> targets;
   private final Set<Target> auxiliary;
@@ -60,6 +66,9 @@ public final class Ledger {
   private final SortedMap<Integer, Observations> tests = new TreeMap<>();
   private final Map<Integer, Coupling> couplings = new HashMap<>();
   private final Map<Target, Set<Integer>> preferred = new HashMap<>();
+
+  /** Open targets that need no further search, because no run reaches them. */
+  private final Set<Target> leftToCompiler = new HashSet<>();
 
   private final ExpectedKills kills = new ExpectedKills();
 
@@ -361,7 +370,9 @@ public final class Ledger {
   }
 
   private boolean open(Target target) {
-    return !covered(target) && !(verdicts.get(target) instanceof Verdict.Infeasible);
+    return !covered(target)
+        && !leftToCompiler.contains(target)
+        && !(verdicts.get(target) instanceof Verdict.Infeasible);
   }
 
   private static boolean needed(Target auxiliary, List<PairTarget> open) {
@@ -395,7 +406,7 @@ public final class Ledger {
   }
 
   /**
-   * Records that no input satisfies the target.
+   * Records that no input satisfies the target. It stays open if the compiler may evaluate it.
    *
    * @throws DiagnosticException category INTERNAL, if a test covers it
    */
@@ -407,6 +418,34 @@ public final class Ledger {
     if (by != null) {
       throw contradiction(target, certificate, by.first());
     }
+    if (evaluation(target) == Evaluation.BOTH) {
+      leftToCompiler.add(target);
+      withdrawProofs(target::equals, BY_COMPILER);
+    }
+  }
+
+  /**
+   * Withdraws what the search of one function has proved about the {@code constexpr} functions that
+   * it calls. The compiler may call them with other arguments.
+   */
+  public synchronized void withdrawProofsOfConstexprCallees(String unit) {
+    String own = source.function(unit).flatMap(SourceFunction::template).orElse(unit);
+    withdrawProofs(
+        each -> evaluation(each) == Evaluation.CONSTEXPR_FUNCTION && !each.function().equals(own),
+        BY_COMPILER);
+  }
+
+  private Evaluation evaluation(Target target) {
+    return switch (target.label()) {
+      case Label.SwitchCase label -> source.switches().get(label.switchId()).evaluation();
+      case Label.DecisionOutcome label -> source.decisions().get(label.decision()).evaluation();
+      case Label.Row label -> source.decisions().get(label.row().decision()).evaluation();
+      case Label.ConditionOutcome label ->
+          source
+              .decisions()
+              .get(source.conditions().get(label.condition()).decision())
+              .evaluation();
+    };
   }
 
   /** Makes infeasible targets open again, for a reason. */
@@ -527,10 +566,7 @@ public final class Ledger {
   }
 
   private static DiagnosticException contradiction(Target target, String certificate, int test) {
-    return DiagnosticException.internal(
-        "verdict-contradiction",
-        "%s: `%s` %s (%s) is proved infeasible by certificate %s, but test %d covers it"
-            .formatted(
-                target.where(), target.text(), target.outcome(), target.id(), certificate, test));
+    return Contradiction.error(
+        List.of(new Contradiction(target, certificate, "test " + test, false)));
   }
 }

@@ -11,6 +11,8 @@ import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.EdgeLabel;
 import org.farkas.model.EdgeModel;
+import org.farkas.model.Evaluation;
+import org.farkas.model.SwitchInfo;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,15 +35,26 @@ public final class UnconstrainedEdgesCriterion implements Criterion {
   public List<Target> targets(DecisionModel source, Set<String> functions) {
     Map<String, EdgeModel.Summary> edges =
         functions.stream().collect(Collectors.toMap(name -> name, source.edges()::of));
+    // A branch that the compiler evaluates or discards is no target, so it must imply none.
+    Set<String> withoutImplications =
+        Stream.concat(
+                source.decisions().stream()
+                    .filter(each -> each.evaluation() == Evaluation.COMPILE_TIME)
+                    .map(Decision::function),
+                source.switches().stream()
+                    .filter(each -> !each.hasTargets())
+                    .map(SwitchInfo::function))
+            .collect(Collectors.toSet());
     return Stream.concat(
             McdcStructure.targets(source, functions).stream()
                 .filter(target -> target.kind() == Target.Kind.ENTRY),
             new BranchCriterion().targets(source, functions).stream())
         .filter(
             target ->
-                !Objects.requireNonNull(edges.get(target.function()))
-                    .implied()
-                    .contains(edge(target)))
+                withoutImplications.contains(target.function())
+                    || !Objects.requireNonNull(edges.get(target.function()))
+                        .implied()
+                        .contains(edge(target)))
         .sorted(Comparator.comparing(Target::where))
         .toList();
   }

@@ -112,6 +112,7 @@ public final class UnitFolder {
 
   private UnitOutcome search(Subject.Unit unit, UnitPipeline.Passage passage) {
     UnitOutcome outcome = subject.search(unit);
+    unit.ledger().withdrawProofsOfConstexprCallees(function);
     if (unit.whole().cancelled()) {
       explainInterruption(unit.ledger());
     }

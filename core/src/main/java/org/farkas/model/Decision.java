@@ -22,7 +22,8 @@ public record Decision(
     DecisionTree tree,
     List<Integer> conditions,
     boolean constant,
-    Optional<Probe> probe) {
+    Optional<Probe> probe,
+    Evaluation evaluation) {
   /** A decision that is no probe. */
   public Decision(
       int id,
@@ -33,12 +34,31 @@ public record Decision(
       DecisionTree tree,
       List<Integer> conditions,
       boolean constant) {
-    this(id, function, kind, where, text, tree, conditions, constant, Optional.empty());
+    this(
+        id,
+        function,
+        kind,
+        where,
+        text,
+        tree,
+        conditions,
+        constant,
+        Optional.empty(),
+        Evaluation.RUN_TIME);
+  }
+
+  public Decision with(Evaluation other) {
+    return new Decision(id, function, kind, where, text, tree, conditions, constant, probe, other);
+  }
+
+  /** Whether the criteria that ask for its kind have targets in it. */
+  public boolean hasTargets() {
+    return !constant && evaluation != Evaluation.COMPILE_TIME;
   }
 
   /** Whether criteria about decisions have targets in it. */
   public boolean counts() {
-    return !constant && !kind.onRequest();
+    return hasTargets() && !kind.onRequest();
   }
 
   /** Where the expression stands. */

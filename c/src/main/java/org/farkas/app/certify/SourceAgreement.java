@@ -21,6 +21,7 @@ import org.farkas.criteria.Target;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.model.Assumption;
 import org.farkas.model.Condition;
+import org.farkas.model.Evaluation;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
@@ -69,13 +70,17 @@ final class SourceAgreement {
         .toList();
   }
 
-  /** Released versions gave targets to the literal in {@code assert(x && "text")}. */
+  /**
+   * Released versions gave targets to the literal in {@code assert(x && "text")}, and to
+   * compile-time code.
+   */
   private static SourceModel withMessagesAsConditions(SourceModel source) {
     return source.withMarks(
-        source.decisions(),
+        source.decisions().stream().map(it -> it.with(Evaluation.RUN_TIME)).toList(),
         source.conditions().stream()
             .map(it -> new Condition(it.id(), it.decision(), it.where(), it.text(), it.constant()))
-            .toList());
+            .toList(),
+        source.switches().stream().map(it -> it.with(Evaluation.RUN_TIME)).toList());
   }
 
   /** The first statement of the certificate that the source does not support. */

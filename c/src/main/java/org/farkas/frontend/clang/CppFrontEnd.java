@@ -135,7 +135,7 @@ final class CppFrontEnd {
       module = BitcodeOutline.read(bitcode, source.columns());
     }
     return new Program(
-        settled(model, module, others.usersFiles()),
+        settled(DroppedCode.withoutOmittedTargets(model, module), module, others.usersFiles()),
         file,
         instrumented,
         others.all(),

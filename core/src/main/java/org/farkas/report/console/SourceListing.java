@@ -90,7 +90,7 @@ public final class SourceListing {
 
   private List<Decision> decisions(String function, boolean constant) {
     return source.decisions().stream()
-        .filter(d -> d.function().equals(function) && d.constant() == constant)
+        .filter(d -> d.function().equals(function) && d.hasTargets() != constant)
         .filter(d -> !d.kind().onRequest())
         .toList();
   }
@@ -99,7 +99,9 @@ public final class SourceListing {
     List<Decision> decisions = decisions(function.name(), false);
     List<Decision> constant = decisions(function.name(), true);
     List<SwitchInfo> switches =
-        source.switches().stream().filter(s -> s.function().equals(function.name())).toList();
+        source.switches().stream()
+            .filter(s -> s.hasTargets() && s.function().equals(function.name()))
+            .toList();
     if (decisions.isEmpty() && constant.isEmpty() && switches.isEmpty()) {
       return;
     }

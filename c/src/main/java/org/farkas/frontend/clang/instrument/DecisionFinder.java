@@ -49,6 +49,12 @@ public final class DecisionFinder {
   private final RequestedMarks requested = new RequestedMarks(decisions, conditions, sites);
   private Consumer<AstNode> observer = _ -> {};
   private final CppDecisions cppDecisions;
+  private final CompileTimeRegions compileTime;
+
+  /** By their numbers, the offsets of the decisions and of the switches. */
+  private final Map<Integer, Integer> decisionOffsets = new HashMap<>();
+
+  private final List<Integer> switchOffsets = new ArrayList<>();
   private String function = "";
   private boolean cpp;
 
@@ -68,6 +74,7 @@ public final class DecisionFinder {
         volatileReads ? Optional.of(new VolatileAccesses(sites)) : Optional.empty();
     this.original = original;
     this.preprocessed = preprocessed;
+    this.compileTime = new CompileTimeRegions(preprocessed);
     this.switchReader = new SwitchReader(original);
     this.cppDecisions =
         new CppDecisions(
@@ -146,6 +153,9 @@ public final class DecisionFinder {
         visit(child);
       }
     }
+    if (cpp) {
+      compileTime.endCpp(declaration);
+    }
   }
 
   /** The mark wraps the body in a block, because labels and pragmas must stay first in theirs. */
@@ -163,6 +173,11 @@ public final class DecisionFinder {
 
   private void visit(AstNode node) {
     observer.accept(node);
+    if (cpp) {
+      compileTime.lookCpp(node);
+    } else {
+      compileTime.look(node);
+    }
     foldedOperations.look(node);
     volatileAccesses.ifPresent(each -> each.look(node));
     if (onRequest.contains(Decision.Kind.STATEMENT)) {
@@ -246,6 +261,7 @@ public final class DecisionFinder {
               ? Instrumenter.scopedSwitch(switches.size(), operand)
               : new Site.Switch(switches.size(), operand.start(), operand.end()));
       switches.add(switchReader.read(switches.size(), function, node));
+      switchOffsets.add(node.start());
       switchesByOperand.put(operand.start(), switches.getLast());
     }
     visitFrom(node, 0);
@@ -370,7 +386,10 @@ public final class DecisionFinder {
 
   /** To be called when all functions have been looked through. */
   public void finish() {
-    requested.number();
+    requested.number(decisionOffsets);
+    decisionOffsets.forEach(
+        (id, offset) -> decisions.set(id, decisions.get(id).with(compileTime.at(offset))));
+    switches.replaceAll(each -> each.with(compileTime.at(switchOffsets.get(each.id()))));
   }
 
   /** Whether a Boolean expression has two conditions or more. */
@@ -396,8 +415,10 @@ public final class DecisionFinder {
     boolean constant = Expressions.constant(top);
     int id = decisions.size();
     int firstCondition = conditions.size();
+    decisionOffsets.put(id, top.start());
     decisions.add(null); // its place; inner decisions come later
     DecisionTree tree = tree(top, id, leaves);
+    compileTime.lookAtDecision(top, leaves);
     leaves.forEach(leaf -> conditionsDone.add(new Extent(leaf.start(), leaf.end())));
     List<Integer> ids = new ArrayList<>();
     for (int i = 0; i < leaves.size(); i++) {

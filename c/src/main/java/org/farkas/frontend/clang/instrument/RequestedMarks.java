@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.instrument;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.IntFunction;
@@ -55,15 +56,21 @@ final class RequestedMarks {
     sites.add(null); // its place
   }
 
-  /** Numbers all marks; nothing is added after that. */
-  void number() {
+  /**
+   * Numbers all marks; nothing is added after that.
+   *
+   * @param offsets gets the offset of each, by the number of its decision
+   */
+  void number(Map<Integer, Integer> offsets) {
     // Entries come last, so that the other marks have the same numbers with and without them.
     pending.entrySet().stream()
         .sorted(Comparator.comparing(each -> each.getValue().mark().kind() == Decision.Kind.ENTRY))
         .forEachOrdered(
-            each ->
-                sites.set(
-                    each.getKey(), each.getValue().site().apply(number(each.getValue().mark()))));
+            each -> {
+              Site site = each.getValue().site().apply(number(each.getValue().mark()));
+              sites.set(each.getKey(), site);
+              offsets.put(decisions.getLast().id(), site.start());
+            });
     pending.clear();
   }
 

@@ -8,6 +8,7 @@ import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
+import org.farkas.model.Evaluation;
 import org.farkas.model.Probe;
 import org.jspecify.annotations.NullMarked;
 
@@ -91,7 +92,8 @@ final class ProbeMarks {
               new DecisionTree.Leaf(condition),
               List.of(condition),
               false,
-              Optional.of(mark.probe())));
+              Optional.of(mark.probe()),
+              Evaluation.RUN_TIME));
     }
     return marks.isEmpty() ? "" : declaration;
   }
