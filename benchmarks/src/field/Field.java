@@ -59,7 +59,9 @@ public final class Field implements Callable<Integer> {
   @Option(names = "--fixes", description = "undo the fixes of fixes.json; count the faults found")
   boolean fixes;
 
-  @Option(names = "--existing", description = "start from the projects' own tests")
+  @Option(
+      names = "--existing",
+      description = "start from the projects' own tests; exit with 1 if one contradicts a proof")
   boolean existing;
 
   @Option(names = "--skip", split = ",", description = "with --existing: llvm-cov, plain")
@@ -154,14 +156,19 @@ public final class Field implements Callable<Integer> {
                 Command.contained(scratch, List.of(), List.of("true")))
             .require("starting bubblewrap");
         if (existing) {
-          measureExisting(selected, generator, results);
-          return 0;
+          return measureExisting(selected, generator, results) ? 0 : 1;
         }
         ScoreTable table = new ScoreTable(System.out, blind());
+        ProofTable proofs = new ProofTable(System.out, blind());
         for (CodeBase base : selected) {
-          table.add(base, measure.measure(base, project(base), folderFor(base, results)));
+          Path own = folderFor(base, results);
+          table.add(base, measure.measure(base, project(base), own));
+          proofs.add(base, NativeResults.read(project(base), own.resolve("out")), Optional.empty());
         }
         table.finish();
+        if (!language.equals("java")) {
+          proofs.finish();
+        }
       }
     } finally {
       Command.run(folder, Duration.ofMinutes(1), List.of("rm", "-rf", scratch.toString()));
@@ -188,7 +195,8 @@ public final class Field implements Callable<Integer> {
     return ExistingMeasure.hasTests(folder.resolve(base.repository()));
   }
 
-  private void measureExisting(List<CodeBase> bases, Generator generator, Path results)
+  /** Returns whether no test contradicts a proof. */
+  private boolean measureExisting(List<CodeBase> bases, Generator generator, Path results)
       throws IOException {
     ExistingMeasure measure =
         new ExistingMeasure(
@@ -196,7 +204,7 @@ public final class Field implements Callable<Integer> {
     for (CodeBase base : bases.stream().filter(this::runsItsTests).toList()) {
       measure.measure(base, project(base), folderFor(base, results));
     }
-    measure.finish(bases.size());
+    return measure.finish(bases.size());
   }
 
   private void measureFixes(List<CodeBase> bases, Generator generator, Path results)

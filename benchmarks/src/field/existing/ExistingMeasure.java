@@ -6,6 +6,7 @@ import field.Generator;
 import field.MeasuredFile;
 import field.NativeResults;
 import field.NativeScope;
+import field.ProofTable;
 import field.Share;
 import field.Suite;
 import java.io.IOException;
@@ -33,12 +34,14 @@ public final class ExistingMeasure {
   private final Set<String> skipped;
   private final Optional<Path> baselines;
   private final ExistingTable table;
+  private final ProofTable proofs;
 
   /**
    * Starts the table.
    *
    * @param skipped some of {@link #PARTS}
-   * @param baselines holds the runs without {@code --existing}, as {@code --keep} leaves them
+   * @param baselines holds the runs without {@code --existing}, as {@code --keep} leaves them;
+   *     without it, each is made anew
    */
   public ExistingMeasure(
       Generator generator,
@@ -50,6 +53,7 @@ public final class ExistingMeasure {
     this.skipped = skipped;
     this.baselines = baselines;
     this.table = new ExistingTable(out, totalsOnly);
+    this.proofs = new ProofTable(out, totalsOnly);
   }
 
   /** Whether the working copy says how its tests run. */
@@ -96,13 +100,12 @@ public final class ExistingMeasure {
       existing += targets.stream().filter(MeasuredFile.Target::byExistingTests).count();
     }
 
-    Optional<Share> tests = Optional.empty();
-    if (baselines.isPresent() && results.tests().isPresent()) {
-      int generated = results.tests().get();
-      tests = baseline(base, project, scope).map(all -> new Share(generated, all));
-      if (tests.isEmpty()) {
-        remarks.add("the run without `--existing` did not finish");
-      }
+    NativeResults baseline = baseline(base, project, scope, scratch);
+    proofs.add(base, baseline, Optional.of(results));
+    Optional<Share> tests =
+        results.tests().flatMap(own -> baseline.tests().map(all -> new Share(own, all)));
+    if (baseline.tests().isEmpty()) {
+      remarks.add("the run without `--existing` did not finish");
     }
     Optional<Share> micros = Optional.empty();
     if (!skipped.contains("plain") && seconds.isPresent()) {
@@ -132,24 +135,32 @@ public final class ExistingMeasure {
             remarks));
   }
 
-  /** Prints the totals; {@code all} includes the code bases whose tests do not run. */
-  public void finish(int all) {
+  /**
+   * Prints the totals, and returns whether no test contradicts a proof.
+   *
+   * @param all includes the code bases whose tests do not run
+   */
+  public boolean finish(int all) {
     table.finish(all);
+    return proofs.finish();
   }
 
   private static long micros(OptionalDouble seconds) {
     return Math.round(seconds.orElseThrow() * 1e6);
   }
 
-  /** Returns the number of tests of a run without {@code --existing}, which is made only once. */
-  private Optional<Integer> baseline(CodeBase base, Path project, NativeScope scope)
+  /** Returns the results of a run without {@code --existing}, which is made only once. */
+  private NativeResults baseline(CodeBase base, Path project, NativeScope scope, Path scratch)
       throws IOException {
-    Path folder = baselines.orElseThrow().toAbsolutePath().resolve(base.repository());
+    Path folder =
+        baselines
+            .map(each -> each.toAbsolutePath().resolve(base.repository()))
+            .orElse(scratch.resolve("baseline"));
     Path out = Files.createDirectories(folder).resolve("out");
     if (!Files.exists(folder.resolve("generate.txt"))) {
       generator.generate(project, NativeScope.LIMIT, scope.arguments(), out);
     }
-    return NativeResults.read(project, out).tests();
+    return NativeResults.read(project, out);
   }
 
   /** Reports the measurement in {@code out} for llvm-cov's criteria, and compares the two. */

@@ -58,7 +58,9 @@ class FieldBenchmarkTest {
   @Test
   void aSuiteIsMeasuredWithoutFarkas() throws Exception {
     assertThat(field("work", CHECKOUT.resolve("farkas")))
-        .contains("| acme/same | 5 of 5 | 3 of 4 | 3 of 3 | 3 of 3 | 1 of 1 |");
+        .contains(
+            "| acme/same | 5 of 5 | 3 of 4 | 3 of 3 | 3 of 3 | 1 of 1 |",
+            "| all proofs | 1 | 0 | 0 |");
   }
 
   @Test
@@ -152,6 +154,30 @@ class FieldBenchmarkTest {
         .containsPattern("acme/same . 3 of 5 . 5 of 5 . 1 of 4 . [\\d.]+ s / [\\d.]+ s")
         .contains("| acme/same | 2 of 4 | 2 of 4 | 4 | 0 |");
     assertThat(folder.resolve("acme/same/tests")).doesNotExist();
+  }
+
+  /** The launcher delivers a proof without --existing, and with it a test that may reach that. */
+  @Test
+  void aProofThatAnExistingTestContradictsFailsTheRun() throws Exception {
+    ownTests("return 0;");
+    Path module = Files.createDirectories(folder.resolve("delivered/modules/same"));
+    String target =
+        """
+        {"key": "same.c:same:d%d.c0.true", "file": "same.c", "line": 3, "text": "a != b",
+         "outcome": "true", "verdict": "infeasible", "byExistingTests": true, "tests": ["check"]}
+        """;
+    Files.writeString(
+        folder.resolve("delivered/project.json"),
+        "{\"files\": [{\"gaps\": [%s, %s]}]}".formatted(target.formatted(1), target.formatted(2)));
+    Files.writeString(module.resolve("result.json"), "{\"items\": [" + target.formatted(1) + "]}");
+    script("for last; do :; done; cp -R ../../delivered \"${last#--out=}\"");
+    String command =
+        "\"$0\" --folder=. --manifest=field.json --launcher=launcher --existing"
+            + " --skip=plain,llvm-cov; echo exit $?";
+
+    assertThat(run(folder, "sh", "-c", command, CHECKOUT + "/benchmarks/field"))
+        .contains("| all proofs | 2 | 2 | 1 |", "exit 1")
+        .containsOnlyOnce("is proved infeasible, but 'check' reaches it");
   }
 
   @Test
