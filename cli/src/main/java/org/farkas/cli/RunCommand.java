@@ -13,6 +13,7 @@ import org.farkas.app.jvm.ClassReplay;
 import org.farkas.app.report.ReportJob;
 import org.farkas.app.run.RunJob;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.Contradiction;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.board.Board;
 import org.farkas.job.board.StoredRuns;
@@ -117,7 +118,13 @@ final class RunCommand implements Callable<ExitStatus> {
     TerminalConsole console = session.console();
     Optional<BoardTrace> trace = BoardMeter.measure(out, board, run, console, session.budget());
     trace.ifPresent(each -> console.print(BoardTraceText.of(each, console.style())));
-    return trace.filter(BoardTrace::contradicts).isPresent();
+    boolean contradicts = trace.filter(BoardTrace::contradicts).isPresent();
+    if (contradicts) {
+      console.note(
+          "the board %s reaches a target that is proved infeasible [%s]; reports show it as open"
+              .formatted(board.name(), Contradiction.CODE));
+    }
+    return contradicts;
   }
 
   /** The file of the working folder, or else the nearest one above the output folder. */

@@ -84,6 +84,7 @@ class BoardCoverageTest extends ProjectFixture {
         .contains("wide.c:5: `a * 400u > 70000ul` is true on the host, but false on the board")
         .contains("path differs at step 4371, wide.c:14: `sum < 30` is false on the host, but true")
         .contains("ERROR: the board reaches targets that are proved infeasible");
+    assertThat(errors.toString()).containsOnlyOnce("[verdict-contradiction]");
     assertThat(statuses("avr", "portable.c")).containsOnly("CONFIRMED");
     assertThat(statuses("avr", "wide.c:wraps:d0")).hasSize(3).containsOnly("NOT_CONFIRMED");
     assertThat(statuses("avr", "wide.c:by_width:d0")).containsOnly("NOT_MEASURED");
@@ -95,6 +96,9 @@ class BoardCoverageTest extends ProjectFixture {
             "not confirmed: `a * 400u > 70000ul` false: the other row of its pair is missing");
     assertThat(report())
         .contains("The board avr reaches a target that is proved infeasible", "step 4371");
+    assertThat(output().resolve("report/index.html"))
+        .content()
+        .contains("the board avr reaches it, so its proof does not count");
 
     explain("portable.c:19");
     assertThat(words()).contains(" confirmed: `case EDOM` taken");

@@ -250,4 +250,66 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
     assertThat(measure()).isEqualTo(2);
     assertThat(said()).contains("only in a Maven or Gradle project");
   }
+
+  @Test
+  void abortedAndIgnoredTestsEarnNothing() throws IOException {
+    test(
+        "TeamTest",
+        """
+        @Test public void passes() { Grade.of(1); }
+        @Test public void aborted() { Grade.of(2); Assume.assumeTrue(false); }
+        @Test @Ignore public void ignored() { Grade.of(3); }
+        """);
+    test(
+        "AbortedTest",
+        """
+        @BeforeClass public static void before() { Grade.of(4); Assume.assumeTrue(false); }
+        @Test public void never() { Grade.of(0); }
+        """);
+    compile();
+    assertThat(measure()).as(said()).isZero();
+    assertThat(coveringTests("t.Grade")).isEqualTo(Map.of(1, List.of("t.TeamTest.passes")));
+    assertThat(said()).contains("1 existing test passed, 1 skipped");
+  }
+
+  /** No proof is known to be wrong, so the test writes a claim into a stored certificate. */
+  @Test
+  @InTier(Tier.ALL)
+  void aTestThatReachesAProvedBranchIsAnError() throws IOException {
+    file(
+        "src/main/java/t/Grade.java",
+        """
+        package t;
+        public class Grade {
+          public static int of(int grade) {
+            if (grade > 9) { if (grade < 5) return 1; }
+            return 0;
+          }
+        }
+        """);
+    test("TeamTest", "@Test public void high() { Grade.of(10); }");
+    compile();
+    assertThat(run("--budget=300ms")).as(said()).isZero();
+    assertThat(measure()).as(said()).isZero();
+    String covered =
+        result(output(), "t.Grade")
+            .get("items")
+            .valueStream()
+            .filter(item -> item.path("byExistingTests").asBoolean())
+            .filter(item -> item.get("text").asText().contains("9"))
+            .findFirst()
+            .orElseThrow()
+            .get("id")
+            .toString();
+    String certificate = "farkas-out/t.Grade/certificates/relaxed-1.json";
+    file(
+        certificate, text(certificate).replaceFirst("(\"target\" ?: ?)\"[^\"]*\"", "$1" + covered));
+
+    assertThat(measure()).as(said()).isEqualTo(4);
+
+    assertThat(errors.toString())
+        .containsOnlyOnce("[verdict-contradiction]")
+        .contains("relaxed-1, but the existing test 't.TeamTest.high' reaches it");
+    assertThat(coveringTests("t.Grade")).isNotEmpty();
+  }
 }

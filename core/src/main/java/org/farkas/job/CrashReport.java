@@ -14,6 +14,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
+import org.farkas.criteria.Contradiction;
 
 /** Turns whatever nobody caught into one message for the user and a file for the developers. */
 public final class CrashReport {
@@ -28,7 +29,9 @@ public final class CrashReport {
     DebugLog.failure("reported", failure);
     long heapBytes = Runtime.getRuntime().maxMemory();
     return switch (failure) {
-      case DiagnosticException e when e.diagnostic().category() != Category.INTERNAL ->
+      case DiagnosticException e
+          when e.diagnostic().category() != Category.INTERNAL
+              || e.diagnostic().code().equals(Contradiction.CODE) ->
           e.diagnostic();
       case OutOfMemoryError _ ->
           Diagnostic.of(

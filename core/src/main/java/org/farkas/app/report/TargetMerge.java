@@ -17,6 +17,7 @@ import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.model.RunFault;
+import org.farkas.report.BoardTrace;
 import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Explanation;
 import org.farkas.report.coverage.Status;
@@ -158,6 +159,9 @@ final class TargetMerge {
     if (entries.stream().anyMatch(each -> each.is("covered"))) {
       return entries.stream().anyMatch(Entry::inSuite) ? Status.COVERED : Status.NOT_IN_SUITE;
     }
+    if (contradictingBoard().isPresent()) {
+      return Status.OPEN;
+    }
     return entries.stream().allMatch(each -> each.is("infeasible"))
             || entries.stream()
                 .anyMatch(each -> each.is("infeasible") && each.unit().function().equals(function))
@@ -190,7 +194,19 @@ final class TargetMerge {
         reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of());
   }
 
+  private Optional<BoardVerdict> contradictingBoard() {
+    return boards().stream()
+        .filter(each -> each.status() == BoardTrace.Status.CONTRADICTED)
+        .findFirst();
+  }
+
   private Explanation open(String justification) {
+    Optional<BoardVerdict> board = contradictingBoard();
+    if (board.isPresent()) {
+      String reason =
+          "the board %s reaches it, so its proof does not count".formatted(board.get().board());
+      return new Explanation(reason, "", justification, List.of(), List.of());
+    }
     Entry open = entries.stream().filter(each -> !each.is("infeasible")).findFirst().orElseThrow();
     return new Explanation(
         open.item().path("reason").asText("no reason was recorded"),

@@ -40,6 +40,9 @@ final class JavaProject implements Project {
   /** The classes that the filter takes. */
   final List<JavaCode.Entry> chosen;
 
+  /** Whether existing tests have refuted a stored proof. One thread opens the modules. */
+  private ExitStatus proofs = ExitStatus.DECIDED;
+
   private final ClassFingerprint fingerprints = new ClassFingerprint();
   private Optional<ProjectTests> tests = Optional.empty();
 
@@ -67,7 +70,8 @@ final class JavaProject implements Project {
           "--total-budget may be exceeded: compiling and trying the suites alone may take %d s"
               .formatted(least / 1000));
     }
-    return new ProjectJob(this, project, user, whole).run();
+    ProjectJob.Outcome outcome = new ProjectJob(this, project, user, whole).run();
+    return new ProjectJob.Outcome(outcome.report(), outcome.status().and(proofs));
   }
 
   private ProjectTests measure(Budget whole) {
@@ -191,6 +195,8 @@ final class JavaProject implements Project {
     @Override
     public Opened open() {
       Optional<OpenClass> measured = tests.map(run::open);
+      Path folder = options.out().resolve(entry.name());
+      measured.ifPresent(each -> proofs = proofs.and(RefutedProofs.report(each, folder, user)));
       if (project.onlyMeasures()) {
         return time -> time.onCore(() -> run.measure(measured.orElseThrow(), time));
       }

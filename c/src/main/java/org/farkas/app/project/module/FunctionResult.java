@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.certify.ProofAdmission;
+import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
@@ -119,6 +120,15 @@ record FunctionResult(
     now.replaceAll(
         (target, old) -> old instanceof Verdict.Infeasible ? ledger.verdict(target) : old);
     return new FunctionResult(tests, findings, preconditions, mismatches, admitted, now, progress);
+  }
+
+  /** The same with open targets in place of all infeasible ones. */
+  FunctionResult withoutProofs(String reason) {
+    Verdict open = new Verdict.Open(new OpenReason.NativeMismatch(reason), SourceSpan.UNKNOWN);
+    Map<Target, Verdict> left = new HashMap<>(verdicts);
+    left.replaceAll((_, verdict) -> verdict instanceof Verdict.Infeasible ? open : verdict);
+    return new FunctionResult(
+        tests, findings, preconditions, mismatches, List.of(), left, progress);
   }
 
   FunctionResult finished() {

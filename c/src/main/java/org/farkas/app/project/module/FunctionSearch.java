@@ -18,6 +18,7 @@ import org.farkas.app.search.Strategies;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.Contradiction;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.cover.Minimisation;
@@ -425,6 +426,10 @@ final class FunctionSearch implements GreedyPasses.Unit {
       }
       if (e.diagnostic().category() != Category.UNSUPPORTED) {
         status = module.user.failed(name, e);
+      }
+      if (e.diagnostic().code().equals(Contradiction.CODE)) {
+        result =
+            result.withoutProofs("its proof was discarded, because a test contradicts a proof");
       }
       giveUp(e.diagnostic().message());
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {

@@ -47,6 +47,7 @@ public final class ModuleRun {
   private final OpenModule module;
   private final ProjectOptions options;
   private final SearchTime time;
+  private final ProofsAgainstTests contradictions;
   private final SequencedMap<String, FunctionSearch> searches = new LinkedHashMap<>();
   private final ModuleVerdicts verdicts;
   private int lateRounds;
@@ -72,6 +73,7 @@ public final class ModuleRun {
     this.module = module;
     this.options = options;
     this.time = time;
+    this.contradictions = new ProofsAgainstTests(module);
     this.verdicts = new ModuleVerdicts(module, searches, time.whole(), options.onlyMeasures());
     if (options.onlyMeasures()) {
       return;
@@ -295,7 +297,8 @@ public final class ModuleRun {
     ExitStatus status =
         searches.values().stream()
             .map(FunctionSearch::status)
-            .reduce(suite.tellProblem(module.user), ExitStatus::and);
+            .reduce(suite.tellProblem(module.user), ExitStatus::and)
+            .and(contradictions.report(searches));
     return new Result(
         ModuleReports.of(
             module, suite, outcome, verdicts, this::reused, blocked ? changes : List.of()),
