@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 final class JustifiedCode {
   private static final int HASH_DIGITS = 8;
   private static final Pattern MENTION = Pattern.compile("(?i)farkas");
+  private static final Pattern INCLUDE = Pattern.compile("#\\h*include\\h*\"([\\w ./+-]+)\"");
 
   private final Path root;
 
@@ -63,7 +65,8 @@ final class JustifiedCode {
 
   /** The justifications in comments, in the order of the files. */
   List<Justification> comments(Consumer<String> warnings) {
-    return names.keySet().stream()
+    return Stream.concat(names.keySet().stream(), includedHeaders().stream())
+        .distinct()
         .filter(path -> MENTION.matcher(read(path)).find())
         .flatMap(
             path ->
@@ -71,6 +74,30 @@ final class JustifiedCode {
                     path, text(path).file(), text(path).functions(), warnings)
                     .stream())
         .toList();
+  }
+
+  /** A comment at a prototype justifies nothing, so it needs a warning. */
+  private Set<String> includedHeaders() {
+    Set<String> found = new TreeSet<>();
+    Set<String> elsewhere = new TreeSet<>();
+    for (String path : names.keySet()) {
+      for (MatchResult include : INCLUDE.matcher(read(path)).results().toList()) {
+        Path beside = Path.of(path).resolveSibling(include.group(1)).normalize();
+        if (Files.isRegularFile(root.resolve(beside))) {
+          found.add(beside.toString());
+        } else {
+          elsewhere.add(include.group(1));
+        }
+      }
+    }
+    List<Path> all = elsewhere.isEmpty() ? List.of() : ProjectFiles.below(root, "");
+    for (String name : elsewhere) {
+      List<Path> candidates = all.stream().filter(each -> each.endsWith(name)).toList();
+      if (candidates.size() == 1) {
+        found.add(root.relativize(candidates.getFirst()).toString());
+      }
+    }
+    return found;
   }
 
   /** A place in the configuration, whose file is named from the working folder. */

@@ -208,7 +208,7 @@ class JustificationCommentsTest {
       for (String outcome : List.of("true", "false", "taken")) {
         SourceSpan where = new SourceSpan("a.c", 2, 1);
         if (comment.matches(
-            new Gap("", "f", where, text, outcome, List.of(), GapKind.OPEN, "", false))) {
+            new Gap("", "f", where, text, outcome, List.of(), GapKind.OPEN, "", false, false))) {
           matched.add(text + " " + outcome);
         }
       }
@@ -234,5 +234,17 @@ class JustificationCommentsTest {
         .isEmpty();
     assertThat(justified("if (a) { g();" + comment + "g(); }", "a")).isEmpty();
     assertThat(justified("if (a) {" + comment + "if (b) g(); }", "a")).isEmpty();
+  }
+
+  /** Such a comment matches no target, so the run warns of it. */
+  @Test
+  void thoseInIncludedHeadersWithoutCodeAreReadToo() throws IOException {
+    Files.createDirectory(folder.resolve("include"));
+    Files.writeString(folder.resolve("a.h"), "// farkas: justify: beside\nint a(void);");
+    Files.writeString(folder.resolve("include/b.h"), "// farkas: justify: elsewhere\nint b(void);");
+    Files.writeString(folder.resolve("c.h"), "// farkas: justify: unused\nint c(void);");
+
+    assertThat(read("a.c", "#include \"a.h\"\n#include \"b.h\"\n#include \"missing.h\"\n"))
+        .containsExactly("line 2||||beside", "line 2||||elsewhere");
   }
 }
