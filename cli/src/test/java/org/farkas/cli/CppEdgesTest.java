@@ -95,7 +95,7 @@ class CppEdgesTest extends CppFixture {
     assertThat(targets("declares")).containsExactly("q false", "c > 1 true", "c > 1 false");
     assertThat(targets("modes")).containsExactly("c true", "c false", "default taken");
     assertThat(targets("compiled"))
-        .containsExactly("a true", "b true", "b false", "c true", "c false");
+        .containsExactly("compiled entered", "a true", "a false", "c true", "c false");
     assertThat(targets("lambda"))
         .containsExactly("x false", "y true", "y false", "a false", "b true", "b false");
     assertThat(targets("jumps"))

@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -62,6 +64,15 @@ public final class RecordJson {
   /** Empty if the file is missing, damaged or of another form: a cache is then rebuilt. */
   public static <T extends Record> Optional<T> read(Path file, Class<T> type) {
     return read(tree(file), type);
+  }
+
+  /** The same for a file that may lack some lists, which were added to its format later. */
+  public static <T extends Record> Optional<T> read(Path file, Class<T> type, List<String> added) {
+    JsonNode tree = tree(file);
+    if (tree instanceof ObjectNode members) {
+      added.stream().filter(name -> !members.has(name)).forEach(members::putArray);
+    }
+    return read(tree, type);
   }
 
   /** Empty if the node is missing, null or of another form. */

@@ -1,7 +1,5 @@
 package org.farkas.job.existing;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -30,8 +28,8 @@ public record MeasurementFile(
     List<Decision.Kind> marks,
     List<String> passed,
     List<ExistingTestRun.Problem> failed,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> skipped,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> disabled,
+    List<String> skipped,
+    List<String> disabled,
     Map<String, String> unmeasured,
     Map<String, File> files) {
 
@@ -88,7 +86,7 @@ public record MeasurementFile(
           "give the --out folder of farkas measure, or of farkas generate --existing");
     }
     MeasurementFile stored =
-        RecordJson.read(path, MeasurementFile.class)
+        RecordJson.read(path, MeasurementFile.class, List.of("skipped", "disabled"))
             .filter(each -> each.format() == FORMAT)
             .orElseThrow(() -> damaged(path));
     if (!stored.marks().containsAll(marks)) {
