@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param marks what was marked besides decisions
  * @param passed the names of the passing tests
+ * @param skipped missing in older files, as is {@code disabled}
  */
 @NullMarked
 public record MeasurementFile(
@@ -27,6 +28,8 @@ public record MeasurementFile(
     List<Decision.Kind> marks,
     List<String> passed,
     List<ExistingTestRun.Problem> failed,
+    List<String> skipped,
+    List<String> disabled,
     Map<String, String> unmeasured,
     Map<String, File> files) {
 
@@ -55,6 +58,8 @@ public record MeasurementFile(
         marks.stream().sorted().toList(),
         List.copyOf(measurement.passed.keySet()),
         List.copyOf(measurement.failed),
+        List.copyOf(measurement.skipped),
+        List.copyOf(measurement.disabled),
         measurement.unmeasured,
         files);
   }
@@ -81,7 +86,7 @@ public record MeasurementFile(
           "give the --out folder of farkas measure, or of farkas generate --existing");
     }
     MeasurementFile stored =
-        RecordJson.read(path, MeasurementFile.class)
+        RecordJson.read(path, MeasurementFile.class, List.of("skipped", "disabled"))
             .filter(each -> each.format() == FORMAT)
             .orElseThrow(() -> damaged(path));
     if (!stored.marks().containsAll(marks)) {
@@ -105,6 +110,8 @@ public record MeasurementFile(
   private void addTo(Measurement into) {
     passed.forEach(into::pass);
     into.failed.addAll(List.copyOf(failed));
+    skipped.forEach(into::skipTest);
+    disabled.forEach(into::disableTest);
     unmeasured.forEach(into::skip);
     files.forEach(
         (name, file) -> {
