@@ -29,6 +29,6 @@ class CppCertifyTest extends CppFixture {
         "--format=none");
 
     assertCertified();
-    assertThat(words()).contains("1 of 1", "FakeA_get").doesNotContain("FakeB_read");
+    assertThat(words()).contains("1 of 1", "methods of A").doesNotContain("methods of B");
   }
 }

@@ -53,12 +53,13 @@ class CppDriversTest extends ProjectFixture {
         };
         """);
 
-    assertThat(run(root(), "--framework", "plain", "--", "-std=c++11")).as(said()).isZero();
+    String stable = "--assume=no-interrupts(twice)=the status is latched";
+    assertThat(run(root(), stable, "--framework", "plain", "--", "-std=c++11")).as(said()).isZero();
 
     assertThat(project().at("/targets/notInSuite").asInt()).as(said()).isZero();
     assertThat(text("farkas-out/tests/test_driver.cpp"))
         .contains("farkas_registers<Uart>(0x40001000)", "StubbedBoard", ".setLimit(7)");
-    assertThat(text("farkas-out/modules/driver/result.json")).contains("volatile");
+    assertThat(text("farkas-out/modules/driver/result.json")).contains("no-interrupts(twice)");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
     assertThat(farkas("certify", output().toString())).as(said()).isZero();
   }

@@ -2,6 +2,7 @@ package org.farkas.proof.walk;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.farkas.base.SourceSpan;
 import org.farkas.expr.Operator;
@@ -38,12 +39,21 @@ final class Accesses {
   private final List<Place> pointees;
   private final FixedPlaces fixed;
   private final boolean lowMemory;
+  private final BiPredicate<Place, Place> unlistedAliases;
 
   /**
    * @param lowMemory whether objects and pointers may lie within the first or last bytes of the
    *     address space
+   * @param unlistedAliases whether a write to one place may change another, which the layout keeps
+   *     apart from it
    */
-  Accesses(Data data, Formula formula, Inputs inputs, boolean lowMemory) {
+  Accesses(
+      Data data,
+      Formula formula,
+      Inputs inputs,
+      boolean lowMemory,
+      BiPredicate<Place, Place> unlistedAliases) {
+    this.unlistedAliases = unlistedAliases;
     this.data = data;
     this.terms = data.terms();
     this.formula = formula;
@@ -241,6 +251,15 @@ final class Accesses {
     }
   }
 
+  /**
+   * Something is written where a lead goes. That may change what the layout keeps apart from it.
+   */
+  void forgetAliases(Memory memory, Lead lead) {
+    if (lead.place().kind() != Place.Kind.NEW) {
+      forget(memory, lead.when(), other -> unlistedAliases.test(lead.place(), other));
+    }
+  }
+
   /** Foreign code runs: all memory that it can reach may hold anything from now on. */
   void runForeignCode(PathState state) {
     forget(state.memory, terms.bool(true), Place::exposed);
@@ -263,6 +282,7 @@ final class Accesses {
     } else {
       formula.written(place);
     }
+    forgetAliases(memory, lead);
     memory.changed(place);
     if (place.open()) {
       Term inside = inside(place, offset, bytes);

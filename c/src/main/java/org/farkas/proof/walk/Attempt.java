@@ -104,22 +104,54 @@ public final class Attempt {
     return new Outcome(whyNot, List.of());
   }
 
+  /**
+   * Walks over inputs that do not overlap, in which each write may change all the others. That
+   * covers all aliasing at little cost. Only what it leaves needs the list of all overlaps.
+   */
   private Outcome walk(List<Target> targets, long millis) {
+    if (!unit.module().littleEndian()) {
+      return Outcome.failed(targets, OTHER_MACHINE);
+    }
+    InputLayout apart = CheckedLayout.apart(unit);
+    if (apart.objects().stream().allMatch(object -> object.slots().isEmpty())) {
+      return obstacle()
+          .map(why -> Outcome.failed(targets, why))
+          .orElseGet(() -> walk(targets, millis, layout(), false));
+    }
+    long start = solver.nanoTime();
+    Outcome first = walk(targets, millis / 2, apart, true);
+    List<Target> open = first.open(targets);
+    if (open.isEmpty() || first.whyNot().containsValue(NO_INPUT)) {
+      return first;
+    }
     Optional<String> obstacle = obstacle();
     if (obstacle.isPresent()) {
-      return Outcome.failed(targets, obstacle.get());
+      return first.then(Outcome.failed(open, obstacle.get()), "", true);
     }
+    loopsCut = true;
+    long left = Math.max(millis / 2, millis - (solver.nanoTime() - start) / 1_000_000);
+    return first.then(walk(open, left, layout(), false), "shared-", true);
+  }
+
+  private Outcome walk(List<Target> targets, long millis, InputLayout layout, boolean apart) {
     TermContext terms = Simplifications.newContext();
     Data data = new Data(terms, unit.module().pointerBytes());
     Formula formula = new Formula(unit.source().compilerChoices());
     ForeignCode foreign = unit.foreignCode();
     Inputs inputs =
-        new Inputs(data, unit.module(), unit.source().variables(), layout(), unit.shapes());
+        new Inputs(data, unit.module(), unit.source().variables(), layout, unit.shapes());
     if (unit.surroundings().accepted().contains(foreign.ofUnit(Name.VALID_POINTERS))) {
       inputs.assumeAlignment();
     }
+    boolean typed =
+        unit.source().effectiveTypes() && named.contains(Assumption.Kind.EFFECTIVE_TYPES);
     Accesses accesses =
-        new Accesses(data, formula, inputs, lowMemory() || !foreign.assumes(Name.VALID_POINTERS));
+        new Accesses(
+            data,
+            formula,
+            inputs,
+            lowMemory() || !foreign.assumes(Name.VALID_POINTERS),
+            (one, other) -> apart && inputs.mayOverlap(one, other, typed));
     Operations operations = new Operations(data, accesses);
     Marks marks = new Marks(data, unit.source(), formula, targets);
     Streams streams = new Streams(data, formula, inputs, unit.module(), unit.source());
@@ -162,12 +194,12 @@ public final class Attempt {
       }
       if (!before.loopsCut() && !walk.loopsCut()) {
         loopsCut = false;
-        refutations.allow((end - solver.nanoTime()) / 1_000_000);
+        refutations.allow((end - solver.nanoTime()) / (apart ? 2_000_000 : 1_000_000));
       }
     } catch (Walk.TooLarge | Unrepresented e) {
       return Outcome.failed(targets, e.getMessage());
     }
-    Set<Assumption.Kind> unnamed = EnumSet.copyOf(assumed(formula));
+    Set<Assumption.Kind> unnamed = EnumSet.copyOf(assumed(formula, apart));
     unnamed.removeAll(named);
     if (!unnamed.isEmpty()) {
       String why =
@@ -223,7 +255,7 @@ public final class Attempt {
   }
 
   /** The kinds of assumptions that the walk rested on. */
-  private Set<Assumption.Kind> assumed(Formula formula) {
+  private Set<Assumption.Kind> assumed(Formula formula, boolean apart) {
     Set<Assumption.Kind> result = EnumSet.of(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR);
     result.addAll(formula.assumed());
 
@@ -231,7 +263,7 @@ public final class Attempt {
       result.add(Assumption.Kind.CALLS);
     }
     if (formula.assumed().contains(Assumption.Kind.EFFECTIVE_TYPES)
-        && UntypedOverlaps.of(layout(), Set.of()).isEmpty()) {
+        && (apart || UntypedOverlaps.of(layout(), Set.of()).isEmpty())) {
       result.remove(Assumption.Kind.EFFECTIVE_TYPES);
     }
     return result;
@@ -311,11 +343,8 @@ public final class Attempt {
         .anyMatch(memory -> memory.address() < Accesses.UNUSED_BYTES);
   }
 
-  /** What keeps the whole unit from being represented. */
+  /** What keeps all overlaps of the inputs from being listed. */
   private Optional<String> obstacle() {
-    if (!unit.module().littleEndian()) {
-      return Optional.of(OTHER_MACHINE);
-    }
     InputLayout layout = layout();
     if (!SharedChoices.complete(layout)) {
       return Optional.of("not supported by the checker: all possible aliasing of the inputs");

@@ -30,9 +30,19 @@ public final class CheckedLayout {
     return of(unit, UsedMembers.of(unit.source(), functions));
   }
 
+  /** The layout in which only the pointers that the user has called equal share an object. */
+  static InputLayout apart(Unit unit) {
+    return LayoutBuilder.build(
+        unit.source(),
+        unit.signature(),
+        unit.variables(),
+        unit.shapes().with(unit.shapes().aliases().stream().filter(Aliases.Alias::equal).toList()),
+        withRegisters(unit, ShapeGuess.FIRST));
+  }
+
   /** Whether the inputs may hold a pointer to a function that Farkas cannot see. */
   public static boolean mayHoldFunction(Unit unit) {
-    return of(unit).objects().stream()
+    return apart(unit).objects().stream()
         .flatMap(object -> object.slots().stream())
         .anyMatch(
             slot ->

@@ -35,6 +35,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.SequenceState;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.SharedChoices;
 import org.farkas.testcase.StubNames;
 
 /**
@@ -85,7 +86,6 @@ final class Inputs {
     memory.add(Place.object(Place.Kind.VARIABLE, "other memory", 0, false, false));
     layout.objects().stream().filter(object -> !object.holdsInput()).forEach(this::fill);
     assumptions.addAll(fixed.equalPointers(layout));
-    layout.objects().forEach(object -> object.slots().forEach(slot -> terminate(object, slot, options)));
   }
 
   /** What the user fixed about the inputs, and that selectors select something. */
@@ -217,6 +217,32 @@ final class Inputs {
         && !variable.equals(InputObject.StandardInput.STATE);
   }
 
+  /**
+   * Whether two places may overlap, whatever the layout says.
+   *
+   * @param typed whether objects of unrelated types are assumed not to
+   */
+  boolean mayOverlap(Place one, Place other, boolean typed) {
+    boolean pointee = one.kind() == Place.Kind.POINTEE || other.kind() == Place.Kind.POINTEE;
+    if (one == other || !pointee || !mayBePointedTo(one) || !mayBePointedTo(other)) {
+      return false;
+    }
+    return !typed
+        || one.input().isEmpty()
+        || other.input().isEmpty()
+        || SharedChoices.mayShare(typeOf(one), typeOf(other));
+  }
+
+  private static boolean mayBePointedTo(Place place) {
+    return place.exposed()
+        && place.kind() != Place.Kind.NEW
+        && (place.input().isPresent() || place.open());
+  }
+
+  private CType typeOf(Place input) {
+    return layout.objects().get(input.input().orElseThrow()).contents().element();
+  }
+
   /** From now on, each object that a pointer of the inputs points to is aligned for its type. */
   void assumeAlignment() {
     for (InputObject object : layout.objects()) {
@@ -320,30 +346,6 @@ final class Inputs {
       assumptions.add(terms.eq(last, terms.constant(last.widthBits(), 0)));
     }
     object.slots().forEach(slot -> fill(place, object.id(), slot));
-  }
-
-  /** A string whose capacity the user has fixed ends there, whatever object it is a part of. */
-  private void terminate(InputObject owner, PointerSlot slot, ShapeOptions options) {
-    Optional<Long> capacity = options.stringAt(slot.path());
-    if (capacity.isEmpty() || owner.holdsInput() || slot.type().pointee().sizeBytes() != 1) {
-      return;
-    }
-    Term selector = FixedByUser.selector(terms, owner.id(), slot);
-    for (int i = 0; i < slot.choices().size(); i++) {
-      if (slot.choices().get(i) instanceof PointerTarget.Into into
-          && objects.get(into.object()) instanceof Place place
-          && into.offsetBytes() + capacity.get() < MOST_BYTES) {
-        int at = (int) (into.offsetBytes() + capacity.get());
-        Datum last =
-            at < place.sizeBytes()
-                ? memory.load(place, at, 1, false)
-                : memory.unknown(place, data.offset(at), 1, false);
-        assumptions.add(
-            terms.or(
-                terms.not(terms.eq(selector, terms.constant(8, i))),
-                terms.eq(data.number(last), terms.constant(8, 0))));
-      }
-    }
   }
 
   private static int endByte(ScalarCell cell) {

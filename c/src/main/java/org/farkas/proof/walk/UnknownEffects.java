@@ -125,6 +125,7 @@ final class UnknownEffects {
       found(state, place, seen, call, here);
     }
     if (behind > 0 && !place.constant()) {
+      accesses.forgetAliases(state.memory, lead);
       forget(state, lead, behind);
     }
   }
@@ -140,6 +141,7 @@ final class UnknownEffects {
           found(state, inner, seen, call, here);
         }
         if (inner.isObject() && !inner.constant()) {
+          accesses.forgetAliases(state.memory, lead);
           forget(state, inner);
           if (inner.open() && inner.kind() != Place.Kind.NEW) {
             inputs.pointees().forEach(other -> forget(state, other));
