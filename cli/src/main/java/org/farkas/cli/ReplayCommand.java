@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,13 +13,16 @@ import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.app.rerun.LastEngine;
 import org.farkas.app.rerun.ReplayJob;
 import org.farkas.app.rerun.ReplayResult;
+import org.farkas.app.run.SuiteReplay;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.options.Options;
+import org.farkas.job.output.ConflictMarkers;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.replay.store.StoredResults;
+import org.farkas.report.ModuleReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,17 +59,23 @@ final class ReplayCommand implements Callable<ExitStatus> {
   public ExitStatus call() {
     allowUncontained = OptionSpecs.given(options).get(Options.ALLOW_UNCONTAINED);
     Path given = FileArguments.path(folder);
+    ConflictMarkers.requireNone(given);
     List<Path> folders = ResultFolders.holding(given, InputsFile.PATH);
     List<Path> classes = ResultFolders.holding(given, StoredClass.FILE_NAME);
     ExitStatus ofJava = classes(classes);
     if (!classes.isEmpty() && folders.isEmpty()) {
       return ofJava;
     }
+    SuiteReplay suites = new SuiteReplay(session.console(), session.budget());
+    for (Path each : folders) {
+      session.console().print(suites.runSuiteOf(each));
+    }
     try (LastEngine engines = new LastEngine(session.engines())) {
       ExitStatus status =
           folders.isEmpty() || folders.equals(List.of(given))
-              ? one(given, engines)
-              : all(folders, engines);
+              ? one(given, suites, engines)
+              : all(folders, suites, engines);
+      status = status.and(suites.failed() == 0 ? ExitStatus.DECIDED : ExitStatus.OPEN);
       return session.budget().cancelled() ? ExitStatus.INTERRUPTED : status.and(ofJava);
     }
   }
@@ -82,33 +92,55 @@ final class ReplayCommand implements Callable<ExitStatus> {
           session.console().print(result.text());
           status = status.and(result.asBefore() ? ExitStatus.DECIDED : ExitStatus.OPEN);
         } catch (DiagnosticException e) {
-          status = status.and(session.console().failed(each.toString(), e));
+          ExitStatus failure = session.console().failed(each.toString(), e);
+          // The suite of a project's class that is gone no longer builds.
+          boolean orphaned =
+              e.diagnostic().code().equals("class-not-found")
+                  && Files.exists(each.resolve(ModuleReport.FILE_NAME));
+          status = status.and(orphaned ? ExitStatus.OPEN : failure);
         }
       }
     }
     return status;
   }
 
-  private ExitStatus one(Path unit, LastEngine engines) {
-    ReplayResult result =
-        new ReplayJob(unit, allowUncontained, engines, session.console(), session.budget()).run();
+  private ReplayResult replay(Path unit, SuiteReplay suites, LastEngine engines) {
+    return new ReplayJob(
+            unit,
+            allowUncontained,
+            suites.judges(unit),
+            engines,
+            session.console(),
+            session.budget())
+        .run();
+  }
+
+  private ExitStatus one(Path unit, SuiteReplay suites, LastEngine engines) {
+    if (suites.fails(unit)) {
+      return ExitStatus.OPEN;
+    }
+    ReplayResult result = replay(unit, suites, engines);
     session.console().print(text(result));
     return result.asBefore() ? ExitStatus.DECIDED : ExitStatus.OPEN;
   }
 
   /** Shows only the functions that are not as before; one that fails stops no other. */
-  private ExitStatus all(List<Path> units, LastEngine engines) {
+  private ExitStatus all(List<Path> units, SuiteReplay suites, LastEngine engines) {
     ExitStatus status = ExitStatus.DECIDED;
     UserInterface user = session.console();
     int tests = 0;
     int others = 0;
+    int functions = 0;
     for (Path unit : units) {
       if (session.budget().cancelled()) {
         return ExitStatus.INTERRUPTED;
       }
+      if (suites.fails(unit)) {
+        continue;
+      }
+      functions++;
       try {
-        ReplayResult result =
-            new ReplayJob(unit, allowUncontained, engines, user, session.budget()).run();
+        ReplayResult result = replay(unit, suites, engines);
         user.finished(result.function());
         tests += result.tests();
         if (!result.asBefore()) {
@@ -121,14 +153,14 @@ final class ReplayCommand implements Callable<ExitStatus> {
         others++;
       }
     }
-    session
-        .console()
-        .print(
-            "%d tests of %d functions run, %s\n"
-                .formatted(
-                    tests,
-                    units.size(),
-                    others == 0 ? "all unchanged" : others + " of the functions changed"));
+    String unchanged = others == 0 ? "all unchanged" : others + " of the functions changed";
+    String ran = "%d tests of %d functions run, %s".formatted(tests, functions, unchanged);
+    if (suites.failed() == 0) {
+      session.console().print(ran + "\n");
+    } else {
+      String failed = suites.failed() + (suites.failed() == 1 ? " suite fails" : " suites fail");
+      session.console().print(failed + (functions == 0 ? "" : "; in the others: " + ran) + "\n");
+    }
     return status;
   }
 

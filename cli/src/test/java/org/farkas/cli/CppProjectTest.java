@@ -65,10 +65,10 @@ class CppProjectTest extends ProjectFixture {
 
     edit("pump.cpp", " private:", "  void set(int level) { level_ = level; }\n private:");
     assertThat(run("--framework", "plain")).as(said()).isZero();
-    assertThat(said()).contains("Pump::step: tests now build its inputs differently");
+    assertThat(said()).doesNotContain("Changed behaviour");
 
     edit("pump.cpp", "level_ = 2", "level_ = 3");
     assertThat(run("--framework", "plain")).isNotZero();
-    assertThat(said()).contains("Changed behaviour", "object_level is 3, expected 2");
+    assertThat(said()).contains("Changed behaviour", "level() == 2");
   }
 }

@@ -54,6 +54,51 @@ class JavaProjectTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void aPassingSuiteLosesNoTestWithoutAccept() throws IOException {
+    Path root = java("m.Sign", SIGN).getParent().getParent();
+    assertThat(generateFor(root)).as(said()).isZero();
+    String suite = tests("m.Sign", "Test");
+
+    java("m.Sign", SIGN.replace("a < 0 ? -1 : 1", "Integer.signum(a) | 1"));
+    assertThat(generateFor(root)).as(said()).isZero();
+    assertThat(tests("m.Sign", "Test")).isEqualTo(suite);
+
+    String more = "static int big(int a) { return a > 9 ? 1 : 0; } public static";
+    java(
+        "m.Sign",
+        SIGN.replace("a < 0 ? -1 : 1", "Integer.signum(a) | 1").replace("public static", more));
+    assertThat(generateFor(root, "--force", "--require=branch=0")).as(said()).isOne();
+    assertThat(said()).containsPattern("SignTest.of\\w+: dropped");
+    assertThat(tests("m.Sign", "Test")).isEqualTo(suite);
+
+    assertThat(generateFor(root, "--accept")).as(said()).isZero();
+    assertThat(tests("m.Sign", "Test")).contains("Sign.big(");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void theTestsOfARenamedClassAreListedAndNeedAccept() throws IOException {
+    Path source = java("m.Sign", SIGN);
+    Path root = source.getParent().getParent();
+    assertThat(generateFor(root)).as(said()).isZero();
+    Files.delete(source);
+    java("m.Signum", SIGN.replace("Sign", "Signum"));
+
+    assertThat(generateFor(root)).as(said()).isOne();
+    assertThat(project().get("orphanedTests").findValuesAsText("function"))
+        .containsExactly("m.Sign", "m.Sign");
+    assertThat(farkas("replay", results().toString())).as(said()).isOne();
+
+    assertThat(generateFor(root, "--accept")).as(said()).isZero();
+    assertThat(results().resolve("m.Sign")).doesNotExist();
+
+    Files.writeString(results().resolve("m.Signum/module.json"), "<<<<<<< a\n=======\n>>>>>>> b\n");
+    assertThat(generateFor(root)).as(said()).isEqualTo(2);
+    assertThat(said()).contains("[merge-conflict]");
+  }
+
+  @Test
   void listCountsTheTargetsOfEachMethod() throws IOException {
     assertThat(farkas("list", java("m.Sign", SIGN).toString())).isZero();
     assertThat(out.toString()).containsPattern("Sign.of\\(int\\) +2 +0\n");

@@ -86,7 +86,7 @@ class ProjectRerunTest extends ProjectFixture {
 
     assertThat(run()).as(said()).isEqualTo(1);
     assertThat(out.toString())
-        .contains("returned value is 60, expected 50", "is send(2), expected send(1)");
+        .contains("result is 60, expected 50", "send_arguments[0].code is 2, expected 1");
     assertThat(said()).contains("with --accept").doesNotContain("generate again");
     assertThat(text(SUITE)).isEqualTo(suite);
 

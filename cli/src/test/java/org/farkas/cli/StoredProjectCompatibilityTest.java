@@ -111,7 +111,7 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
   @ParameterizedTest
   @Sampled(every = 3)
   @CsvSource({
-    "c, valve.c, 80, 81, test_valve_step_read_pressure_gt_5_true",
+    "c, valve.c, 80, 81, valve_step: read_pressure() > 5 is true",
     "cpp, gauge.cpp, return 0, return 1, check_level_gt_300_false",
     "java, shop/Tickets.java, 100, 200, sellReturnsInt"
   })

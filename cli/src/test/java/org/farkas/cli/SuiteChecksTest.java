@@ -126,7 +126,7 @@ class SuiteChecksTest extends CommandLineFixture {
     assertThat(generate(twice)).as(said()).isZero();
     assertThat(generate(once)).as(said()).isZero();
     assertThat(generate(once.replace("(7)", "(8)"))).as(said()).isOne();
-    assertThat(said()).contains("the stub call limit(7) is missing");
+    assertThat(said()).contains("limit: expected a call with farkas_with(argument1, 7)");
   }
 
   @Test

@@ -47,7 +47,7 @@ public final class ScratchFolder implements AutoCloseable {
     return createIn(Path.of(System.getProperty("java.io.tmpdir")));
   }
 
-  static synchronized ScratchFolder createIn(Path parent) {
+  public static synchronized ScratchFolder createIn(Path parent) {
     try {
       Path path = Files.createTempDirectory(parent, PREFIX);
       OPEN.add(path);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param suite the test file, relative to the output folder; empty if there is none
  * @param byCriterion the totals of each criterion of the run
  * @param gaps the targets that the suite does not cover, in source order
- * @param changes stored tests that give other results now
+ * @param changes the tests of the committed suite that fail now, or that a new suite would drop
  * @param dataModel the sizes of the basic types, in words; empty if the language fixes them
  * @param coveredOnlyDirectly how many targets only direct calls of helpers cover
  * @param shared the targets that other modules may have too
@@ -162,8 +162,19 @@ public record ModuleReport(
   public record RankedFinding(
       String kind, SourceSpan where, String message, Rank rank, String function, String test) {}
 
-  /** One difference between a stored test and what the code does now. */
-  public record Change(String function, String test, String difference) {}
+  /** What has become of a test of the committed suite, or of that whole suite. */
+  public record Change(String function, String test, String difference) {
+    public static Change dropped(String function, String test, String reason) {
+      return new Change(function, test, "dropped: " + reason);
+    }
+
+    /** A note for each change that {@code --accept} has let pass. */
+    public static List<String> accepted(String file, List<Change> changes) {
+      return changes.stream()
+          .map(each -> "%s: accepted: %s: %s".formatted(file, each.test(), each.difference()))
+          .toList();
+    }
+  }
 
   public Totals totals() {
     return Totals.sum(functions.stream().map(FunctionEntry::targets));

@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * @param justified by the key of a target, the user's reason for leaving it uncovered
  * @param justifications all that apply to something
  * @param existing present if the project's own tests were measured
+ * @param orphanedTests committed tests of code that is gone, which only {@code --accept} deletes
  */
 @NullMarked
 public record ProjectReport(
@@ -32,7 +33,8 @@ public record ProjectReport(
     List<AppliedJustification> justifications,
     List<Requirement> requirements,
     boolean interrupted,
-    Optional<ExistingTestRun> existing) {
+    Optional<ExistingTestRun> existing,
+    List<ModuleReport.Change> orphanedTests) {
 
   /** A file that could not be tested, with the error's code and message. */
   public record Failure(String file, String code, String message) {
@@ -103,8 +105,11 @@ public record ProjectReport(
         .toList();
   }
 
+  /** All that needs {@code --accept}. */
   public List<ModuleReport.Change> changes() {
-    return modules.stream().flatMap(module -> module.changes().stream()).toList();
+    return Stream.concat(
+            modules.stream().flatMap(module -> module.changes().stream()), orphanedTests.stream())
+        .toList();
   }
 
   /** The share that the suites cover, in percent, rounded down. Justified targets do not count. */

@@ -85,7 +85,6 @@ import org.farkas.solve.smt.Z3Solver;
 import org.farkas.source.AnyState;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
-import org.farkas.source.CppOptions;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.UnhashedText;
@@ -96,7 +95,6 @@ import org.farkas.strategy.refine.InvariantHints;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
-import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ShapeOptions;
 
 /** C files: read by clang, run natively, searched by one strategy, emitted as C. */
@@ -213,11 +211,6 @@ public final class ClangEngine implements UnitEngine {
       close();
       throw e;
     }
-  }
-
-  /** Opens the same C++ file once more, with the entries that older stored tests run. */
-  public ClangEngine openFirstEdition() {
-    return open(request.withEntries(request.entries().with(CppOptions.FIRST_EDITION)), solvers);
   }
 
   @Override
@@ -551,11 +544,6 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public Optional<String> remark(GenerateOptions options) {
     return suites.remark(options);
-  }
-
-  /** What functions without source are given in a run, which the machine follows once more. */
-  public List<ObservedCall> calls(InputVector inputs) {
-    return onIdleMachine(machine -> machine.calls(inputs, MAX_OBSERVED_INSTRUCTIONS));
   }
 
   /** What a test can assert beyond the values of a native run. */

@@ -18,7 +18,7 @@ import org.farkas.app.GeneratedFrom;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.project.store.ModuleState;
+import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.Certificate;

@@ -173,6 +173,27 @@ public record SuiteBuild(
         .orElse("");
   }
 
+  /** The files with the tests, which lie in the tests folder. The others are the user's code. */
+  public List<Part> ownParts() {
+    return parts.stream().filter(part -> !part.source().contains("/")).toList();
+  }
+
+  /** The same tests and framework, with the flags and the linked files of another build. */
+  public SuiteBuild withSourcesOf(SuiteBuild other) {
+    List<String> ownFlags = other.parts.getFirst().flags();
+    Stream<Part> own = ownParts().stream().map(part -> new Part(part.source(), ownFlags));
+    Stream<Part> linked = other.parts.stream().filter(part -> !other.ownParts().contains(part));
+    return new SuiteBuild(
+        program,
+        other.needsClang,
+        other.flags,
+        Stream.concat(own, linked).toList(),
+        libraries,
+        pkgConfig,
+        needsUnity,
+        unity);
+  }
+
   public boolean cpp() {
     return parts.stream().anyMatch(Part::cpp);
   }

@@ -19,18 +19,21 @@ import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
+import org.farkas.app.project.module.SuiteJudge;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
-import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
+import org.farkas.app.project.store.StoredModules;
+import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -40,6 +43,7 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
@@ -67,6 +71,11 @@ final class CModule implements Project.Source {
   /** In a campaign, what an executor has read. */
   private Optional<Supplier<String>> answer = Optional.empty();
 
+  /** Present once the committed suite has run. */
+  private volatile Optional<ModuleJudge> judge = Optional.empty();
+
+  private volatile List<ModuleReport.Change> orphanedTests = List.of();
+
   CModule(CProject project, ModuleSource source) {
     this.project = project;
     this.source = source;
@@ -88,6 +97,20 @@ final class CModule implements Project.Source {
   /** How its suite is built: the one that stands in the output folder now. */
   List<SuiteBuild> build() {
     return build;
+  }
+
+  /** Runs the committed suite. Call it before anything in the output folder is written. */
+  void runCommittedSuite(Budget whole) {
+    judge = Optional.of(new ModuleJudge(project, source, stored, whole));
+  }
+
+  private boolean hasPassed() {
+    return judge.map(ModuleJudge::hasPassed).orElse(true);
+  }
+
+  /** Its committed tests, if the file has lost all its functions. */
+  List<ModuleReport.Change> orphanedTests() {
+    return orphanedTests;
   }
 
   List<String> obstructingStubs() {
@@ -258,6 +281,9 @@ final class CModule implements Project.Source {
         state ->
             !options.hasSeeds()
                 && !project.options.onlyMeasures()
+                && hasPassed()
+                && state.build().stream()
+                    .allMatch(it -> it.program().equals("test_" + source.name()))
                 && state.holds(settings, layout.root())
                 && state.outputs().stream().allMatch(project.files::isCurrent));
   }
@@ -292,10 +318,13 @@ final class CModule implements Project.Source {
       Claim claim = claim(survey, before, settings, executed);
       OpenModule module =
           ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
+      judge.ifPresent(each -> each.compare(linked.program()));
+      ProjectOptions allowed = allowed();
       return time -> {
         Optional<ModuleRun.Result> first;
         try (linked) {
-          first = new ModuleRun(module, project.options, time).run(weight());
+          SuiteJudge suite = judge.isPresent() ? judge.get() : SuiteJudge.PASSED;
+          first = new ModuleRun(module, allowed, time, suite).run(weight());
         }
         if (first.isEmpty()) {
           return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
@@ -310,6 +339,17 @@ final class CModule implements Project.Source {
     }
   }
 
+  /** The options of the project, without an {@code --accept} that could not mend the suite. */
+  private ProjectOptions allowed() {
+    Optional<String> edited = judge.flatMap(ModuleJudge::editedAndFailing);
+    if (edited.isEmpty()) {
+      return project.options;
+    }
+    project.user.note(
+        edited.get() + " was edited and fails; mend it, or replace it with --accept --force");
+    return project.options.withoutAccept();
+  }
+
   /** The module in a campaign. The driver reads it only if no executor has. */
   private Project.Opened portable(ModuleOptions options, String settings) {
     Optional<ReadTask.Result> found =
@@ -320,6 +360,10 @@ final class CModule implements Project.Source {
       return withoutFunctions();
     }
     ReadTask.Result read = found.get();
+    judge.ifPresent(each -> each.compare(read.program()));
+    if (!hasPassed()) {
+      return compile(options, settings); // only the driver has the committed suite
+    }
     LinkWrappers.write(read.program().link().texts(), layout.root());
     return new Project.Portable() {
       @Override
@@ -364,7 +408,22 @@ final class CModule implements Project.Source {
   }
 
   private Project.Opened withoutFunctions() {
-    build = List.of();
+    if (stored.isPresent() && !project.options.onlyMeasures()) {
+      String folder = ProjectLayout.module(source.name());
+      List<ModuleReport.Change> tests =
+          StoredModules.allTests(
+              layout.resolve(folder), stored.get(), file() + " no longer has functions");
+      if (project.options.accept()) {
+        ModuleReport.Change.accepted(file(), tests).forEach(project.user::note);
+        stored.get().outputs().forEach(project.files::delete);
+        layout.out().deleteFolder(folder);
+      } else {
+        orphanedTests = tests;
+      }
+    }
+    if (orphanedTests.isEmpty()) {
+      build = List.of();
+    }
     scope = new ModuleScope(List.of(file()), Map.of(), List.of());
     return _ -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
   }

@@ -8,8 +8,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -29,8 +34,9 @@ import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
-import org.farkas.app.project.store.ModuleState;
+import org.farkas.app.project.sources.SuiteNames;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.project.store.StoredModules;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -39,15 +45,16 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.existing.Measurement;
+import org.farkas.job.output.ConflictMarkers;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.Cluster;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
 import org.farkas.testcase.recorded.RecordedCalls;
@@ -63,9 +70,6 @@ public final class CProject implements Project, AutoCloseable {
   final EditableFiles files;
   final List<String> excludes;
 
-  /** The names of all modules. Their paths change if a run with other files has another root. */
-  private final Set<String> names;
-
   /** The options of a source file. */
   final Function<Path, ModuleOptions> optionsOf;
 
@@ -77,7 +81,10 @@ public final class CProject implements Project, AutoCloseable {
 
   private final FileFilter filter;
   private final Optional<Measurement> measurement;
-  private final List<CModule> modules;
+  private final List<ModuleSource> chosen;
+  private final List<ModuleSource> all;
+  private List<CModule> modules;
+  private @Nullable StoredModules stored;
   private final Set<Path> sources;
 
   /** Where headers are looked for; empty if the user names a single source file. */
@@ -171,10 +178,6 @@ public final class CProject implements Project, AutoCloseable {
           return files == null ? all : ExclusiveHeaders.add(all, files);
         };
     this.excludes = selection.excludes();
-    this.names =
-        Stream.concat(found.files().stream(), chosen.stream())
-            .map(ModuleSource::name)
-            .collect(Collectors.toSet());
     this.files = new EditableFiles(options.out(), options.force());
     this.sources = found.files().stream().map(ModuleSource::file).collect(Collectors.toSet());
     this.linked =
@@ -186,6 +189,8 @@ public final class CProject implements Project, AutoCloseable {
                 options.cores()),
             selection.callees(),
             user);
+    this.chosen = chosen;
+    this.all = found.files();
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
     this.headerOwners = new HeaderOwners(filter, chosen, found.files());
     this.tree = tree(selection.path());
@@ -240,9 +245,12 @@ public final class CProject implements Project, AutoCloseable {
 
   /** Runs the project. */
   public ProjectJob.Outcome run(Budget whole) {
+    ConflictMarkers.requireNone(options.out());
+    nameModules();
     if (options.onlyMeasures()) {
       return new ProjectJob(this, options, user, whole).run();
     }
+    runCommittedSuites(whole);
     // Suites are tried in the tests folder, so the header must be there first.
     ExitStatus header =
         write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
@@ -255,6 +263,44 @@ public final class CProject implements Project, AutoCloseable {
       }
     }
     return new ProjectJob.Outcome(outcome.report(), status);
+  }
+
+  /** Gives the modules the names of their suites, and their stored results the same names. */
+  private void nameModules() {
+    Set<String> names = new HashSet<>();
+    Stream.concat(all.stream(), chosen.stream()).forEach(each -> names.add(each.name()));
+    List<ModuleSource> named =
+        new SuiteNames(layout.root(), options.out()).of(chosen, names, user::note);
+    chosen.forEach(each -> names.remove(each.name()));
+    named.forEach(each -> names.add(each.name()));
+    stored = new StoredModules(layout, names, sources);
+    stored.followRenamings(
+        named.stream()
+            .collect(
+                Collectors.toMap(ModuleSource::file, ModuleSource::name, (first, _) -> first)));
+    modules = named.stream().map(each -> new CModule(this, each)).toList();
+  }
+
+  private void runCommittedSuites(Budget whole) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(options.cores())) {
+      modules.stream()
+          .map(each -> CompletableFuture.runAsync(() -> each.runCommittedSuite(whole), threads))
+          .toList()
+          .forEach(CompletableFuture::join);
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  @Override
+  public List<ModuleReport.Change> orphanedTests() {
+    if (options.accept() || options.onlyMeasures()) {
+      return List.of();
+    }
+    return Stream.concat(
+            modules.stream().flatMap(each -> each.orphanedTests().stream()),
+            Objects.requireNonNull(stored).orphanedTests().stream())
+        .toList();
   }
 
   /** Whether a file, named from the root, has a match; false if it cannot be read. */
@@ -362,11 +408,13 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public ExitStatus finish(ProjectReport report) {
-    removeModulesWithoutSource();
     if (options.onlyMeasures()) {
       return ExitStatus.DECIDED;
     }
-    List<SuiteBuild> builds = modules.stream().flatMap(each -> each.build().stream()).toList();
+    List<SuiteBuild> builds = new ArrayList<>();
+    modules.forEach(each -> builds.addAll(each.build()));
+    builds.addAll(
+        Objects.requireNonNull(stored).deleteOrphans(options.accept(), files, user::note));
     boolean needed =
         measurement.isEmpty() || report.totals().open() + report.totals().notInSuite() > 0;
     List<OutputFile> outputs = new ArrayList<>();
@@ -374,24 +422,6 @@ public final class CProject implements Project, AutoCloseable {
     outputs.add(text(CMakeLists.FILE_NAME, CMakeLists.of(builds)));
     Makefile.boardFiles(builds).forEach((name, content) -> outputs.add(text(name, content)));
     return write(outputs);
-  }
-
-  /** The results of files that this run merely leaves out are kept. */
-  private void removeModulesWithoutSource() {
-    Set<String> kept = new HashSet<>();
-    for (Path folder : ResultFolders.in(layout.resolve(ProjectLayout.MODULES))) {
-      Optional<ModuleState> gone =
-          ModuleState.read(folder)
-              .filter(_ -> !names.contains(folder.getFileName().toString()))
-              .filter(
-                  state ->
-                      !sources.contains(Path.of(state.report().file()))
-                          && !Files.exists(layout.root().resolve(state.report().file())));
-      gone.ifPresentOrElse(
-          state -> state.outputs().forEach(files::delete),
-          () -> kept.add(folder.getFileName().toString()));
-    }
-    layout.out().retain(ProjectLayout.MODULES, kept);
   }
 
   private static OutputFile text(String name, String content) {

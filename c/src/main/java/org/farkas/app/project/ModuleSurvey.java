@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.project.store.ModuleState;
+import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Criterion;

@@ -16,6 +16,7 @@ import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
+import org.farkas.app.project.module.SuiteJudge;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -132,7 +133,7 @@ public record ModuleTask(
       OpenModule module = checked(opened, options, functions, layout, place.user());
       SearchTime time = place.time(project);
       ModuleRun.Result first =
-          new ModuleRun(module, project, time).run(place.weight()).orElseThrow();
+          new ModuleRun(module, project, time, SuiteJudge.PASSED).run(place.weight()).orElseThrow();
       return Result.of(
           new StubFallback(linked, layout, project, options, functions)
               .after(opened, first, time, place.weight()));

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
@@ -77,7 +78,8 @@ record StubFallback(
     Outcome same = new Outcome(first, Optional.empty());
     if (linked.callees() != Callees.AUTO
         || program.link().files().isEmpty()
-        || first.files().isEmpty()) {
+        || first.files().isEmpty()
+        || (hasCommittedSuite(program) && !project.accept())) {
       return same;
     }
     Set<String> suspects = suspects(module.engine().program(), first.report());
@@ -102,6 +104,13 @@ record StubFallback(
       }
     }
     return better.orElse(same);
+  }
+
+  /** Other stubs would change what its tests expect. */
+  private boolean hasCommittedSuite(ReadTask program) {
+    return ModuleState.read(layout.resolve(ProjectLayout.module(program.name())))
+        .filter(state -> !state.build().isEmpty())
+        .isPresent();
   }
 
   /** The linked functions that the module calls from the functions with uncovered targets. */

@@ -13,6 +13,7 @@ import org.farkas.app.GeneratedFrom;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.InputsFile;
+import org.farkas.app.search.ReadSearch;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
@@ -51,21 +52,26 @@ import org.farkas.testcase.SeedFit;
 public final class ReplayJob {
   private final Path folder;
   private final boolean allowUncontained;
+  private final boolean judgedBySuite;
   private final LastEngine engines;
   private final UserInterface user;
   private final Budget budget;
 
   /**
    * @param folder of one unit, as {@code generate} wrote it
+   * @param judgedBySuite whether a run of its module's suite says which results have changed; only
+   *     the tests that no suite can hold are compared then
    */
   public ReplayJob(
       Path folder,
       boolean allowUncontained,
+      boolean judgedBySuite,
       LastEngine engines,
       UserInterface user,
       Budget budget) {
     this.folder = folder;
     this.allowUncontained = allowUncontained;
+    this.judgedBySuite = judgedBySuite;
     this.engines = engines;
     this.user = user;
     this.budget = budget;
@@ -228,7 +234,9 @@ public final class ReplayJob {
           }
           continue;
         }
-        deviation(test, run, engine.source()).ifPresent(deviations::add);
+        if (!judgedBySuite || ReadSearch.needsValues(test.inputs())) {
+          deviation(test, run, engine.source()).ifPresent(deviations::add);
+        }
         ledger.credit(number, run.trace());
       }
     }

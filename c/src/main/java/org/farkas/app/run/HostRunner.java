@@ -41,12 +41,20 @@ final class HostRunner {
   private final long timeoutMillis;
   private final Budget budget;
   private final SortedSet<String> usedCompilers = new TreeSet<>();
+  private Optional<SandboxTools> sandbox = Optional.empty();
 
   HostRunner(Path scratch, Optional<Long> timeoutMillis, Budget budget) {
     this.read = new DependencyLog(scratch);
     this.scratch = scratch;
     this.timeoutMillis = timeoutMillis.orElse(DEFAULT_TIMEOUT_MILLIS);
     this.budget = budget;
+  }
+
+  /** A runner whose suites run in the sandbox, whatever compilers the environment names. */
+  static HostRunner inSandbox(Path scratch, long timeoutMillis, Budget budget) {
+    HostRunner runner = new HostRunner(scratch, Optional.of(timeoutMillis), budget);
+    runner.sandbox = Optional.of(new SandboxTools(scratch));
+    return runner;
   }
 
   /** All compilers that have built a suite. */
@@ -90,17 +98,22 @@ final class HostRunner {
     }
   }
 
-  /** Returns why there is no program. */
-  private Optional<String> build(Path folder, SuiteBuild build, Path program) {
-    List<String> headers = new ArrayList<>();
-    List<String> libraries = new ArrayList<>();
+  /** What to install before the suite can be built. */
+  Optional<String> missingFramework(Path folder, SuiteBuild build) {
+    return framework(folder, build, new ArrayList<>(), new ArrayList<>());
+  }
+
+  /** Adds the flags of the suite's framework, or returns why it is missing. */
+  private Optional<String> framework(
+      Path folder, SuiteBuild build, List<String> headers, List<String> libraries) {
     if (build.needsUnity()) {
       String unity = variable("UNITY", build.unity().isEmpty() ? "unity" : build.unity());
       if (!Files.exists(folder.resolve(unity).resolve("unity.c"))) {
         return Optional.of("Unity is missing: set UNITY to the absolute path of its src folder");
       }
       headers.add("-I" + unity);
-      libraries.addAll(List.of("-I" + unity, unity + "/unity.c"));
+      Path sources = folder.resolve(unity);
+      libraries.addAll(List.of("-I" + sources, sources + "/unity.c"));
     } else if (!build.pkgConfig().isEmpty()
         && !(pkgConfig(build, "--cflags", headers) && pkgConfig(build, "--libs", libraries))) {
       return Optional.of(
@@ -109,8 +122,18 @@ final class HostRunner {
                   build.pkgConfig(),
                   DEBIAN_PACKAGES.getOrDefault(build.pkgConfig(), "libgtest-dev")));
     }
-    List<String> link = compiler(build, build.cpp());
-    link.addAll(build.widthFlags());
+    return Optional.empty();
+  }
+
+  /** Returns why there is no program. */
+  private Optional<String> build(Path folder, SuiteBuild build, Path program) {
+    List<String> headers = new ArrayList<>();
+    List<String> libraries = new ArrayList<>();
+    Optional<String> missing = framework(folder, build, headers, libraries);
+    if (missing.isPresent()) {
+      return missing;
+    }
+    List<String> link = new ArrayList<>();
     for (SuiteBuild.Part part : build.parts()) {
       String object = scratch.resolve(link.size() + ".o").toString();
       List<String> command = compiler(build, part.cpp());
@@ -126,10 +149,19 @@ final class HostRunner {
     }
     link.addAll(libraries);
     link.addAll(build.libraries());
-    link.addAll(List.of("-o", program.toString()));
-    return Optional.of(BuildStep.run(link, folder, budget))
-        .filter(linked -> !linked.succeeded())
-        .map(BuildStep::cause);
+    BuildStep linked = link(folder, build, link, program);
+    return linked.succeeded() ? Optional.empty() : Optional.of(linked.cause());
+  }
+
+  private BuildStep link(Path folder, SuiteBuild build, List<String> inputs, Path program) {
+    if (sandbox.isPresent()) {
+      return sandbox.get().link(build, inputs, program);
+    }
+    List<String> command = compiler(build, build.cpp());
+    command.addAll(build.widthFlags());
+    command.addAll(inputs);
+    command.addAll(List.of("-o", program.toString()));
+    return BuildStep.run(command, folder, budget);
   }
 
   private boolean pkgConfig(SuiteBuild build, String option, List<String> words) {
@@ -145,6 +177,9 @@ final class HostRunner {
 
   /** The start of a command, from the variables that the Makefile reads. */
   private List<String> compiler(SuiteBuild build, boolean cpp) {
+    if (sandbox.isPresent()) {
+      return sandbox.get().compiler(build, cpp);
+    }
     String usual = cpp ? variable("CXX", "g++") : variable("CC", "gcc");
     List<String> words =
         new ArrayList<>(split(build.needsClang() ? variable("CLANG", "clang") : usual));

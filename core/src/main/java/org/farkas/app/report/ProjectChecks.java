@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.farkas.report.Untested;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Omission;
@@ -54,7 +55,14 @@ final class ProjectChecks {
 
   /** Whether the run found changed behaviour that was not accepted. */
   static boolean hasChanges(JsonNode project) {
-    return project.path("files").valueStream().anyMatch(file -> !file.path("changes").isEmpty());
+    return !changes(project).isEmpty();
+  }
+
+  private static List<JsonNode> changes(JsonNode project) {
+    return Stream.concat(
+            project.path("files").valueStream().flatMap(file -> file.path("changes").valueStream()),
+            project.path("orphanedTests").valueStream())
+        .toList();
   }
 
   static List<Omission> untested(JsonNode project) {
@@ -127,14 +135,12 @@ final class ProjectChecks {
                     .formatted(each.path("message").asText(), each.path("code").asText())));
       }
     }
-    for (JsonNode file : project.path("files")) {
-      for (JsonNode each : file.path("changes")) {
-        checks.add(
-            new Coverage.Check(
-                each.path("function").asText() + ", " + each.path("test").asText(),
-                false,
-                "changed behaviour: " + each.path("difference").asText()));
-      }
+    for (JsonNode each : changes(project)) {
+      checks.add(
+          new Coverage.Check(
+              each.path("function").asText() + ", " + each.path("test").asText(),
+              false,
+              "changed behaviour: " + each.path("difference").asText()));
     }
     return checks;
   }

@@ -129,7 +129,7 @@ public final class Options {
               "Infeasible and justified targets do not count.");
   public static final Option<Boolean> ACCEPT =
       toggle("accept", RUN, PROJECT, SAME_RESULTS)
-          .help("Update the expected values of tests whose results have changed.");
+          .help("Rewrite or drop the committed tests that fail or no longer apply.");
   public static final Option<Boolean> INSTALL =
       toggle("install", RUN, PROJECT, JAVA, SAME_RESULTS)
           .help("Also write the suites into the Maven or Gradle project.");

@@ -188,6 +188,16 @@ public final class OutputFolder {
     }
   }
 
+  /** Deletes a subfolder with all that it holds, if it exists. */
+  public void deleteFolder(String subfolder) {
+    retain(subfolder, Set.of());
+    try {
+      Files.deleteIfExists(folder.resolve(subfolder));
+    } catch (IOException e) {
+      throw notWritable(e);
+    }
+  }
+
   private Path writeAtomically(String path, String content) throws IOException {
     return writeAtomically(path, content.getBytes(StandardCharsets.UTF_8));
   }
@@ -206,7 +216,8 @@ public final class OutputFolder {
     return file;
   }
 
-  DiagnosticException notWritable(Exception cause) {
+  /** The error for a failed change of this folder. */
+  public DiagnosticException notWritable(Exception cause) {
     if (FullDisk.caused(cause, folder)) {
       return FullDisk.failure(
           folder, "free some disk space, or choose another folder with --out", cause);

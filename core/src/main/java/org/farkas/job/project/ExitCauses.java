@@ -27,7 +27,7 @@ final class ExitCauses {
       causes.add(failed + (failed == 1 ? " existing test failed" : " existing tests failed"));
     }
     if (!report.changes().isEmpty()) {
-      causes.add("stored tests show changed behaviour");
+      causes.add("the committed suites show changed behaviour");
       advice.add("If the change is intended, use --accept.");
     }
     if (pathsMissing) {

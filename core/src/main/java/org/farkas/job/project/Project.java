@@ -60,6 +60,14 @@ public interface Project {
     return Optional.empty();
   }
 
+  /**
+   * The committed tests of files or classes that are gone, unless the user accepts their loss. Call
+   * it after the modules have run.
+   */
+  default List<ModuleReport.Change> orphanedTests() {
+    return List.of();
+  }
+
   /** Writes what belongs to all modules together, such as build files. */
   default ExitStatus finish(ProjectReport report) {
     return ExitStatus.DECIDED;

@@ -97,7 +97,8 @@ public final class ProjectJob {
             scope.applied(),
             options.requirements(),
             whole.cancelled(),
-            project.measurement().map(each -> each.run(options.onlyMeasures())));
+            project.measurement().map(each -> each.run(options.onlyMeasures())),
+            project.orphanedTests());
     // A source is open by itself only if its paths are incomplete.
     ExitCauses causes =
         new ExitCauses(report, done.stream().anyMatch(each -> each.status() == ExitStatus.OPEN));

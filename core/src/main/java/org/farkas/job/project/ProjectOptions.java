@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * @param criterion the names of the criteria, joined by commas
  * @param totalMillis the time for the whole run; empty for {@link SearchTime#MILLIS_PER_FUNCTION}
  * @param cores how many searches and builds run at the same time
- * @param accept whether the expectations of stored tests may be rewritten
+ * @param accept whether committed tests may be rewritten or dropped
  * @param force whether edited files may be overwritten
  * @param cluster opens the machines that run the modules; empty for a run on this machine
  * @param existing present if the project's own tests are measured first
@@ -37,6 +37,21 @@ public record ProjectOptions(
   /** Whether the run measures the existing tests, and generates none. */
   public boolean onlyMeasures() {
     return existing.filter(ExistingOptions::onlyMeasures).isPresent();
+  }
+
+  public ProjectOptions withoutAccept() {
+    return new ProjectOptions(
+        out,
+        criterion,
+        totalMillis,
+        cores,
+        deterministic,
+        false,
+        force,
+        requirements,
+        justifications,
+        cluster,
+        existing);
   }
 
   /** The same with another total budget. */

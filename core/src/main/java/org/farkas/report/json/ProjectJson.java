@@ -44,6 +44,9 @@ public final class ProjectJson {
     }
     JsonText.objects(json, "requirements", report.requirements(), this::requirement);
     JsonText.objects(json, "files", report.modules(), this::module);
+    if (!report.orphanedTests().isEmpty()) {
+      JsonText.objects(json, "orphanedTests", report.orphanedTests(), this::change);
+    }
     JsonText.objects(json, "failures", report.failures(), this::failure);
     JsonText.objects(json, "untested", report.untested(), this::untested);
     JsonText.objects(json, "justifications", report.justifications(), this::justification);
@@ -100,15 +103,13 @@ public final class ProjectJson {
           json.writeBooleanField("reused", function.reused());
         });
     JsonText.objects(json, "gaps", module.gaps(), this::gap);
-    JsonText.objects(
-        json,
-        "changes",
-        module.changes(),
-        change -> {
-          json.writeStringField("function", change.function());
-          json.writeStringField("test", change.test());
-          json.writeStringField("difference", change.difference());
-        });
+    JsonText.objects(json, "changes", module.changes(), this::change);
+  }
+
+  private void change(ModuleReport.Change change) throws IOException {
+    json.writeStringField("function", change.function());
+    json.writeStringField("test", change.test());
+    json.writeStringField("difference", change.difference());
   }
 
   private void gap(ModuleReport.Gap gap) throws IOException {

@@ -73,7 +73,7 @@ final class ClassOutcome implements UnitOutcome {
     Set<Findings.Key> seen = new HashSet<>();
     for (Suite.Test test : suite.tests().stream().filter(each -> !each.failed()).toList()) {
       String name = test.showsFault() ? "findings." + test.method() : test.method();
-      String body = body(test);
+      String body = body(suite, test);
       SearchResult.Run run =
           new SearchResult.Run(
               () -> new LinkedHashMap<>(Map.of("source", new InputValue.Word(body))),
@@ -103,7 +103,8 @@ final class ClassOutcome implements UnitOutcome {
     this.certificates = proofs.get();
   }
 
-  private String body(Suite.Test test) {
+  /** The statements of a test. */
+  static String body(Suite suite, Suite.Test test) {
     Matcher method =
         Pattern.compile(
                 "void " + Pattern.quote(test.method()) + "\\(.*?\\{\\R(.*?)\\R {2}}",

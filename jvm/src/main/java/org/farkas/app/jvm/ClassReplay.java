@@ -178,9 +178,7 @@ public final class ClassReplay implements AutoCloseable {
                 .map(
                     each ->
                         new ModuleReport.Change(
-                            className,
-                            each.className().replaceFirst(".*\\.", "") + "." + each.method(),
-                            each.failure().replaceAll("\\p{Cntrl}", " "))))
+                            className, each.title(), each.failure().replaceAll("\\p{Cntrl}", " "))))
         .toList();
   }
 

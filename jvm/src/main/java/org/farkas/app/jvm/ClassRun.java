@@ -1,9 +1,11 @@
 package org.farkas.app.jvm;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.existing.ProjectTests;
@@ -23,6 +25,8 @@ import org.farkas.jvm.suite.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.json.LegacyResults;
+import org.farkas.report.json.ResultReader;
+import org.farkas.report.json.StoredResult;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +35,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ClassRun {
   static final String STATE_FILE = ModuleReport.FILE_NAME;
+
+  /** Ends the stored fingerprint of a class whose suite only {@code --accept} would replace. */
+  static final String KEPT = " kept";
 
   private static final long MIN_SEARCH_MILLIS = 500;
 
@@ -122,14 +129,16 @@ final class ClassRun {
   }
 
   /**
-   * The stored suite runs first. It stays if only line numbers changed, or if it shows changed
-   * behaviour.
+   * The stored suite runs first. It stays if only line numbers changed. Without {@code --accept} it
+   * also stays if it fails, or if the new suite would drop some of its tests.
    */
   Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, SearchTime time) {
     Suite stored = subject.run(storedTests());
-    List<ModuleReport.Change> changes = ClassReplay.changes(entry.name(), stored);
-
+    List<ModuleReport.Change> changes = new ArrayList<>(ClassReplay.changes(entry.name(), stored));
     boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
+    if (!keep && !stored.tests().isEmpty() && !project.accept() && needsNoSearch(subject)) {
+      keep = true;
+    }
 
     int byTargets = subject.goals().targets().cardinality() / TARGETS_PER_METHOD;
     long taken = time.take(entry.methods(), Math.max(entry.methods(), byTargets));
@@ -140,8 +149,21 @@ final class ClassRun {
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }
+    AtomicBoolean refused = new AtomicBoolean(keep && !sameCode);
     ClassSubject searched =
-        new ClassSubject(code, subject, options, user, Optional.of(stored).filter(_ -> keep));
+        new ClassSubject(
+                code, subject, options, user, keep ? Optional.of(stored) : Optional.empty())
+            .choosing(
+                (targets, found) -> {
+                  Replacement replacement = Replacement.of(subject, targets, stored, found);
+                  refused.set(!project.accept() && !replacement.dropped().isEmpty());
+                  if (project.accept() || (replacement.gains() && !hasSameClass(subject))) {
+                    changes.addAll(replacement.dropped());
+                  } else if (refused.get()) {
+                    user.note(entry.name() + ": its suite passes and stays; --accept replaces it");
+                  }
+                  return refused.get() ? stored : found;
+                });
     Report report = write(searched, time, Math.max(MIN_SEARCH_MILLIS, share));
     String suite =
         StoredClass.tests(folder).keySet().stream()
@@ -149,11 +171,26 @@ final class ClassRun {
             .findFirst()
             .map(each -> entry.name() + "/tests/" + each)
             .orElse("");
-    ModuleReport module = searched.summary(report, suite, keep ? changes : List.of());
+    if (project.accept()) {
+      ModuleReport.Change.accepted(entry.name(), changes).forEach(user::note);
+    }
+    ModuleReport module = searched.summary(report, suite, project.accept() ? List.of() : changes);
     if (module.changes().isEmpty() && !time.whole().cancelled()) {
-      store(new State(fingerprint, hash(subject), module));
+      store(new State(fingerprint + (refused.get() ? KEPT : ""), hash(subject), module));
     }
     return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
+  }
+
+  /** Whether the project's own tests leave nothing for a suite to cover. */
+  private static boolean needsNoSearch(OpenClass subject) {
+    return subject.gap().filter(each -> !each.needsSearch()).isPresent();
+  }
+
+  /** Then only other options, callees or another version of Farkas give another suite. */
+  private boolean hasSameClass(OpenClass subject) {
+    return ResultReader.read(folder)
+        .flatMap(StoredResult::sourceHash)
+        .equals(Optional.of(subject.unit().hash()));
   }
 
   private Report write(ClassSubject subject, SearchTime time, long searchMillis) {

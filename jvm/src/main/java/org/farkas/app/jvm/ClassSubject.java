@@ -7,12 +7,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.evolve.Evaluation;
 import org.farkas.job.JobOptions;
@@ -66,11 +68,18 @@ final class ClassSubject implements Subject, JobOptions {
   /** Running the suite on the mutants may take the budget again, but at least this. */
   private static final long MIN_MUTANT_TRIAL_MILLIS = 30_000;
 
+  private static final OpenReason SUITE_KEPT =
+      new OpenReason.NotTried("the stored suite is kept; --accept searches again")
+          .withRemedy(Remedy.Kind.ACCEPT);
+
   private final JavaCode code;
   private final OpenClass subject;
   private final JavaOptions options;
   private final UserInterface user;
   private final Optional<Suite> kept;
+
+  /** Chooses the suite to deliver, given the targets and the suite of the search. */
+  private BiFunction<Ledger, Suite, Suite> choice = (_, found) -> found;
 
   /**
    * A class with its options.
@@ -88,6 +97,12 @@ final class ClassSubject implements Subject, JobOptions {
     this.options = options;
     this.user = user;
     this.kept = kept;
+  }
+
+  /** Lets the caller deliver another suite than the one that the search finds. */
+  ClassSubject choosing(BiFunction<Ledger, Suite, Suite> choice) {
+    this.choice = choice;
+    return this;
   }
 
   UnitFolder folder() {
@@ -112,11 +127,7 @@ final class ClassSubject implements Subject, JobOptions {
           unit,
           kept.orElse(Suite.EMPTY),
           new DeadBranches(subject.unit(), user.warningOfFailures(unit.function(), Progress.NONE)),
-          _ ->
-              onlyMeasures()
-                  ? OpenReason.onlyMeasured()
-                  : new OpenReason.NotTried("the stored suite is kept; --accept searches again")
-                      .withRemedy(Remedy.Kind.ACCEPT),
+          _ -> onlyMeasures() ? OpenReason.onlyMeasured() : SUITE_KEPT,
           List.of());
     }
     Launcher launcher = subject.launcher();
@@ -145,6 +156,15 @@ final class ClassSubject implements Subject, JobOptions {
               jvm,
               work.withBudget(millis).budget(unit.whole()),
               strengthening(unit, budget.nowMillis() - startMillis, progress));
+      Suite chosen = choice.apply(unit.ledger(), suite);
+      if (!chosen.equals(suite)) {
+        IntFunction<OpenReason> reasons =
+            goal ->
+                suite.tests().stream().anyMatch(test -> test.covered().get(goal))
+                    ? SUITE_KEPT
+                    : search.fitness().obstacles().explain(goal);
+        return outcome(unit, chosen, search.deadBranches(), reasons, List.of());
+      }
       List<String> notes = new ArrayList<>(builder.notes());
       if (!options.install() && Files.exists(code.ownTests(file()))) {
         user.note(

@@ -99,7 +99,9 @@ final class Installation {
   private void install(BuiltModule module, ProjectReport report) {
     TestFolder folder = new TestFolder(module);
     for (String name : folder.deletedClasses()) {
-      put(folder, name, Optional.empty(), "its class no longer exists");
+      if (report.orphanedTests().stream().noneMatch(each -> each.function().equals(name))) {
+        put(folder, name, Optional.empty(), "its class no longer exists");
+      }
     }
     if (withoutJunit.containsKey(module)) {
       throw withoutJunit.get(module);

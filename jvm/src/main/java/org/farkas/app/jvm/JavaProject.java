@@ -17,6 +17,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.options.Values;
+import org.farkas.job.output.ConflictMarkers;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
@@ -24,6 +25,8 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.report.ModuleReport;
+import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
@@ -61,6 +64,7 @@ final class JavaProject implements Project {
   }
 
   ProjectJob.Outcome run(Budget whole) {
+    ConflictMarkers.requireNone(options.out());
     tests = project.existing().map(_ -> measure(whole));
     long least =
         chosen.stream().mapToLong(each -> each.platform().deliveryMillis(each.classPath())).sum()
@@ -149,6 +153,25 @@ final class JavaProject implements Project {
     return untested;
   }
 
+  @Override
+  public List<ModuleReport.Change> orphanedTests() {
+    return project.accept() || project.onlyMeasures()
+        ? List.of()
+        : new OrphanedSuites(code, options).dropped();
+  }
+
+  @Override
+  public ExitStatus finish(ProjectReport report) {
+    if (project.accept() && !project.onlyMeasures()) {
+      OrphanedSuites orphans = new OrphanedSuites(code, options);
+      for (ModuleReport.Change each : orphans.dropped()) {
+        ModuleReport.Change.accepted(each.function(), List.of(each)).forEach(user::note);
+      }
+      orphans.delete();
+    }
+    return ExitStatus.DECIDED;
+  }
+
   /** What a glob may match: the file, the qualified or simple name, or the package's folders. */
   private static List<Path> names(Path file, String className) {
     return List.of(
@@ -216,8 +239,13 @@ final class JavaProject implements Project {
                       platform.jdk().release())
                   .toString()
               + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
-      String fingerprint = fingerprints.of(entry, settings);
+      String current = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();
+      String fingerprint =
+          before
+              .map(ClassRun.State::fingerprint)
+              .filter(each -> !project.accept() && each.equals(current + ClassRun.KEPT))
+              .orElse(current);
       boolean sameCode = before.filter(each -> each.fingerprint().equals(fingerprint)).isPresent();
       // Any other class is first read where it runs, which may be another machine.
       Optional<OpenClass> subject =

@@ -45,6 +45,11 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
       return result.detail().equals(DISABLED);
     }
 
+    /** Its name for users, with the simple name of its class. */
+    public String title() {
+      return className.substring(className.lastIndexOf('.') + 1) + "." + method;
+    }
+
     public String path() {
       return className.replace('.', '/') + ".java";
     }

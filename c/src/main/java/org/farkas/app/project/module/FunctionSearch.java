@@ -226,7 +226,12 @@ final class FunctionSearch implements GreedyPasses.Unit {
                   module.engine, task, before.asStrategyResult(), refusedAmong(before.tests()));
           adopt(
               PassMerge.of(
-                  before, more, scope.only(List.of()), chosen(more.candidates(), Set.of()), true));
+                  before,
+                  more,
+                  scope,
+                  scope.only(List.of()),
+                  chosen(more.candidates(), Set.of()),
+                  true));
           store.write(result);
         });
     return !result.equals(before);
@@ -272,7 +277,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
                   name, ledger, budget, module.user.warningOfFailures(name, Progress.NONE));
           adopt(
               PassMerge.of(
-                  result, admission().admitted(found, ledger, 0), ledger, result.tests(), true));
+                  result, admission().admitted(found, ledger, 0), scope, ledger, result.tests(), true));
           store.write(result);
         });
   }
@@ -337,7 +342,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
     List<Candidate> tests = chosen(withOwn(found.candidates()), raw);
-    adopt(PassMerge.of(before, found, ledger, tests, sequences || time.whole().cancelled()));
+    adopt(PassMerge.of(before, found, scope, ledger, tests, sequences || time.whole().cancelled()));
     strengthening.passed(budget.nowMillis() - startMillis, found.candidates(), result.tests());
     store.write(result);
   }

@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.StoredSeeds;
@@ -33,12 +31,10 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.job.output.OutputFile;
-import org.farkas.model.RunEnd;
 import org.farkas.replay.store.StoredSuite;
+import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
-import org.farkas.report.ModuleReport;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.RequiredPrecondition;
@@ -48,7 +44,6 @@ import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
-import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,7 +54,7 @@ final class FunctionStore {
   private static final Strategy SEEDS_ONLY =
       new Strategy("stored", List.of(), Strategy.RandomUse.NEVER);
 
-  /** The key of {@link #entryPlan} among the stored calls; no test has this name. */
+  /** The key of {@link #entryPlan} among the stored calls. */
   private static final String ENTRY_PLAN = "entry plan";
 
   private static final long SEEDS_MILLIS = 600_000;
@@ -75,10 +70,13 @@ final class FunctionStore {
   /** That of a new C++ function is slow to compute, and not needed if time runs out before it. */
   private boolean fingerprintIsDue;
 
-  private List<ModuleReport.Change> changes = List.of();
+  private KeptTests kept = KeptTests.NONE;
   private boolean unchanged;
   private boolean held;
   private boolean restoredKills;
+
+  /** Whether the stored tests must stay as they are, because the new suite may be refused. */
+  private boolean frozen;
 
   /** The inputs of the tests in the module's suite, once it is chosen. */
   private Optional<Set<InputVector>> chosen = Optional.empty();
@@ -87,9 +85,6 @@ final class FunctionStore {
   private Optional<FunctionResult> written = Optional.empty();
 
   private Map<String, Candidate> writtenTests = Map.of();
-  private Map<String, List<String>> writtenCalls = Map.of();
-  private final IdentityHashMap<InputVector, List<String>> callLines = new IdentityHashMap<>();
-  private final IdentityHashMap<InputVector, List<String>> heapLines = new IdentityHashMap<>();
 
   FunctionStore(
       OpenModule module, String function, GenerateOptions options, Ledger scope, boolean accept) {
@@ -101,9 +96,14 @@ final class FunctionStore {
     this.folder = ProjectLayout.function(module.name, function);
   }
 
-  /** The stored tests that give other results now. */
-  List<ModuleReport.Change> changes() {
-    return changes;
+  /** The function's tests in the committed suite. */
+  KeptTests kept() {
+    return kept;
+  }
+
+  /** While it is frozen, nothing is written. */
+  void freeze(boolean freeze) {
+    frozen = freeze;
   }
 
   /** Whether the function has the fingerprint of the result that an earlier run has stored. */
@@ -142,16 +142,6 @@ final class FunctionStore {
     Optional<StoredSuite> suite = suite(path.resolve(InputsFile.PATH));
     unchanged =
         state.filter(each -> each.fingerprint().code().equals(fingerprint.code())).isPresent();
-    // The fingerprint does not cover the other functions that tests call to build a state.
-    if (!held && suite.isPresent() && (!unchanged || callsOthers(suite.get()))) {
-      Map<String, List<String>> calls = state.map(FunctionState::calls).orElse(Map.of());
-      if (!suite.get().cpp().firstEdition()) {
-        compare(suite.get(), calls, module.engine);
-      } else if (!InputsFile.isCurrent(suite.get(), module.engine)
-          || !suite.get().flags().equals(module.paths.flags())) {
-        compare(suite.get(), calls, module.firstEdition());
-      }
-    }
     Stream<InputVector> stored =
         suite.stream()
             .flatMap(each -> each.tests().stream())
@@ -162,9 +152,12 @@ final class FunctionStore {
         inputs.isEmpty() || !module.isCallable(function)
             ? FunctionResult.NONE.asStrategyResult()
             : confirm(inputs, whole);
+    if (!held && suite.isPresent()) {
+      keep(module.committed.among(suite.get(), state), state, inputs, confirmed.candidates());
+    }
     Optional<List<Candidate>> withKills =
         suite
-            .filter(_ -> unchanged() && changes.isEmpty())
+            .filter(_ -> unchanged())
             .flatMap(
                 each ->
                     module
@@ -183,26 +176,38 @@ final class FunctionStore {
     return unchanged ? withVerdicts(tests, state.orElseThrow(), path) : tests;
   }
 
-  private void compare(StoredSuite suite, Map<String, List<String>> calls, ClangEngine engine) {
-    List<String> plan = entryPlan(engine);
-    if (calls.getOrDefault(ENTRY_PLAN, plan).equals(plan)) {
-      AssertedCalls asserted = options.assertedCalls(engine.program().module(), engine.source());
-      changes = StoredBehaviour.changes(engine, suite, calls, asserted);
-    } else {
-      module.user.note(
-          engine.source().shownName(function)
-              + ": tests now build its inputs differently, so old results are not compared");
-    }
+  /** The committed tests stay in the suite, as far as they can. */
+  private void keep(
+      List<StoredTest> committed,
+      Optional<FunctionState> state,
+      List<InputVector> seeds,
+      List<Candidate> runs) {
+    List<String> plan = entryPlan();
+    boolean samePlan =
+        state.map(each -> each.calls().getOrDefault(ENTRY_PLAN, plan)).orElse(plan).equals(plan);
+    kept =
+        samePlan
+            ? KeptTests.of(committed, module.engine.source(), seeds, runs, superseded(runs))
+            : KeptTests.lost(committed, "tests now build the inputs of its function differently");
+    frozen |= kept.losesAny() && !accept;
+    module.kept.addAll(kept.inputs());
   }
 
-  private static boolean callsOthers(StoredSuite suite) {
-    return suite.tests().stream()
-        .anyMatch(test -> PreparedEntry.isEntry(test.inputs().layout().function()));
+  /** With {@code --existing}, the suite holds only tests for what the project's own ones miss. */
+  private Set<InputVector> superseded(List<Candidate> runs) {
+    if (unchanged || module.options.existing().isEmpty()) {
+      return Set.of();
+    }
+    return runs.stream()
+        .filter(test -> scope.preview(test.usable()).newlyCovered().isEmpty())
+        .map(Candidate::inputs)
+        .collect(Collectors.toSet());
   }
 
   /** A hash of the calls that the inputs of a C++ function select; empty for C. */
-  private List<String> entryPlan(ClangEngine engine) {
-    return engine
+  private List<String> entryPlan() {
+    return module
+        .engine
         .source()
         .function(function)
         .flatMap(FunctionInfo::cpp)
@@ -308,12 +313,9 @@ final class FunctionStore {
             state.passes(), state.progressed(), state.finished(), state.foundWithZ3()));
   }
 
-  /**
-   * Stores a result, unless that would rewrite expectations without {@code --accept}. The state
-   * comes last.
-   */
+  /** Stores a result. The state comes last. */
   void write(FunctionResult result) {
-    if (held || (!changes.isEmpty() && !accept)) {
+    if (held || frozen) {
       return;
     }
     if (fingerprintIsDue) {
@@ -352,28 +354,7 @@ final class FunctionStore {
     OutputFile file = InputsFile.of(delivery, module.engine, Map.of(), module.paths);
     module.layout.out().store(new OutputFile(folder + "/" + file.path(), file.content(), false));
     writtenTests = new HashMap<>();
-    writtenCalls = new HashMap<>();
-    if (module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
-      writtenCalls.put(ENTRY_PLAN, entryPlan(module.engine));
-    }
-    StoredHeap heap = new StoredHeap(module.engine);
-    for (SuitePlan.PlannedTest planned : plan.tests()) {
-      Candidate test = result.tests().get(planned.test());
-      writtenTests.put(planned.name(), test);
-      if (test.clean() && test.run().end().kind() == RunEnd.Kind.RETURNED) {
-        boolean any = test.run().stubCalls().values().stream().anyMatch(count -> count > 0);
-        writtenCalls.put(
-            planned.name(),
-            any
-                ? callLines.computeIfAbsent(
-                    test.inputs(), it -> StoredBehaviour.calls(module.engine, it))
-                : List.of());
-        List<String> blocks = heapLines.computeIfAbsent(test.inputs(), heap::lines);
-        if (!blocks.isEmpty()) {
-          writtenCalls.put(StoredHeap.key(planned.name()), blocks);
-        }
-      }
-    }
+    plan.tests().forEach(each -> writtenTests.put(each.name(), result.tests().get(each.test())));
   }
 
   private void writeCertificates(FunctionResult result) {
@@ -433,7 +414,7 @@ final class FunctionStore {
         proofs,
         open,
         result.preconditions(),
-        writtenCalls,
+        module.isCpp() ? Map.of(ENTRY_PLAN, entryPlan()) : Map.of(),
         roles);
   }
 }

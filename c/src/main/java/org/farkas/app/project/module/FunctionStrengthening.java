@@ -137,6 +137,6 @@ final class FunctionStrengthening {
             .filter(test -> test.number() < own || test.number() >= all.size())
             .toList();
     tests.forEach(test -> module.killed.addAll(test.kills()));
-    return PassMerge.of(before, found, scope.only(List.of()), tests, true);
+    return PassMerge.of(before, found, scope, scope.only(List.of()), tests, true);
   }
 }

@@ -17,7 +17,6 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Target;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.Suggestions;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.GreedyPasses;
@@ -50,6 +49,8 @@ public final class ModuleRun {
   private final ProofsAgainstTests contradictions;
   private final SequencedMap<String, FunctionSearch> searches = new LinkedHashMap<>();
   private final ModuleVerdicts verdicts;
+  private final SuiteJudge judge;
+  private List<ModuleReport.Change> changes = List.of();
   private int lateRounds;
 
   /**
@@ -69,8 +70,9 @@ public final class ModuleRun {
       boolean complete,
       ExitStatus status) {}
 
-  public ModuleRun(OpenModule module, ProjectOptions options, SearchTime time) {
+  public ModuleRun(OpenModule module, ProjectOptions options, SearchTime time, SuiteJudge judge) {
     this.module = module;
+    this.judge = judge;
     this.options = options;
     this.time = time;
     this.contradictions = new ProofsAgainstTests(module);
@@ -92,6 +94,7 @@ public final class ModuleRun {
               options.accept(),
               target -> verdicts.fromCallers(target).isPresent()));
     }
+    searches.values().forEach(it -> it.store().freeze(!judge.hasPassed() && !options.accept()));
   }
 
   /**
@@ -99,7 +102,7 @@ public final class ModuleRun {
    * results may change, and stores nothing before {@link #store}.
    */
   public static ModuleRun tentative(OpenModule module, ProjectOptions options, SearchTime time) {
-    ModuleRun run = new ModuleRun(module, options, time);
+    ModuleRun run = new ModuleRun(module, options, time, SuiteJudge.PASSED);
     run.searches.values().forEach(each -> each.store().hold());
     return run;
   }
@@ -117,18 +120,14 @@ public final class ModuleRun {
   public Optional<Result> run(long weight) {
     if (searches.isEmpty() && module.options.existing().isPresent()) {
       time.take(weight, 0);
-      return Optional.of(result(suite(), true));
+      return Optional.of(result(judgedSuite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
     module.engine.program().mutated().keepOnly(Set.copyOf(module.functions));
     ModuleBuilds builds = new ModuleBuilds(module, time);
     builds.makeFirst(weight);
     module.engine.uncontainedNote().ifPresent(module.user::note);
-    try {
-      time.forEach(all, FunctionSearch::restore);
-    } finally {
-      module.closeFirstEdition();
-    }
+    time.forEach(all, FunctionSearch::restore);
     long millis = prepareSearches(all, builds, weight);
     boolean limited = options.totalMillis().isPresent();
     long reserved =
@@ -153,7 +152,7 @@ public final class ModuleRun {
     }
     module.user.status(
         module.paths.file().toString(), module.paths.file() + ": checking the suite");
-    UnitJob.Suite suite = suite();
+    UnitJob.Suite suite = judgedSuite();
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     Set<InputVector> chosen = inputsInSuite(suite);
     all.forEach(each -> each.store().chosen(chosen));
@@ -212,13 +211,22 @@ public final class ModuleRun {
     return functions.size();
   }
 
-  private UnitJob.Suite suite() {
-    return time.onCore(
-        () ->
-            UnitJob.run(
-                new ModuleSuite(
-                    module, verdicts, Set.of(), this::replace, this::mayTryAgain, time.whole()),
-                UnaryOperator.identity()));
+  /** Makes the new suite, and finds out whether it may replace the committed one. */
+  private UnitJob.Suite judgedSuite() {
+    UnitJob.Suite suite =
+        time.onCore(
+            () ->
+                UnitJob.run(
+                    new ModuleSuite(
+                        module, verdicts, Set.of(), this::replace, this::mayTryAgain, time.whole()),
+                    UnaryOperator.identity()));
+    if (!options.onlyMeasures()) {
+      changes = time.onCore(() -> SuiteChanges.of(module, searches.values(), suite, judge));
+    }
+    if (!isBlocked()) {
+      searches.values().forEach(each -> each.store().freeze(false));
+    }
+    return suite;
   }
 
   /** If changed behaviour blocks the new suite, the old one stays. */
@@ -233,8 +241,7 @@ public final class ModuleRun {
   }
 
   private boolean isBlocked() {
-    return !options.accept()
-        && searches.values().stream().anyMatch(each -> !each.store().changes().isEmpty());
+    return !options.accept() && !changes.isEmpty();
   }
 
   /** Returns the time that the checks with real callees took. */
@@ -283,16 +290,10 @@ public final class ModuleRun {
 
   private Result result(UnitJob.Suite suite, boolean complete) {
     ModuleSuite outcome = (ModuleSuite) suite.outcome();
-    List<ModuleReport.Change> changes =
-        searches.values().stream().flatMap(each -> each.store().changes().stream()).toList();
     boolean blocked = isBlocked();
     if (!changes.isEmpty() && options.accept()) {
-      module.user.note(
-          "%s: accepted the changed behaviour of %s"
-              .formatted(
-                  module.paths.file(),
-                  Suggestions.listing(
-                      changes.stream().map(ModuleReport.Change::function).distinct().toList())));
+      ModuleReport.Change.accepted(module.paths.file().toString(), changes)
+          .forEach(module.user::note);
     }
     ExitStatus status =
         searches.values().stream()

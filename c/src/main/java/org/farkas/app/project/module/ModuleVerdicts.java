@@ -1,6 +1,7 @@
 package org.farkas.app.project.module;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +122,15 @@ final class ModuleVerdicts {
   /** The module's ledger. A test of any function wins over a proof that rests on assumptions. */
   Ledger ledger(List<Candidate> tests) {
     Ledger ledger = module.ledger(Set.copyOf(module.functions));
-    tests.forEach(test -> test.creditTo(ledger));
+    Set<Target> wanted = lackingTime(ledger.fresh(), tests);
+    for (Candidate test : tests) {
+      if (test.clean()
+          || Collections.disjoint(wanted, ledger.preview(test.usable()).newlyCovered())) {
+        test.creditTo(ledger);
+      } else {
+        ledger.credit(test.number(), test.usable().prefix(0));
+      }
+    }
     Set<String> untried =
         searches.values().stream()
             .filter(FunctionSearch::untried)
@@ -140,6 +149,14 @@ final class ModuleVerdicts {
       }
     }
     return ledger;
+  }
+
+  /** The targets whose search for a passing test ran out of time. A fault does not close them. */
+  private Set<Target> lackingTime(Ledger ledger, List<Candidate> tests) {
+    tests.stream().filter(Candidate::clean).forEach(test -> test.creditTo(ledger));
+    return ledger.undecided().stream()
+        .filter(target -> PassMerge.lacksTime(verdict(target.function(), target).orElse(null)))
+        .collect(Collectors.toSet());
   }
 
   private Verdict.Open open(Target target, Set<String> untried) {

@@ -14,6 +14,7 @@ import org.farkas.app.StoredPaths;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.callees.ModuleCallees;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.project.store.CommittedTests;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.criteria.Ledger;
@@ -53,8 +54,10 @@ public final class OpenModule {
   /** How the results in a function's folder name the program. */
   final StoredPaths paths;
 
-  /** The inputs of the tests that stay in the suite: seeds, and those of unchanged functions. */
+  /** The inputs of the tests that stay in the suite: seeds, and those of the committed suite. */
   final Set<InputVector> kept = ConcurrentHashMap.newKeySet();
+
+  final CommittedTests committed;
 
   /** The mutants that the tests of some function are expected to kill. */
   final Set<Mutant> killed = ConcurrentHashMap.newKeySet();
@@ -69,7 +72,6 @@ public final class OpenModule {
   private final TargetKeys keys;
   private @Nullable StoredRoles roles;
   private @Nullable String programHash;
-  private @Nullable ClangEngine firstEdition;
 
   /**
    * Takes over an open engine.
@@ -93,6 +95,7 @@ public final class OpenModule {
     this.functions = List.copyOf(functions);
     this.layout = layout;
     this.user = user;
+    this.committed = new CommittedTests(layout.resolve(ProjectLayout.module(name)));
     this.existing = options.existing().map(each -> each.of(engine.source()));
     this.helpers = new StaticHelpers(engine.program());
     this.sharedLedger =
@@ -177,21 +180,6 @@ public final class OpenModule {
       roles = new StoredRoles(this);
     }
     return roles;
-  }
-
-  /** The engine that runs the stored C++ tests of commit 4939df9d. */
-  synchronized ClangEngine firstEdition() {
-    if (firstEdition == null) {
-      firstEdition = engine.openFirstEdition();
-    }
-    return firstEdition;
-  }
-
-  synchronized void closeFirstEdition() {
-    if (firstEdition != null) {
-      firstEdition.close();
-      firstEdition = null;
-    }
   }
 
   synchronized String programHash() {

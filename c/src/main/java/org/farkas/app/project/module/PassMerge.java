@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Label;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
@@ -20,6 +21,7 @@ import org.farkas.search.ReplayMismatch;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Adds what one pass found to a function's result. */
 @NullMarked
@@ -29,6 +31,7 @@ final class PassMerge {
   /**
    * Merges.
    *
+   * @param scope all targets of the function, without any credit
    * @param ledger of the pass
    * @param tests chosen among the old and the new ones
    * @param interrupted whether the pass was cut short, so that it does not count as a try
@@ -36,6 +39,7 @@ final class PassMerge {
   static FunctionResult of(
       FunctionResult before,
       StrategyResult found,
+      Ledger scope,
       Ledger ledger,
       List<Candidate> tests,
       boolean interrupted) {
@@ -55,12 +59,16 @@ final class PassMerge {
     boolean progressed = false;
     for (Target target : ledger.targets()) {
       switch (ledger.verdict(target)) {
-        case Verdict.Covered covered when faulting.containsAll(covered.tests()) ->
-            verdicts.put(
-                target,
-                new Verdict.Open(
-                    new OpenReason.UndefinedBehaviour("only a test that faults reaches it"),
-                    SourceSpan.UNKNOWN));
+        case Verdict.Covered covered when faulting.containsAll(covered.tests()) -> {
+          boolean early = !interrupted && !found.complete() && !isEvaluated(target, scope, tests);
+          OpenReason reason =
+              early
+                  ? new OpenReason.OutOfBudget("only a test that faults was found in the time")
+                  : new OpenReason.UndefinedBehaviour("only a test that faults reaches it");
+          if (!interrupted || !lacksTime(verdicts.get(target))) {
+            verdicts.put(target, new Verdict.Open(reason, SourceSpan.UNKNOWN));
+          }
+        }
         case Verdict.Covered _ -> {
           verdicts.remove(target);
           progressed = true;
@@ -107,6 +115,29 @@ final class PassMerge {
             interrupted ? progress.progressed() : progressed,
             interrupted ? progress.finished() : found.complete(),
             progress.foundWithZ3() || found.effort().refutedByFallback()));
+  }
+
+  /**
+   * Whether a passing test gets to the place of a target and takes another outcome. Its own outcome
+   * then probably leads to the fault, like a call of {@code abort}, and more time would not help.
+   */
+  private static boolean isEvaluated(Target target, Ledger scope, List<Candidate> tests) {
+    return tests.stream()
+        .filter(Candidate::clean)
+        .flatMap(test -> scope.preview(test.usable()).newlyCovered().stream())
+        .anyMatch(other -> isAlternative(other, target));
+  }
+
+  private static boolean isAlternative(Target one, Target other) {
+    if (one.label() instanceof Label.SwitchCase first
+        && other.label() instanceof Label.SwitchCase second) {
+      return first.switchId() == second.switchId();
+    }
+    return one.where().equals(other.where());
+  }
+
+  static boolean lacksTime(@Nullable Verdict verdict) {
+    return verdict instanceof Verdict.Open open && open.kind() == OpenReason.Kind.BUDGET;
   }
 
   /** The result of a function that cannot be searched further. */

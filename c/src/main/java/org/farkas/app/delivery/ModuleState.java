@@ -1,4 +1,4 @@
-package org.farkas.app.project.store;
+package org.farkas.app.delivery;
 
 import java.nio.file.Path;
 import java.util.Collection;
@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.ContentHash;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.LegacyResults;
@@ -49,8 +48,11 @@ public record ModuleState(
 
   /** Whether nothing that it was made from has changed. */
   public boolean holds(String currentSettings, Path root) {
-    return settings.equals(currentSettings)
-        && !inputs.isEmpty()
-        && inputs.equals(hashes(inputs.keySet(), root));
+    return settings.equals(currentSettings) && hasSameSources(root);
+  }
+
+  /** Whether its sources and headers are known to be unchanged. */
+  public boolean hasSameSources(Path root) {
+    return !inputs.isEmpty() && inputs.equals(hashes(inputs.keySet(), root));
   }
 }

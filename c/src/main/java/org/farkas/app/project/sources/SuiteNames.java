@@ -1,0 +1,142 @@
+package org.farkas.app.project.sources;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.Manifest;
+import org.farkas.job.output.ResultFolders;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Names modules so that no file of a suite has the base name of a source file of the project. Build
+ * tools such as Ceedling find tests by their base names, and would run only one of the two.
+ */
+@NullMarked
+public final class SuiteNames {
+  private static final String SUFFIX = "_farkas";
+
+  /** The files that a module gets, without their endings. */
+  private static final List<String> FILES = List.of("test_%s", "test_%s_cases", "findings_%s");
+
+  private static final Pattern SOURCE = Pattern.compile(".*\\.(c|cc|cpp|cxx|c\\+\\+)");
+  private static final Pattern SOURCE_FOLDER = Pattern.compile("(?i)src|sources?|lib");
+
+  /** A build keeps copies of the suites there. */
+  private static final Pattern BUILD_FOLDER = Pattern.compile("(?i)\\..*|(.*[-_])?build([-_].*)?");
+
+  /** By base name in lower case, as some file systems ignore case. */
+  private final Map<String, Path> taken = new HashMap<>();
+
+  private final Path top;
+  private final Path out;
+
+  /** Lists the files of the whole project around a root, without generated ones. */
+  public SuiteNames(Path root, Path out) {
+    this.top = top(root);
+    this.out = ProjectFiles.real(out);
+    try {
+      Files.walkFileTree(top, new Listing());
+    } catch (IOException e) {
+      DebugLog.failure("listing the project's files", e);
+    }
+  }
+
+  /** The user may name only the folder of the sources, with the tests beside it. */
+  private static Path top(Path root) {
+    Path named =
+        SOURCE_FOLDER.matcher(String.valueOf(root.getFileName())).matches()
+            ? root.resolveSibling("")
+            : root;
+    Optional<Path> ceedling =
+        ProjectFiles.upwards(root)
+            .filter(each -> Files.exists(each.resolve("project.yml")))
+            .findFirst();
+    Path home = Path.of(System.getProperty("user.home"));
+    return Stream.of(ceedling, ProjectFiles.root(root), Optional.of(named))
+        .flatMap(Optional::stream)
+        .filter(each -> each.getNameCount() > 0 && !home.startsWith(each))
+        .findFirst()
+        .orElse(root);
+  }
+
+  /**
+   * The modules with their final names. A module keeps a suffix that it once had.
+   *
+   * @param names of all modules of the project
+   */
+  public List<ModuleSource> of(
+      List<ModuleSource> modules, Set<String> names, Consumer<String> notes) {
+    Set<String> used = new HashSet<>(names);
+    List<ModuleSource> named = new ArrayList<>();
+    for (ModuleSource module : modules) {
+      Optional<Path> clash = clash(module.name());
+      String name = module.name() + SUFFIX;
+      for (int number = 2; used.contains(name) || clash(name).isPresent(); number++) {
+        name = module.name() + SUFFIX + number;
+      }
+      if (clash.isEmpty() && !Files.exists(out.resolve(ResultFolders.MODULES).resolve(name))) {
+        named.add(module);
+        continue;
+      }
+      used.add(name);
+      named.add(new ModuleSource(name, module.file(), module.flags()));
+      if (clash.isPresent()) {
+        notes.accept(
+            "%s gets the suite test_%s, because the project has a file %s"
+                .formatted(module.file(), name, top.relativize(clash.get())));
+      }
+    }
+    return named;
+  }
+
+  private Optional<Path> clash(String module) {
+    return FILES.stream()
+        .map(each -> taken.get(each.formatted(module).toLowerCase(Locale.ROOT)))
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
+  private final class Listing extends SimpleFileVisitor<Path> {
+    @Override
+    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+      boolean generated =
+          folder.equals(out)
+              || BUILD_FOLDER.matcher(String.valueOf(folder.getFileName())).matches()
+              || Files.exists(folder.resolve(Manifest.FILE_NAME));
+      boolean skipped = folder.equals(out.resolve("tests")) || (generated && !folder.equals(top));
+      return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+      String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+      if (SOURCE.matcher(name).matches()) {
+        String base = name.substring(0, name.lastIndexOf('.'));
+        taken.merge(base, file, (one, other) -> one.compareTo(other) <= 0 ? one : other);
+      }
+      return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) {
+      return FileVisitResult.CONTINUE;
+    }
+  }
+}
