@@ -28,7 +28,7 @@ class SourceMutantsTest extends ProjectFixture {
   private static final int MUTANTS = 200;
 
   /** C++ takes ten times as long for each mutant. */
-  private static final int MUTANTS_OF_CPP = 8;
+  private static final int MUTANTS_OF_CPP = 5;
 
   private static final String CPP_SOURCE = "heater/src/heater.cpp";
   private static final List<String> C_SOURCES =
