@@ -68,6 +68,7 @@ class JavaProjectTest extends JavaFixture {
     java(
         "m.Sign",
         SIGN.replace("a < 0 ? -1 : 1", "Integer.signum(a) | 1").replace("public static", more));
+    assertThat(generateFor(root, "--require=branch=0")).as(said()).isOne();
     assertThat(generateFor(root, "--force", "--require=branch=0")).as(said()).isOne();
     assertThat(said()).containsPattern("SignTest.of\\w+: dropped");
     assertThat(tests("m.Sign", "Test")).isEqualTo(suite);

@@ -25,8 +25,6 @@ import org.farkas.jvm.suite.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.json.LegacyResults;
-import org.farkas.report.json.ResultReader;
-import org.farkas.report.json.StoredResult;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
@@ -135,10 +133,10 @@ final class ClassRun {
   Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, SearchTime time) {
     Suite stored = subject.run(storedTests());
     List<ModuleReport.Change> changes = new ArrayList<>(ClassReplay.changes(entry.name(), stored));
-    boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
-    if (!keep && !stored.tests().isEmpty() && !project.accept() && needsNoSearch(subject)) {
-      keep = true;
+    if (!sameCode && needsNoSearch(subject)) {
+      changes.addAll(Replacement.dropped(subject, stored, Suite.EMPTY));
     }
+    boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
 
     int byTargets = subject.goals().targets().cardinality() / TARGETS_PER_METHOD;
     long taken = time.take(entry.methods(), Math.max(entry.methods(), byTargets));
@@ -149,7 +147,7 @@ final class ClassRun {
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }
-    AtomicBoolean refused = new AtomicBoolean(keep && !sameCode);
+    AtomicBoolean refused = new AtomicBoolean();
     ClassSubject searched =
         new ClassSubject(
                 code, subject, options, user, keep ? Optional.of(stored) : Optional.empty())
@@ -188,9 +186,7 @@ final class ClassRun {
 
   /** Then only other options, callees or another version of Farkas give another suite. */
   private boolean hasSameClass(OpenClass subject) {
-    return ResultReader.read(folder)
-        .flatMap(StoredResult::sourceHash)
-        .equals(Optional.of(subject.unit().hash()));
+    return stored().map(State::hash).equals(Optional.of(hash(subject)));
   }
 
   private Report write(ClassSubject subject, SearchTime time, long searchMillis) {

@@ -15,18 +15,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Replacement(List<ModuleReport.Change> dropped, boolean gains) {
   static Replacement of(OpenClass subject, Ledger targets, Suite committed, Suite next) {
-    List<List<String>> bodies = next.tests().stream().map(it -> statements(next, it)).toList();
-    List<ModuleReport.Change> dropped =
-        committed.tests().stream()
-            .filter(test -> !test.failed())
-            .filter(
-                test ->
-                    bodies.stream().noneMatch(it -> it.containsAll(statements(committed, test))))
-            .map(
-                test ->
-                    ModuleReport.Change.dropped(
-                        subject.unit().name(), test.title(), "the new suite does not hold it"))
-            .toList();
     Ledger ledger = targets.fresh();
     for (Suite.Test test : committed.tests()) {
       if (!test.showsFault()) {
@@ -39,7 +27,21 @@ record Replacement(List<ModuleReport.Change> dropped, boolean gains) {
             .anyMatch(
                 it ->
                     !ledger.preview(subject.model().trace(it.covered())).newlyCovered().isEmpty());
-    return new Replacement(dropped, coversMore || faults(next) > faults(committed));
+    return new Replacement(
+        dropped(subject, committed, next), coversMore || faults(next) > faults(committed));
+  }
+
+  static List<ModuleReport.Change> dropped(OpenClass subject, Suite committed, Suite next) {
+    List<List<String>> bodies = next.tests().stream().map(it -> statements(next, it)).toList();
+    return committed.tests().stream()
+        .filter(test -> !test.failed())
+        .filter(
+            test -> bodies.stream().noneMatch(it -> it.containsAll(statements(committed, test))))
+        .map(
+            test ->
+                ModuleReport.Change.dropped(
+                    subject.unit().name(), test.title(), "the new suite does not hold it"))
+        .toList();
   }
 
   private static List<String> statements(Suite suite, Suite.Test test) {

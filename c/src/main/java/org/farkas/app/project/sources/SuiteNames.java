@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,7 +32,8 @@ public final class SuiteNames {
   private static final String SUFFIX = "_farkas";
 
   /** The files that a module gets, without their endings. */
-  private static final List<String> FILES = List.of("test_%s", "test_%s_cases", "findings_%s");
+  private static final List<String> FILES =
+      List.of("test_NAME", "test_NAME_cases", "findings_NAME");
 
   private static final Pattern SOURCE = Pattern.compile(".*\\.(c|cc|cpp|cxx|c\\+\\+)");
   private static final Pattern SOURCE_FOLDER = Pattern.compile("(?i)src|sources?|lib");
@@ -108,8 +108,8 @@ public final class SuiteNames {
 
   private Optional<Path> clash(String module) {
     return FILES.stream()
-        .map(each -> taken.get(each.formatted(module).toLowerCase(Locale.ROOT)))
-        .filter(Objects::nonNull)
+        .map(each -> each.replace("NAME", module).toLowerCase(Locale.ROOT))
+        .flatMap(each -> Stream.ofNullable(taken.get(each)))
         .findFirst();
   }
 
