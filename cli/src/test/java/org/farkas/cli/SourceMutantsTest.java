@@ -83,11 +83,6 @@ class SourceMutantsTest extends ProjectFixture {
     return all.subList(0, count).stream();
   }
 
-  @Override
-  boolean strengthens() {
-    return true;
-  }
-
   @ParameterizedTest
   @Sampled(every = 50)
   @MethodSource("mutants")
