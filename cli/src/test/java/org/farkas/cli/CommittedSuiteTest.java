@@ -223,7 +223,10 @@ class CommittedSuiteTest extends ProjectFixture {
 
     edit("toll.c", "900", "90");
     assertThat(run("--framework", framework)).as(said()).isOne();
-    assertThat(differences()).singleElement().asString().containsAnyOf("900", "0x384");
+    assertThat(project().at("/files/0/changes").findValuesAsText("test"))
+        .singleElement()
+        .asString()
+        .contains("900");
   }
 
   @ParameterizedTest

@@ -277,7 +277,12 @@ final class FunctionSearch implements GreedyPasses.Unit {
                   name, ledger, budget, module.user.warningOfFailures(name, Progress.NONE));
           adopt(
               PassMerge.of(
-                  result, admission().admitted(found, ledger, 0), scope, ledger, result.tests(), true));
+                  result,
+                  admission().admitted(found, ledger, 0),
+                  scope,
+                  ledger,
+                  result.tests(),
+                  true));
           store.write(result);
         });
   }
