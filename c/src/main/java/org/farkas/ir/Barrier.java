@@ -2,6 +2,7 @@ package org.farkas.ir;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +20,32 @@ public final class Barrier {
   /** The text that stands for it in the hashes of certificates. */
   public static final String HASHED = "(void)0";
 
+  /** A module has it if one of its functions has a barrier. */
+  public static final Function DECLARATION =
+      new Function(
+          NAME,
+          new Type.Void(),
+          List.of(),
+          List.of(),
+          false,
+          false,
+          false,
+          Set.of(),
+          0,
+          List.of(),
+          SourceSpan.UNKNOWN);
+
   private Barrier() {}
+
+  public static boolean occursIn(Function function) {
+    return function.blocks().stream()
+        .flatMap(block -> block.instructions().stream())
+        .anyMatch(
+            each ->
+                each instanceof Instruction.Call call
+                    && call.callee() instanceof Value.FunctionAddress(String name)
+                    && name.equals(NAME));
+  }
 
   public static Instruction at(SourceSpan where) {
     return new Instruction.Call(

@@ -88,7 +88,7 @@ final class PreparedRounds {
             ? automatic(entries.getFirst())
             : preparedFirst(entries);
     settleProofs();
-    return gathered.result(ledger.undecided().isEmpty() || complete);
+    return gathered.result(account().undecided().isEmpty() || complete);
   }
 
   /**

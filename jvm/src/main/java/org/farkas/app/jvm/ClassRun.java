@@ -11,6 +11,7 @@ import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.base.ContentHash;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitPipeline;
@@ -177,6 +178,12 @@ final class ClassRun {
       store(new State(fingerprint + (refused.get() ? KEPT : ""), hash(subject), module));
     }
     return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
+  }
+
+  /** Whether a stored proof was made by a version that did not check its certificates. */
+  boolean hasUncheckedProofs() {
+    return ProjectFiles.below(folder.resolve(JavaCertificate.FOLDER), ".json").stream()
+        .anyMatch(file -> !RecordJson.tree(file).has("checked"));
   }
 
   /** Whether the project's own tests leave nothing for a suite to cover. */

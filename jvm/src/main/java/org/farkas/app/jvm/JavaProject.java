@@ -250,7 +250,9 @@ final class JavaProject implements Project {
       // Any other class is first read where it runs, which may be another machine.
       Optional<OpenClass> subject =
           measured.or(() -> sameCode ? Optional.of(run.open()) : Optional.empty());
-      if (sameCode && before.orElseThrow().hash().equals(run.hash(subject.orElseThrow()))) {
+      if (sameCode
+          && !run.hasUncheckedProofs()
+          && before.orElseThrow().hash().equals(run.hash(subject.orElseThrow()))) {
         return _ ->
             new Done(Optional.of(before.orElseThrow().report().reused()), ExitStatus.DECIDED);
       }

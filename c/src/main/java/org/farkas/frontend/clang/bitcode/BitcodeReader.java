@@ -16,6 +16,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.lowering.CppLowering;
 import org.farkas.frontend.clang.text.Columns;
+import org.farkas.ir.Barrier;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;
@@ -220,6 +221,9 @@ public final class BitcodeReader {
       }
     }
     context.labels().globals().forEach(global -> globals.put(global.name(), global));
+    if (functions.values().stream().anyMatch(Barrier::occursIn)) {
+      functions.put(Barrier.NAME, Barrier.DECLARATION);
+    }
     TypeReader types = context.types();
     Module module = new Module(functions, globals, types.pointerBytes(), types.littleEndian());
     String name = file.file().getFileName().toString();

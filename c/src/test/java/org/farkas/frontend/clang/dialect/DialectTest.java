@@ -10,6 +10,7 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.driver.CrossTarget;
+import org.farkas.ir.Barrier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,9 +33,9 @@ class DialectTest {
       quoteCharacter = '`',
       textBlock =
           """
-          { __asm volatile ("cpsid i" ::: "memory"); }  | { ((void)0); }
+          { __asm volatile ("cpsid i" ::: "memory"); }  | { (BARRIER); }
           { asm("wfi"); }                               | { (farkas_asm_call()); }
-          { asm("mrs %0, ipsr" : "=r"(n)); }            | { ((void)0, (n) = (__typeof__(n))farkas_asm_result()); }
+          { asm("mrs %0, ipsr" : "=r"(n)); }            | { (BARRIER, (n) = (__typeof__(n))farkas_asm_result()); }
           { asm("clz %0, %1" : "=r"(n) : "r"(x + 1)); } | { ((n) = farkas_asm_clz(x + 1)); }
           { asm("str %0, [%1]" :: "r"(x), "r"(p)); }    | { __asm__ __volatile__("ud2" :: "g"(x), "g"(p) : "memory"); }
           { asm("dsb\\n bx lr"); }                      | { __asm__("ud2"); }
@@ -44,14 +45,15 @@ class DialectTest {
           int f(void) asm("g");                         | int f(void) asm("g");
           """)
   void assemblyBecomesCOnlyIfItsEffectsAreKnown(String text, String expected) {
-    assertThat(forArm(text).replace(" ", "")).isEqualTo(expected.replace(" ", ""));
+    assertThat(forArm(text).replace(" ", ""))
+        .isEqualTo(expected.replace("BARRIER", Barrier.IN_C).replace(" ", ""));
   }
 
   @Test
   void linesStayInPlaceWithinMacros() {
     assertThat(forArm("#define F() asm(\"dsb\\n\" \\\n \"isb\"); \\\n g()\nint x;\n").lines())
         .satisfiesExactly(
-            line -> assertThat(line).isEqualTo("#define F() ((void)0) \\"),
+            line -> assertThat(line).isEqualTo("#define F() (" + Barrier.IN_C + ") \\"),
             line -> assertThat(line.strip()).isEqualTo("; \\"),
             line -> assertThat(line).isEqualTo(" g()"),
             line -> assertThat(line).isEqualTo("int x;"));
