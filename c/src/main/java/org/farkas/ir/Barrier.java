@@ -15,7 +15,7 @@ public final class Barrier {
   public static final String NAME = "llvm.sideeffect";
 
   /** A barrier as an expression of C. The dialect headers spell it the same way. */
-  public static final String IN_C = "__extension__({__asm__ __volatile__(\"\");})";
+  public static final String IN_C = "__atomic_signal_fence(5)";
 
   /** The text that stands for it in the hashes of certificates. */
   public static final String HASHED = "(void)0";

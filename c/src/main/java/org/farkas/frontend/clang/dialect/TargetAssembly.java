@@ -74,7 +74,12 @@ final class TargetAssembly {
         || (open == keyword + 1 && isSymbolName(keyword, statement))) {
       return;
     }
-    tokens.replace(keyword, close, translation(statement).orElseGet(() -> trap(statement)));
+    String text = translation(statement).orElseGet(() -> trap(statement));
+    // The hashes of certificates include the space that follows a shorter replacement.
+    boolean padded =
+        text.contains(Barrier.IN_C)
+            && text.replace(Barrier.IN_C, Barrier.HASHED).length() < tokens.width(keyword, close);
+    tokens.replace(keyword, close, padded ? text + " " : text);
   }
 
   /** Whether it names the symbol of a declaration: {@code int f(void) asm("g")}. */

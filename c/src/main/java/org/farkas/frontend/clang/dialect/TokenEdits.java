@@ -141,6 +141,11 @@ final class TokenEdits {
     edits.putIfAbsent(first, new Edit(last, replacement));
   }
 
+  /** How many characters some tokens take, both ends included. */
+  int width(int first, int last) {
+    return end(last) - tokens.get(first).start();
+  }
+
   /** The text with the replacements. Columns stay, unless a replacement needs more room. */
   String edited() {
     StringBuilder out = new StringBuilder();

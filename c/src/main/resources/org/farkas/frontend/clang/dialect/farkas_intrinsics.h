@@ -67,24 +67,23 @@ struct __attribute__((packed, may_alias)) farkas_unaligned32 { unsigned value; }
 #define __UNALIGNED_UINT32_WRITE(at, v) ((void)(((struct farkas_unaligned32 *)(at))->value = (v)))
 
 /* Barriers and hints do nothing, but an interrupt may have run when they return. */
-#define FARKAS_BARRIER (__extension__({__asm__ __volatile__("");}))
-#define __COMPILER_BARRIER() FARKAS_BARRIER
-#define __NOP() FARKAS_BARRIER
-#define __DSB() FARKAS_BARRIER
-#define __DMB() FARKAS_BARRIER
-#define __ISB() FARKAS_BARRIER
-#define __SEV() FARKAS_BARRIER
-#define __CLREX() FARKAS_BARRIER
-#define __nop() FARKAS_BARRIER
-#define __no_operation() FARKAS_BARRIER
-#define __sev() FARKAS_BARRIER
-#define __clrex() FARKAS_BARRIER
-#define __schedule_barrier() FARKAS_BARRIER
-#define __memory_changed() FARKAS_BARRIER
-#define __dsb(argument) FARKAS_BARRIER
-#define __dmb(argument) FARKAS_BARRIER
-#define __isb(argument) FARKAS_BARRIER
-#define __delay_cycles(argument) FARKAS_BARRIER
+#define __COMPILER_BARRIER() (__atomic_signal_fence(5))
+#define __NOP() (__atomic_signal_fence(5))
+#define __DSB() (__atomic_signal_fence(5))
+#define __DMB() (__atomic_signal_fence(5))
+#define __ISB() (__atomic_signal_fence(5))
+#define __SEV() (__atomic_signal_fence(5))
+#define __CLREX() (__atomic_signal_fence(5))
+#define __nop() (__atomic_signal_fence(5))
+#define __no_operation() (__atomic_signal_fence(5))
+#define __sev() (__atomic_signal_fence(5))
+#define __clrex() (__atomic_signal_fence(5))
+#define __schedule_barrier() (__atomic_signal_fence(5))
+#define __memory_changed() (__atomic_signal_fence(5))
+#define __dsb(argument) (__atomic_signal_fence(5))
+#define __dmb(argument) (__atomic_signal_fence(5))
+#define __isb(argument) (__atomic_signal_fence(5))
+#define __delay_cycles(argument) (__atomic_signal_fence(5))
 
 /* Waiting, interrupt masks and special registers. */
 void __WFI(void);

@@ -53,7 +53,7 @@ class DialectTest {
   void linesStayInPlaceWithinMacros() {
     assertThat(forArm("#define F() asm(\"dsb\\n\" \\\n \"isb\"); \\\n g()\nint x;\n").lines())
         .satisfiesExactly(
-            line -> assertThat(line).isEqualTo("#define F() (" + Barrier.IN_C + ") \\"),
+            line -> assertThat(line).isEqualTo("#define F() (" + Barrier.IN_C + ")  \\"),
             line -> assertThat(line.strip()).isEqualTo("; \\"),
             line -> assertThat(line).isEqualTo(" g()"),
             line -> assertThat(line).isEqualTo("int x;"));
