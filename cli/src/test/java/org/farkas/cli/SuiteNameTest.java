@@ -27,6 +27,8 @@ class SuiteNameTest extends ProjectFixture {
     assertThat(root().resolve("test/farkas/tests").toFile().list())
         .filteredOn(name -> name.endsWith(".c"))
         .containsExactlyInAnyOrder("test_latch_farkas.c", "test_lamp.c");
+    assertThat(root().resolve("test/farkas/modules").toFile().list())
+        .containsExactlyInAnyOrder("latch", "lamp");
   }
 
   @Test

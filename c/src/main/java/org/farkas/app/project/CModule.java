@@ -171,7 +171,7 @@ final class CModule implements Project.Source {
                 .toList(),
             ProjectFiles.real(Path.of("")),
             layout.root()));
-    return new ModuleSource(source.name(), source.file(), flags);
+    return new ModuleSource(source.name(), source.suite(), source.file(), flags);
   }
 
   /** The files that the user links it with, from the root. */
@@ -204,6 +204,7 @@ final class CModule implements Project.Source {
     return new ReadTask(
         layout.root().toString(),
         source.name(),
+        source.suite(),
         file(),
         withFlags(options).flags(),
         others,
@@ -283,7 +284,7 @@ final class CModule implements Project.Source {
                 && !project.options.onlyMeasures()
                 && hasPassed()
                 && state.build().stream()
-                    .allMatch(it -> it.program().equals("test_" + source.name()))
+                    .allMatch(it -> it.program().equals("test_" + source.suite()))
                 && state.holds(settings, layout.root())
                 && state.outputs().stream().allMatch(project.files::isCurrent));
   }

@@ -265,14 +265,13 @@ public final class CProject implements Project, AutoCloseable {
     return new ProjectJob.Outcome(outcome.report(), status);
   }
 
-  /** Gives the modules the names of their suites, and their stored results the same names. */
+  /** Names the suites, and moves the stored results of modules whose names have changed. */
   private void nameModules() {
     Set<String> names = new HashSet<>();
     Stream.concat(all.stream(), chosen.stream()).forEach(each -> names.add(each.name()));
     List<ModuleSource> named =
         new SuiteNames(layout.root(), options.out()).of(chosen, names, user::note);
-    chosen.forEach(each -> names.remove(each.name()));
-    named.forEach(each -> names.add(each.name()));
+
     stored = new StoredModules(layout, names, sources);
     stored.followRenamings(
         named.stream()

@@ -56,7 +56,7 @@ final class ModuleJudge implements SuiteJudge {
       // Without its module.json, a suite is built like its successor.
       needsNewBuild =
           Stream.of(".c", ".cpp")
-              .anyMatch(ending -> Files.exists(tests.resolve("test_" + source.name() + ending)));
+              .anyMatch(ending -> Files.exists(tests.resolve("test_" + source.suite() + ending)));
       return;
     }
     project.user.status(source.file().toString(), "running " + suite.get().name());

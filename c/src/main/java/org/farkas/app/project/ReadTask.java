@@ -31,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 public record ReadTask(
     String root,
     String name,
+    String suite,
     String file,
     List<String> ownFlags,
     List<String> others,
@@ -70,12 +71,12 @@ public record ReadTask(
   }
 
   ReadTask with(LinkWrappers other) {
-    return new ReadTask(root, name, file, ownFlags, others, other, storedEntries, stubbed);
+    return new ReadTask(root, name, suite, file, ownFlags, others, other, storedEntries, stubbed);
   }
 
   ReadTask stubbing(Set<String> more) {
     List<String> all = Stream.concat(stubbed.stream(), more.stream()).distinct().sorted().toList();
-    return new ReadTask(root, name, file, ownFlags, others, link, storedEntries, all);
+    return new ReadTask(root, name, suite, file, ownFlags, others, link, storedEntries, all);
   }
 
   List<String> flags() {
@@ -83,7 +84,7 @@ public record ReadTask(
   }
 
   ModuleSource source() {
-    return new ModuleSource(name, Path.of(file), flags());
+    return new ModuleSource(name, suite, Path.of(file), flags());
   }
 
   List<Path> linked() {

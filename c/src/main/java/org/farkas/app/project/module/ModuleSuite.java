@@ -141,7 +141,7 @@ final class ModuleSuite implements UnitOutcome {
   private SuiteOrder order(SuitePlan plan) {
     Path folder = module.layout.resolve(ProjectLayout.TESTS);
     return SuiteOrder.ofModule(
-        module.name, folder, result, plan, module.engine.program(), module.layout.root());
+        module.suite, folder, result, plan, module.engine.program(), module.layout.root());
   }
 
   /**

@@ -41,6 +41,7 @@ public final class OpenModule {
   private static final int MANY_CONDITIONS = 60;
 
   final String name;
+  final String suite;
   final ClangEngine engine;
   final ModuleCallees callees;
   final ModuleOptions options;
@@ -89,6 +90,7 @@ public final class OpenModule {
       ProjectLayout layout,
       UserInterface user) {
     this.name = source.name();
+    this.suite = source.suite();
     this.engine = engine;
     this.callees = callees;
     this.options = options;

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.Manifest;
@@ -24,7 +25,7 @@ import org.farkas.job.output.ResultFolders;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Names modules so that no file of a suite has the base name of a source file of the project. Build
+ * Names suites so that none of their files has the base name of a source file of the project. Build
  * tools such as Ceedling find tests by their base names, and would run only one of the two.
  */
 @NullMarked
@@ -77,7 +78,7 @@ public final class SuiteNames {
   }
 
   /**
-   * The modules with their final names. A module keeps a suffix that it once had.
+   * The modules with the names of their suites. A suite keeps a suffix that it once had.
    *
    * @param names of all modules of the project
    */
@@ -91,12 +92,12 @@ public final class SuiteNames {
       for (int number = 2; used.contains(name) || clash(name).isPresent(); number++) {
         name = module.name() + SUFFIX + number;
       }
-      if (clash.isEmpty() && !Files.exists(out.resolve(ResultFolders.MODULES).resolve(name))) {
+      if (clash.isEmpty() && !hasSuite(module, name)) {
         named.add(module);
         continue;
       }
       used.add(name);
-      named.add(new ModuleSource(name, module.file(), module.flags()));
+      named.add(new ModuleSource(module.name(), name, module.file(), module.flags()));
       if (clash.isPresent()) {
         notes.accept(
             "%s gets the suite test_%s, because the project has a file %s"
@@ -104,6 +105,12 @@ public final class SuiteNames {
       }
     }
     return named;
+  }
+
+  private boolean hasSuite(ModuleSource module, String suite) {
+    return ModuleState.read(out.resolve(ResultFolders.MODULES).resolve(module.name())).stream()
+        .flatMap(state -> state.build().stream())
+        .anyMatch(build -> build.program().equals("test_" + suite));
   }
 
   private Optional<Path> clash(String module) {
