@@ -154,6 +154,7 @@ public final class SurroundingsCheck {
     }
     return used.stream()
         .filter(name -> weak.concern(name) && !isPlainInput(name))
+        .map(weak::weakName)
         .map(name -> new NamedAssumption(Name.NOT_OVERRIDDEN, foreign.variableName(name)))
         .toList();
   }

@@ -1,6 +1,7 @@
 package org.farkas.source;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,5 +25,12 @@ public record WeakDefinitions(Set<String> names, Map<String, String> aliases) {
   /** Whether something else may stand where the program's code has this name. */
   public boolean concern(String irName) {
     return names.contains(irName) || aliases.containsValue(irName);
+  }
+
+  /** The only weak name of something. If it has several, its own name stands for all of them. */
+  public String weakName(String irName) {
+    List<String> weak =
+        aliases.keySet().stream().filter(alias -> irName.equals(aliases.get(alias))).toList();
+    return weak.size() == 1 && !names.contains(irName) ? weak.getFirst() : irName;
   }
 }

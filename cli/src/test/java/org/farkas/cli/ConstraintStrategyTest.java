@@ -329,6 +329,7 @@ class ConstraintStrategyTest extends CommandLineFixture {
   }
 
   @Test
+  @Unstrengthened
   void noSolutionIsNoVerdict() throws IOException {
     String text =
         """

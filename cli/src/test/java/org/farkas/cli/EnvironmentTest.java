@@ -232,7 +232,7 @@ class EnvironmentTest extends CommandLineFixture {
                   return 0;
                 }
                 """))
-        .containsExactly("dice: r < 0 true infeasible", "now: time(&t) != t true infeasible");
+        .containsExactly("dice: r < 0 true infeasible", "now: time(&t) != t true open");
   }
 
   @Test
@@ -255,7 +255,7 @@ class EnvironmentTest extends CommandLineFixture {
   }
 
   @Test
-  void anEnvironmentVariableHasOneValueInARun() throws IOException {
+  void anEnvironmentVariableHasOneValueInATest() throws IOException {
     assertThat(
             notCoveredIn(
                 """
@@ -276,7 +276,7 @@ class EnvironmentTest extends CommandLineFixture {
                   return 0;
                 }
                 """))
-        .containsExactly("colour: getenv(\"TERM\") == NULL true infeasible");
+        .containsExactly("colour: getenv(\"TERM\") == NULL true open");
     assertThat(suite("colour")).contains("farkas_environment(\"TERM\", NULL);", "\"dumb\";");
   }
 

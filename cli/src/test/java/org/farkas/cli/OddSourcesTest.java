@@ -563,7 +563,7 @@ class OddSourcesTest extends CommandLineFixture {
                 "--criterion",
                 "branch"))
         .as(said())
-        .containsExactly("f: (__UINTPTR_TYPE__)p & 63 true infeasible");
+        .containsExactly("f: (__UINTPTR_TYPE__)p & 63 true open");
   }
 
   @Test

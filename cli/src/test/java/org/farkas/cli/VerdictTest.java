@@ -664,7 +664,7 @@ class VerdictTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void behindSetjmpAnythingMayHappenOnlyWhereSomeoneJumps() throws IOException {
+  void behindSetjmpAnythingMayHappen() throws IOException {
     assertThat(
             notCovered(
                 """
@@ -684,7 +684,7 @@ class VerdictTest extends CommandLineFixture {
                 """))
         .containsExactly(
             "inner: x > 3 false infeasible",
-            "never: setjmp(env) == 0 false infeasible",
+            "never: setjmp(env) == 0 false open",
             "protect: r == 2 true open",
             "protect: r == 1 true open");
   }
@@ -728,7 +728,7 @@ class VerdictTest extends CommandLineFixture {
                 """,
                 "--criterion",
                 "branch"))
-        .containsExactly("f: n == 0 true infeasible");
+        .containsExactly("f: n == 0 true open");
     assertThat(said()).contains("size of a variable length array not greater than zero");
   }
 }

@@ -88,9 +88,9 @@ class VolatileReadsTest extends CommandLineFixture {
 
   @Test
   void withoutTheOptionNothingChangesAndTheVerdictSaysSo() throws IOException {
-    assertThat(open("init", INIT)).contains("DEV->SR & 1 false infeasible");
+    assertThat(open("init", INIT)).contains("DEV->SR & 1 false open");
     assertThat(said())
-        .contains("volatile and atomic objects change only when the program writes to them")
+        .contains("dead only if", "no-interrupts(init)")
         .contains("--volatile-reads 4 to let volatile numbers change between reads");
     assertThat(programs("init")).containsOnly("compared");
   }
@@ -221,7 +221,7 @@ class VolatileReadsTest extends CommandLineFixture {
                 }
                 """,
                 "--volatile-reads=2"))
-        .containsExactly("*p == 3 false infeasible");
+        .containsExactly("*p == 3 false open");
     assertThat(programs("behind")).contains("instrumented");
   }
 
@@ -256,7 +256,7 @@ class VolatileReadsTest extends CommandLineFixture {
                 }
                 """,
                 "--volatile-reads=3"))
-        .containsExactly("mine != k true infeasible");
+        .containsExactly("mine != k true open");
   }
 
   @Test

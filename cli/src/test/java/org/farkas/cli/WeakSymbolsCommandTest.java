@@ -80,7 +80,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
                 "mcdc"))
         .as(said())
         .containsExactly("use: vectors[n] false infeasible");
-    assertThat(out.toString()).contains("no other file overrides the weak definitions of scaled");
+
     assertThat(farkas("certify", results().resolve("use").toString())).as(said()).isZero();
   }
 
@@ -99,9 +99,9 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
   void thatNobodyReplacesThemIsAnAssumption() throws IOException {
     generate(REPLACEABLE, "--all", "--budget", "5s", "--criterion", "branch");
     assertThat(notCovered(result("use")))
-        .containsExactly("handler(a) == 7 true infeasible", "limit == 6 true infeasible");
+        .containsExactly("handler(a) == 7 true open", "limit == 6 true open");
     assertThat(result("use").toString())
-        .contains("weak definitions of handler, limit: no other file of the program replaces them");
+        .contains("dead only if", "not-overridden(handler)", "not-overridden(limit)");
     assertThat(result("apart").toString()).contains("infeasible").doesNotContain("weak");
   }
 
@@ -116,17 +116,26 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
 
   @Test
   void anotherNameOfAVariableMayBeReplacedToo() throws IOException {
-    generate(ALIASED, "--all", "--budget", "5s", "--criterion", "branch");
+    generate(
+        ALIASED,
+        "--assume",
+        "not-overridden(other_name)=only this file has it",
+        "--all",
+        "--budget",
+        "5s",
+        "--criterion",
+        "branch");
     for (String unit : List.of("use", "listed")) {
       assertThat(result(unit).toString())
-          .contains("infeasible", "weak definitions of other_name: no other file");
+          .contains("not-overridden(other_name)")
+          .doesNotContain("dead only if");
     }
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
     Path certificate = Files.list(results().resolve("use/certificates")).findFirst().orElseThrow();
     ObjectNode edited = (ObjectNode) new ObjectMapper().readTree(certificate.toFile());
     ArrayNode assumptions = (ArrayNode) edited.get("assumptions");
     for (int i = assumptions.size() - 1; i >= 0; i--) {
-      if (assumptions.get(i).toString().contains("WEAK_DEFINITIONS")) {
+      if (assumptions.get(i).toString().contains("not-overridden")) {
         assumptions.remove(i);
       }
     }

@@ -79,7 +79,9 @@ public final class ForeignCode {
   public Optional<NamedAssumption> excludedBy(String callee) {
     if (module.defines(callee)) {
       return source.weakDefinitions().concern(callee) && !isUnit(callee)
-          ? Optional.of(new NamedAssumption(Name.NOT_OVERRIDDEN, shown(callee)))
+          ? Optional.of(
+              new NamedAssumption(
+                  Name.NOT_OVERRIDDEN, shown(source.weakDefinitions().weakName(callee))))
           : Optional.empty();
     }
     if (onlyReads(callee) || SelfContainedFunctions.contains(callee, source)) {

@@ -360,8 +360,10 @@ public final class Calls {
         state.memory.store(place, i, 1, new Number(terms.constant(8, 0)));
       }
     }
+    // No object is larger than PTRDIFF_MAX.
+    Term tooLarge = terms.make(Operator.SLT, size, terms.constant(size.widthBits(), 0));
     return data.choose(
-        data.anything("allocation fails", 1),
+        terms.or(data.anything("allocation fails", 1), tooLarge),
         data.lead(Place.NULL, data.offset(0)),
         data.lead(place, data.offset(0)));
   }

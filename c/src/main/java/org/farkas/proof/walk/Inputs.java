@@ -30,6 +30,7 @@ import org.farkas.source.CType;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.MainArguments;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
@@ -86,6 +87,12 @@ final class Inputs {
     memory.add(Place.object(Place.Kind.VARIABLE, "other memory", 0, false, false));
     layout.objects().stream().filter(object -> !object.holdsInput()).forEach(this::fill);
     assumptions.addAll(fixed.equalPointers(layout));
+    MainArguments.of(layout).map(MainArguments::count).ifPresent(this::assumeNotNegative);
+  }
+
+  private void assumeNotNegative(InputObject number) {
+    Term value = variable(number.id(), ScalarCell.of(number).getFirst());
+    assumptions.add(terms.make(Operator.SLE, terms.constant(value.widthBits(), 0), value));
   }
 
   /** What the user fixed about the inputs, and that selectors select something. */
