@@ -50,7 +50,7 @@ class JumpsTest extends CommandLineFixture {
         .anyMatch(target -> target.startsWith("load: setjmp(env) true"));
   }
 
-  /** What the library gives does not: verdicts are as before. */
+  /** Library calls do not jump. The provers see that, but the checker does not model setjmp. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
   @Sampled(every = 3)
@@ -69,7 +69,7 @@ class JumpsTest extends CommandLineFixture {
                 "--strategy",
                 strategy))
         .as(said())
-        .containsExactlyInAnyOrder(
-            "plain: setjmp(env) true infeasible", "before: setjmp(env) true infeasible");
+        .containsExactlyInAnyOrder("plain: setjmp(env) true open", "before: setjmp(env) true open");
+    assertThat(said()).contains("unconfirmed proof");
   }
 }
