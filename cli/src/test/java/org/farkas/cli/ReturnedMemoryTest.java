@@ -75,8 +75,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
   void memoryOfAllocatorsAmongTheInputsIsAsLargeAsItIsUsed(String strategy) throws IOException {
     assertThat(notCoveredIn(ALLOCATOR, "--strategy", strategy))
         .as(said())
-        .contains("single: ++list->length > 0 false infeasible")
-        .allMatch(target -> target.endsWith("infeasible"));
+        .containsExactly("single: ++list->length > 0 false open");
     assertThat(farkas("replay", results().resolve("single").toString())).as(said()).isZero();
   }
 

@@ -234,7 +234,8 @@ class StubBuffersTest extends CommandLineFixture {
                 """,
                 "--strategy", strategy))
         .as(said())
-        .containsExactly("named: b[0] == 7 true infeasible");
+        .containsExactly("named: b[0] == 7 true open");
+    assertThat(said()).contains("local-callbacks(named)");
   }
 
   /** As many elements as are declared are written, whatever a number says behind them. */
