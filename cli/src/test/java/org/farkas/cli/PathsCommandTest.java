@@ -170,7 +170,7 @@ class PathsCommandTest extends CommandLineFixture {
   }
 
   @Test
-  void whatIsSaidOfOtherPathsNamesTheAssumptionsOfInfeasibleTargets() throws IOException {
+  void pathsAroundUnknownCodeAreCompleteOnlyUnderAcceptedAssumptions() throws IOException {
     String text =
         """
         volatile int port;
@@ -187,19 +187,16 @@ class PathsCommandTest extends CommandLineFixture {
             return 0;
         }
         """;
-    assertThat(generate(text, "--function=unit", "--criterion=branch")).isZero();
-    List<String> infeasible = new ArrayList<>();
-    for (JsonNode item : result("unit").get("items")) {
-      if (item.get("verdict").asText().equals("infeasible")) {
-        item.get("assumptions").forEach(each -> infeasible.add(each.asText()));
-        break;
-      }
-    }
-    assertThat(infeasible).anyMatch(each -> each.startsWith("volatile: "));
-    assertThat(generate(text, "--function=unit", "--criterion=paths")).isZero();
-    List<String> named = new ArrayList<>();
-    result("unit").at("/paths/assumptions").forEach(each -> named.add(each.asText()));
-    assertThat(named).isEqualTo(infeasible);
+    assertThat(generate(text, "--function=unit", "--criterion=paths")).isOne();
+    assertThat(out.toString().replaceAll("\\s+", " "))
+        .contains("there may be other paths", "assume: no-interrupts(unit), local-effects(hook)");
+    String[] accepting = {
+      "--function=unit",
+      "--criterion=paths",
+      "--assume=no-interrupts(unit)=they are masked",
+      "--assume=local-effects(hook)=it is empty"
+    };
+    assertThat(generate(text, accepting)).as(said()).isZero();
     assertThat(out.toString().replaceAll("\\s+", " "))
         .contains("there are no other paths. Assumes: (1) no undefined behaviour")
         .contains(

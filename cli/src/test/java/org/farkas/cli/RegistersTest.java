@@ -91,7 +91,7 @@ class RegistersTest extends CommandLineFixture {
                   return u == UART1 ? 2 : 0;
                 }
                 """))
-        .containsExactly("u->CR == 0 true infeasible", "compared");
+        .containsExactly("u->CR == 0 true open", "compared");
   }
 
   @Test
@@ -154,7 +154,7 @@ class RegistersTest extends CommandLineFixture {
                   return 2;
                 }
                 """))
-        .containsExactly("*(volatile uint16_t *)0x70000002 == 0x5566 false infeasible", "compared");
+        .containsExactly("*(volatile uint16_t *)0x70000002 == 0x5566 false open", "compared");
     assertThat(
             resultOf(
                 "next",
@@ -165,7 +165,7 @@ class RegistersTest extends CommandLineFixture {
                   return *(volatile uint32_t *)0x70000004 == 7 ? 1 : 2;
                 }
                 """))
-        .containsExactly("*(volatile uint32_t *)0x70000004 == 7 false infeasible", "compared");
+        .containsExactly("*(volatile uint32_t *)0x70000004 == 7 false open", "compared");
   }
 
   @Test

@@ -47,7 +47,9 @@ final class PathsUnit implements UnitOutcome {
     this.engine = engine;
     this.unit = unit;
     this.result = outcome.result();
-    this.paths = outcome.enumeration().orElseThrow();
+    this.paths =
+        PathSurroundings.checked(
+            outcome.enumeration().orElseThrow(), engine, unit.function(), options);
     this.found = SearchResults.of(result, Set.of(), Optional.empty());
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.farkas.model.Assumption;
 import org.farkas.model.OracleVerdict;
 
@@ -62,6 +63,27 @@ public record PathsFound(
   /** Whether every feasible path is among those that were found. */
   public boolean complete() {
     return incompleteBecause.isEmpty();
+  }
+
+  /** The same, with one more reason why there may be other paths. */
+  public PathsFound withDoubt(String why) {
+    return new PathsFound(
+        tests,
+        feasible,
+        confirmed,
+        infeasible,
+        cut,
+        faulty,
+        Stream.concat(incompleteBecause.stream(), Stream.of(why)).toList(),
+        assumptions,
+        kept,
+        infeasiblePrefixes,
+        worst,
+        verdicts,
+        failing,
+        engineMillis,
+        confirmationMillis,
+        late);
   }
 
   /**
