@@ -165,9 +165,11 @@ record UnitWithSurroundings(String name, String unit, String surroundings) {
           "if (SEEN(in->handle == (void *)-1)) r++;",
           "if (SEEN((uintptr_t)in->handle == 2)) r++;",
           "if (SEEN((uintptr_t)in->handle & 1)) r++;",
-          "if (SEEN(row == NULL)) return r;\n"
-              + "    r += row[index & 7];\n"
-              + "    if (SEEN((index & 7) > 3)) r++;");
+          """
+          if (SEEN(row == NULL)) return r;
+              r += row[index & 7];
+              if (SEEN((index & 7) > 3)) r++;\
+          """);
 
   static UnitWithSurroundings of(int seed) {
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);

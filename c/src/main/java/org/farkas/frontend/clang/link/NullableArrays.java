@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.link;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
@@ -86,7 +87,8 @@ public final class NullableArrays {
     }
     if (instruction instanceof Instruction.Call call
         && call.callee() instanceof Value.FunctionAddress(String name)
-        && module.functions().get(name) instanceof Function callee) {
+        && module.functions().containsKey(name)) {
+      Function callee = Objects.requireNonNull(module.functions().get(name));
       int index = call.arguments().indexOf(pointer);
       return index >= 0
           && index < callee.parameters().size()
