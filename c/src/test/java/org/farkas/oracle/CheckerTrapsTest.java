@@ -1,6 +1,5 @@
 package org.farkas.oracle;
 
-import org.farkas.exec.library.Surroundings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.model.Assumption;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Hints;
@@ -398,11 +398,17 @@ class CheckerTrapsTest {
       }
       if (reached) {
         assertThat(confirmed).isEmpty();
-        
-          ProofCheck check = new ProofCheck(any, new CompleteSolver(new BitwuzlaTextSolver()), CountedWork.HANG_GUARD_MILLIS);
-          Set<Assumption.Kind> named = EnumSet.allOf(Assumption.Kind.class);
-          assertThat(List.of(check.check(claimed, ProofCheck.NO_FACTS, named), check.check(claimed, List.of(new Hints(3, List.of())), named)))
-          .as("in any surroundings").allSatisfy(each -> assertThat(each.whyNot()).hasSameSizeAs(claimed));
+
+        ProofCheck check =
+            new ProofCheck(
+                any, new CompleteSolver(new BitwuzlaTextSolver()), CountedWork.HANG_GUARD_MILLIS);
+        Set<Assumption.Kind> named = EnumSet.allOf(Assumption.Kind.class);
+        assertThat(
+                List.of(
+                    check.check(claimed, ProofCheck.NO_FACTS, named),
+                    check.check(claimed, List.of(new Hints(3, List.of())), named)))
+            .as("in any surroundings")
+            .allSatisfy(each -> assertThat(each.whyNot()).hasSameSizeAs(claimed));
         assertThat(
                 Traps.finished(
                         new ProofCheck(

@@ -79,7 +79,7 @@ public record Contradiction(Target target, String certificate, String test, bool
                 + " not, this is a bug in Farkas; please report it. 'farkas generate --existing'"
                 + " removes the proof"
             : "if the code breaks strict aliasing, add -fno-strict-aliasing. If not, this is a bug"
-                  + " in Farkas; please report it with the source";
+                + " in Farkas; please report it with the source";
     return new DiagnosticException(
         Diagnostic.of(Category.INTERNAL, CODE, String.join("; ", shown) + more, advice));
   }

@@ -1,15 +1,15 @@
 package org.farkas.app.certify;
 
-import org.farkas.model.NamedAssumption;
-import org.farkas.base.DebugLog;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.exec.library.Surroundings;
+import org.farkas.model.NamedAssumption;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.SurroundingsCheck;
 import org.farkas.proof.query.Outcome;
@@ -119,16 +119,22 @@ final class ClaimsCheck {
               .anyMatch(each -> each.subject().equals(MathRanges.SUBJECT));
       Unit code = own && ranges ? checked.with(MathRanges.applied(checked.module())) : checked;
       long start = solver.nanoTime();
-int asked = open().size();
-outcome =
+      int asked = open().size();
+      outcome =
           outcome.then(
               new ProofCheck(code, solver, millis)
                   .check(open(), argument, certificate.assumptions()),
               ++count == 1 ? "" : "try-%d-".formatted(count),
               own);
-      DebugLog.log("check of %s, assuming %s: %d of %d claims left after %d of %d ms %s", certificate.id(),
-          checked.surroundings().accepted().stream().map(NamedAssumption::key).sorted().toList(), open().size(), asked,
-          (solver.nanoTime() - start) / 1_000_000, millis, outcome.whyNot().values().stream().distinct().limit(2).toList());
+      DebugLog.log(
+          "check of %s, assuming %s: %d of %d claims left after %d of %d ms %s",
+          certificate.id(),
+          checked.surroundings().accepted().stream().map(NamedAssumption::key).sorted().toList(),
+          open().size(),
+          asked,
+          (solver.nanoTime() - start) / 1_000_000,
+          millis,
+          outcome.whyNot().values().stream().distinct().limit(2).toList());
     }
   }
 }

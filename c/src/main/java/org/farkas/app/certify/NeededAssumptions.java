@@ -53,7 +53,8 @@ final class NeededAssumptions {
     for (List<NamedAssumption> some :
         Stream.of(List.<NamedAssumption>of(), accepted, all).distinct().toList()) {
       if (!open.isEmpty()) {
-        Outcome outcome = check.of(open, in(some), accepted.containsAll(some) ? millis : ADVICE_MILLIS);
+        Outcome outcome =
+            check.of(open, in(some), accepted.containsAll(some) ? millis : ADVICE_MILLIS);
         note(open, outcome, new LinkedHashSet<>(some));
         whyNot.putAll(outcome.whyNot());
         open = outcome.open(open);
