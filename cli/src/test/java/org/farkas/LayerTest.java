@@ -2,10 +2,14 @@ package org.farkas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Collections;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -22,9 +26,39 @@ class LayerTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("org.farkas");
     assertThat(product).isNotEmpty();
-    return new LayerRules("org.farkas")
-        .all(product).stream()
-            .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(product)));
+    Stream<DynamicTest> layers =
+        new LayerRules("org.farkas")
+            .all(product).stream()
+                .map(
+                    rule ->
+                        DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(product)));
+    // These two are initialised while the options are read, before other threads start.
+    DynamicTest deadlocks =
+        DynamicTest.dynamicTest(
+            "no deadlock in class initialisation",
+            () ->
+                assertThat(
+                        product.stream()
+                            .filter(LayerTest::initialisesASubtype)
+                            .map(JavaClass::getSimpleName))
+                    .containsExactlyInAnyOrder("Criterion", "TestFramework"));
+    return Stream.concat(layers, Stream.of(deadlocks));
+  }
+
+  /** Two threads that first use such a type and its subtype wait for each other (JLS 12.4.2). */
+  private static boolean initialisesASubtype(JavaClass type) {
+    boolean initialisedBySubtypes =
+        !type.isInterface()
+            || type.getMethods().stream()
+                .anyMatch(
+                    it ->
+                        Collections.disjoint(
+                            it.getModifiers(), Set.of(JavaModifier.ABSTRACT, JavaModifier.STATIC)));
+    return initialisedBySubtypes
+        && !type.isEnum()
+        && type.getStaticInitializer().stream()
+            .flatMap(each -> each.getAccessesFromSelf().stream())
+            .anyMatch(each -> type.getAllSubclasses().contains(each.getTargetOwner()));
   }
 
   @Test

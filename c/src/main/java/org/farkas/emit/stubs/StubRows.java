@@ -79,7 +79,7 @@ public final class StubRows {
           new Initialiser.Item(
               end > i + 1 ? "[%d ... %d]".formatted(i, end - 1) : "",
               call == null
-                  ? Initialiser.ZERO
+                  ? Initialiser.Zero.AGGREGATE
                   : row(stub, call, inputs, addresses, declared, name + "[" + i + "]")));
       i = end;
     }
@@ -152,6 +152,6 @@ public final class StubRows {
                 items.addAll(
                     SummaryText.items(
                         stub, key, (int) inputs.values().get(id).bits(0, Integer.SIZE))));
-    return items.isEmpty() ? Initialiser.ZERO : new Initialiser.Braces(items);
+    return items.isEmpty() ? Initialiser.Zero.AGGREGATE : new Initialiser.Braces(items);
   }
 }

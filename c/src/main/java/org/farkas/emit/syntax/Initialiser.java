@@ -11,7 +11,10 @@ public sealed interface Initialiser {
   record Characters(List<String> literals) implements Initialiser {}
 
   /** Nothing but zeros, as an expression or a list. */
-  record Zero(String text) implements Initialiser {}
+  record Zero(String text) implements Initialiser {
+    /** What an aggregate of zeros is initialised with, unless it stands inside another. */
+    public static final Zero AGGREGATE = new Zero("{0}");
+  }
 
   /** A list in braces; never empty. */
   record Braces(List<Item> items) implements Initialiser {
@@ -42,9 +45,6 @@ public sealed interface Initialiser {
       return designator.isEmpty() ? "" : designator + " = ";
     }
   }
-
-  /** What an aggregate of zeros is initialised with, unless it stands inside another. */
-  Zero ZERO = new Zero("{0}");
 
   /**
    * The text, with further lines where it does not fit.

@@ -78,7 +78,7 @@ public final class ObjectInitialisers {
             && !record.fields().isEmpty()
             && record.fields().getFirst().type().sizeBytes() == 0;
     if (!roomless) {
-      return Initialiser.ZERO;
+      return Initialiser.Zero.AGGREGATE;
     }
     String one = zero(place.element());
     return new Initialiser.Zero(place.array() ? "{" + one + "}" : one);

@@ -136,7 +136,7 @@ public final class SequenceBuilder {
   public Value argument(Operation operation, int index, JavaType type, int depth) {
     boolean jdk = Visibility.isJdk(operation.owner()) && operation.member() != null;
     List<String> texts = jdk ? JdkTypes.texts(operation.owner()) : List.of();
-    if (!texts.isEmpty() && type.equals(JavaType.STRING)) {
+    if (!texts.isEmpty() && type.equals(JavaType.Plain.STRING)) {
       return new Value.Literal(choices.any(texts));
     }
     if (!texts.isEmpty() && type.raw() == String[].class) {
@@ -236,7 +236,7 @@ public final class SequenceBuilder {
                   catalog.operations().making(Kind.CONTAINER, container),
                   raw == Iterable.class || made.arguments().isEmpty() ? made : made.as(raw),
                   made.arguments().isEmpty()
-                      ? List.of(JavaType.STRING, JavaType.STRING)
+                      ? List.of(JavaType.Plain.STRING, JavaType.Plain.STRING)
                       : made.arguments());
             });
   }
@@ -280,7 +280,7 @@ public final class SequenceBuilder {
   private Step classLiteral(JavaType type) {
     JavaType wanted =
         type.arguments().isEmpty()
-            ? new JavaType.Wildcard(JavaType.OBJECT, false)
+            ? new JavaType.Wildcard(JavaType.Plain.OBJECT, false)
             : type.arguments().getFirst();
     Class<?> chosen = wanted.bound().raw();
     if (wanted instanceof JavaType.Wildcard range && !range.lower()) {

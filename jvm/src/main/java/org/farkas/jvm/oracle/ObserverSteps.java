@@ -81,7 +81,7 @@ final class ObserverSteps {
     Stream.of(further)
         .forEach(
             each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
-    List<JavaType> parameters = Collections.nCopies(arguments.size(), JavaType.OBJECT);
+    List<JavaType> parameters = Collections.nCopies(arguments.size(), JavaType.Plain.OBJECT);
     return new Step(nextId++, view.operation(catalog), type, parameters, arguments);
   }
 
@@ -90,7 +90,7 @@ final class ObserverSteps {
     List<JavaType> arguments =
         parent.isAssignableFrom(type.raw()) ? type.as(parent).arguments() : List.of();
     return arguments.isEmpty()
-        ? JavaType.OBJECT
+        ? JavaType.Plain.OBJECT
         : catalog.visibility().denotable(arguments.get(index));
   }
 

@@ -104,7 +104,7 @@ final class ProbeExpander {
     Optional<Class<?>> hidden = hiddenContainer(probe);
     if (hidden.isPresent()) {
       JavaType[] anything = new JavaType[hidden.get().getTypeParameters().length];
-      Arrays.fill(anything, new JavaType.Wildcard(JavaType.OBJECT, false));
+      Arrays.fill(anything, new JavaType.Wildcard(JavaType.Plain.OBJECT, false));
       probe.delegates = true;
       members(
           steps.view(
@@ -195,9 +195,9 @@ final class ProbeExpander {
         List<JavaType> types = Signatures.parametersOfFake(fake.step.type(), method);
         JavaType element =
             switch (types.size()) {
-              case 0 -> JavaType.STRING;
+              case 0 -> JavaType.Plain.STRING;
               case 1 -> steps.boxed(types.getFirst());
-              default -> ObserverSteps.generic(List.class, JavaType.OBJECT);
+              default -> ObserverSteps.generic(List.class, JavaType.Plain.OBJECT);
             };
         steps.view(
             fake, View.CALLS, ObserverSteps.generic(List.class, element), Operation.key(method), 0);

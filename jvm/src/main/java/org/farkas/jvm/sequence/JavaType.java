@@ -16,11 +16,12 @@ import org.jspecify.annotations.NullMarked;
 /** A generic type as tests declare it. */
 @NullMarked
 public sealed interface JavaType {
-  JavaType OBJECT = of(Object.class);
-  JavaType STRING = of(String.class);
 
   /** A class or primitive type; raw if it is generic and has no arguments. */
-  record Plain(Class<?> raw, List<JavaType> arguments) implements JavaType {}
+  record Plain(Class<?> raw, List<JavaType> arguments) implements JavaType {
+    public static final JavaType OBJECT = new Plain(Object.class, List.of());
+    public static final JavaType STRING = new Plain(String.class, List.of());
+  }
 
   record ArrayOf(JavaType element) implements JavaType {}
 
@@ -166,7 +167,7 @@ public sealed interface JavaType {
       return wanted.equals(given);
     }
     if (given instanceof Wildcard other && other.lower != range.lower) {
-      return !range.lower && range.bound.equals(OBJECT);
+      return !range.lower && range.bound.equals(Plain.OBJECT);
     }
     return range.lower ? range.bound.fits(given.bound()) : given.bound().fits(range.bound);
   }
@@ -176,7 +177,7 @@ public sealed interface JavaType {
     JavaType target = wanted.bound();
     switch (this) {
       case Variable each -> {
-        if (!(wanted instanceof Wildcard && target.equals(OBJECT))) {
+        if (!(wanted instanceof Wildcard && target.equals(Plain.OBJECT))) {
           bindings.putIfAbsent(each.variable, target);
         }
       }

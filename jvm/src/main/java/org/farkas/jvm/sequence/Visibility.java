@@ -83,7 +83,7 @@ public final class Visibility {
   /** The type itself, or the nearest supertype that a test can declare. */
   public JavaType denotable(JavaType type) {
     if (type instanceof JavaType.Wildcard wildcard) {
-      return wildcard.lower() ? JavaType.OBJECT : denotable(wildcard.bound());
+      return wildcard.lower() ? JavaType.Plain.OBJECT : denotable(wildcard.bound());
     }
     if (allows(type)) {
       return type;
@@ -96,7 +96,7 @@ public final class Visibility {
         .filter(this::allows)
         .findFirst()
         .map(JavaType::of)
-        .orElse(JavaType.OBJECT);
+        .orElse(JavaType.Plain.OBJECT);
   }
 
   /**

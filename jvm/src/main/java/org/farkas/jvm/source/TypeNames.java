@@ -72,7 +72,9 @@ public final class TypeNames {
       case JavaType.Wildcard range ->
           range.lower()
               ? "? super " + of(range.bound())
-              : range.bound().equals(JavaType.OBJECT) ? "?" : "? extends " + of(range.bound());
+              : range.bound().equals(JavaType.Plain.OBJECT)
+                  ? "?"
+                  : "? extends " + of(range.bound());
       case JavaType.Variable _ -> of(type.raw());
     };
   }

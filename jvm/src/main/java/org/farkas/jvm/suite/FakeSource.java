@@ -124,7 +124,7 @@ final class FakeSource {
                 proxy ? "" : "@Override\npublic ",
                 types.of(
                     anyResult
-                        ? JavaType.OBJECT
+                        ? JavaType.Plain.OBJECT
                         : erasure.apply(Signatures.returnOfFake(type, method, null))),
                 method.getName(),
                 IntStream.range(0, names.size())
