@@ -18,7 +18,8 @@ class ProcessorAssumptionsTest extends CommandLineFixture {
         int bytes(long double *p) { unsigned char *b = (unsigned char *)p; return b[7] == 1 && b[8] == 1; }
         int weak(atomic_int *p) { int e = *p; return atomic_compare_exchange_weak(p, &e, 3) ? 1 : 2; }
         int plain(atomic_int *p) { return *p == 1 && *p == 2; }
-        """);
+        """,
+        "--assume=no-interrupts(*)=there is one thread");
     assertThat(result("bytes").toString()).contains("leading bit of the significand");
     assertThat(result("weak").toString()).contains("does not fail spuriously");
     assertThat(result("plain").toString()).doesNotContain("significand", "spuriously");

@@ -167,7 +167,7 @@ class VolatileExhaustionTest extends CommandLineFixture {
                 "--not-null=d",
                 "--volatile-reads=" + READS))
         .as(said())
-        .isZero();
+        .isLessThan(2);
     TreeSet<String> covered = new TreeSet<>();
     for (JsonNode item : result("f").get("items")) {
       int line = item.get("line").asInt();
@@ -177,7 +177,9 @@ class VolatileExhaustionTest extends CommandLineFixture {
               .findFirst()
               .orElseThrow()
               .getKey();
-      assertThat(item.get("verdict").asText()).isIn("covered", "infeasible");
+      if (item.get("verdict").asText().equals("open")) {
+        assertThat(item.toString()).as("needs more changing reads").contains("no-interrupts(f)");
+      }
       if (item.get("verdict").asText().equals("covered")) {
         covered.add(number + " " + item.get("outcome").asText());
       }

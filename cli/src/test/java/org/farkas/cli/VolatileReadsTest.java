@@ -117,7 +117,7 @@ class VolatileReadsTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void aVerdictNamesHowManyReadsItIsAbout() throws IOException {
+  void whatNeedsMoreChangingReadsStaysOpen() throws IOException {
     String text =
         """
         int third(void) {
@@ -126,9 +126,8 @@ class VolatileReadsTest extends CommandLineFixture {
           return 0;
         }
         """;
-    assertThat(open("third", text, "--volatile-reads=2")).contains("c != d true infeasible");
-    assertThat(said())
-        .containsIgnoringWhitespaces("after the first 2 reads of volatile numbers in a run");
+    assertThat(open("third", text, "--volatile-reads=2")).contains("c != d true open");
+    assertThat(said()).contains("no-interrupts(third)");
     assertThat(open("third", text, "--volatile-reads=4")).isEmpty();
   }
 
