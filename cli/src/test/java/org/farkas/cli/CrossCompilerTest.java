@@ -93,7 +93,8 @@ class CrossCompilerTest extends ProjectFixture {
             "receive: b[0] true open",
             "plain: a > 300 true infeasible");
     assertThat(said().replaceAll("\\s+", " "))
-        .contains("no interrupt handler or device changes memory");
+        .as("the only proof needs no such assumption")
+        .doesNotContain("no interrupt handler or device changes memory");
   }
 
   @ParameterizedTest

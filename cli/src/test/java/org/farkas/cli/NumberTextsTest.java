@@ -48,7 +48,7 @@ class NumberTextsTest extends CommandLineFixture {
                 // Counted work underrates the formatting of doubles: 10 s of it take many minutes.
                 "--budget", "500ms"))
         .containsExactly(
-            "fixed: strcmp(b, \"  2.2|1.234568e+04|0.0001  |+1E-07\") != 0 true infeasible",
+            "fixed: strcmp(b, \"  2.2|1.234568e+04|0.0001  |+1E-07\") != 0 true open",
             "place: b[0] == '(' false open",
             "report: length > 38 true open");
   }

@@ -87,7 +87,7 @@ class StubBuffersTest extends CommandLineFixture {
   /** Beyond what the number says, and where it is none of a length, memory stays as it is. */
   @Test
   @InTier(Tier.ALL)
-  void whatTheyLeaveAloneStays() throws IOException {
+  void whatStubsLeaveAloneIsOpen() throws IOException {
     assertThat(
             notCoveredIn(
                 """
@@ -134,9 +134,9 @@ class StubBuffersTest extends CommandLineFixture {
                 """))
         .as(said())
         .containsExactly(
-            "counted: data[2] == 9 true infeasible",
+            "counted: data[2] == 9 true open",
             "event: data.b == 123456 true open",
-            "untyped: data.b == 123456 true infeasible");
+            "untyped: data.b == 123456 true open");
   }
 
   /** Whatever may tell how many elements there are: nothing is proved from there being one. */

@@ -178,20 +178,13 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
       assertThat(generate(text, linked.toArray(String[]::new))).as(said()).isEqualTo(2);
       assertThat(said()).contains("scaled is weak and inline in unit.c", "[defined-twice]");
       Files.writeString(other, "inline __attribute__((" + kind + ")) " + body);
-      assertThat(generate(text, linked.toArray(String[]::new))).as(said()).isZero();
-      assertProvedIfScaledIsNotOverridden();
+      assertThat(generate(text, linked.toArray(String[]::new))).as(said()).isOne();
+      assertThat(said()).contains("dead only if", "not-overridden(scaled)");
     }
     // An inline definition may be one for other files, which the linker would prefer.
     Files.writeString(other, "extern inline int scaled(int a) { return 7 + (a & 1); }\n");
     String weak = "__attribute__((weak)) " + body + use;
-    assertThat(generate(weak, linked.toArray(String[]::new))).as(said()).isZero();
-    assertProvedIfScaledIsNotOverridden();
-  }
-
-  /** Results keep the text of an assumption that certify compares; the summary rewords it. */
-  private void assertProvedIfScaledIsNotOverridden() throws IOException {
-    assertThat(result("use").toString())
-        .contains("infeasible", "weak definitions of scaled: no other file");
-    assertThat(said()).contains("no other file overrides the weak definitions of scaled");
+    assertThat(generate(weak, linked.toArray(String[]::new))).as(said()).isOne();
+    assertThat(said()).contains("dead only if", "not-overridden(scaled)");
   }
 }
