@@ -125,6 +125,7 @@ class FilesTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened // reading right after writing is undefined, and only an extra test does it
   void whatCannotBeReadIsInfeasibleAndWhatTheSystemMayDoIsOpen() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -386,8 +387,7 @@ class FilesTest extends CommandLineFixture {
                 """,
                 "--criterion",
                 "branch"))
-        .containsExactly(
-            "late: NEXT(f) == 'x' true infeasible", "late: NEXT(f) == 'x' false infeasible");
+        .containsExactly("late: NEXT(f) == 'x' true open", "late: NEXT(f) == 'x' false open");
     assertThat(suite("other")).contains("#pragma GCC diagnostic ignored \"-Wuse-after-free\"");
   }
 

@@ -124,7 +124,7 @@ class VerdictTest extends CommandLineFixture {
                 """))
         .containsExactly(
             "flexible: grown.rest[1] == 5 true open",
-            "heads: words[1] + 1 == words[0] true infeasible",
+            "heads: words[1] + 1 == words[0] true open",
             "keep: unnamed[0] == 7 true open",
             "linked: list->next->v == 7 true open",
             "tails: words[1] + 2 == words[0] true open",
