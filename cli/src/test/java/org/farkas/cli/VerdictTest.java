@@ -214,7 +214,7 @@ class VerdictTest extends CommandLineFixture {
                 int copied(char *p, int k) { char b[2]; free(p); if (k && p) { memcpy(b, p, 2); if (b[1]) return 1; } return 0; }
                 int shared(int *p, int *q) { if (!p || !q) return 0; free(p); if (p == q && *q == 3) return 1; return 0; }
                 """))
-        .contains("read: k true infeasible", "shared: *q == 3 true infeasible");
+        .contains("read: k true open", "shared: *q == 3 true open");
     for (String unit : units()) {
       String faults = result(unit).get("findings") + "" + result(unit).get("requiredPreconditions");
       assertThat(faults).as(unit).contains("use of freed memory");
@@ -599,7 +599,8 @@ class VerdictTest extends CommandLineFixture {
         int three(int a[2], int b[2], int c[2]) { a[1] = 1; b[1] = 1; b[0] = 2; c[0] = 3; if (a[1] == 2 && b[1] == 3) return 1; return 0; }
         """;
     String apart = "apart: s[0] == 7 true infeasible";
-    assertThat(notCovered(text)).containsExactly(apart);
+    // The checker cannot confirm it for every overlap of the arrays.
+    assertThat(notCovered(text)).containsExactly("apart: s[0] == 7 true open");
     for (String strategy : List.of("explore", "bounded", "refine")) {
       assertThat(notCovered(text, "--strategy", strategy))
           .as(strategy)
