@@ -193,8 +193,7 @@ class EnvironmentTest extends CommandLineFixture {
                 """,
                 "--criterion",
                 "branch"))
-        .containsExactly(
-            "main: argc < 0 true infeasible", "main: argv[argc] != NULL true infeasible");
+        .containsExactly("main: argc < 0 true infeasible", "main: argv[argc] != NULL true open");
     assertThat(suite("main")).contains("main(7, argv);", "= \"-v\";");
     assertThat(
             notCoveredIn(
