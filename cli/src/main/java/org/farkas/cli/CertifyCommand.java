@@ -37,7 +37,8 @@ final class CertifyCommand implements Callable<ExitStatus> {
       paramLabel = "SOLVER",
       description =
           "z3, bitwuzla, or a program that takes the path of an SMT-LIB 2 script and prints sat,"
-              + " unsat or unknown (default: z3, plus bitwuzla if z3 helped to find the proof).")
+              + " unsat or unknown (default: z3, plus bitwuzla if z3 helped to find the proof or"
+              + " has no answer).")
   String solver;
 
   @Option(

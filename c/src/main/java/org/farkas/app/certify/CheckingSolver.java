@@ -2,6 +2,7 @@ package org.farkas.app.certify;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.solve.TextSolver;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
@@ -10,13 +11,10 @@ import org.farkas.solve.smt.Z3TextSolver;
 /**
  * Who answers the checker's questions.
  *
- * @param name as the user is told
- * @param second has to agree with each refutation of the first
+ * @param naming gives the name that the user is told
  * @param budget once it is cancelled, every answer is unknown
- * @param counts whether the first counts work instead of time
  */
-record CheckingSolver(
-    String name, TextSolver first, Optional<TextSolver> second, Budget budget, boolean counts)
+record CheckingSolver(Supplier<String> naming, TextSolver solver, Budget budget)
     implements TextSolver {
   static final String DEFAULT = "z3";
 
@@ -36,29 +34,26 @@ record CheckingSolver(
           case "bitwuzla" -> new BitwuzlaTextSolver();
           default -> new ProgramSolver(named.get(), scratch);
         };
-    return new CheckingSolver(named.get(), solver, Optional.empty(), budget, false);
+    return new CheckingSolver(named::get, solver, budget);
   }
 
-  /** One that did not find the proof: Z3, and Bitwuzla too where Z3 had a part in the search. */
+  /** See {@link DefaultSolvers}. */
   static CheckingSolver byDefault(boolean foundWithZ3, boolean counts, Budget budget) {
-    return new CheckingSolver(
-        foundWithZ3 ? "z3 and bitwuzla" : DEFAULT,
-        new Z3TextSolver(counts),
-        foundWithZ3 ? Optional.of(new BitwuzlaTextSolver()) : Optional.empty(),
-        budget,
-        counts);
+    DefaultSolvers solvers = new DefaultSolvers(foundWithZ3, counts);
+    return new CheckingSolver(solvers::name, solvers, budget);
+  }
+
+  String name() {
+    return naming.get();
   }
 
   @Override
   public Answer check(String smtLib, long timeoutMillis) {
-    Answer answer = budget.cancelled() ? Answer.UNKNOWN : first.check(smtLib, timeoutMillis);
-    return answer == Answer.UNSAT && second.isPresent()
-        ? second.get().check(smtLib, counts ? Z3TextSolver.PATIENCE * timeoutMillis : timeoutMillis)
-        : answer;
+    return budget.cancelled() ? Answer.UNKNOWN : solver.check(smtLib, timeoutMillis);
   }
 
   @Override
   public long nanoTime() {
-    return first.nanoTime();
+    return solver.nanoTime();
   }
 }

@@ -135,8 +135,8 @@ public record ProofAdmission(
     }
     return ListedSurroundings.unaccepted(candidate, engine.source())
         ? new OpenReason.Unconfirmed(
-            "a prover calls it dead only if callees, devices and callers act as in tests, and the"
-                + " check fails even then: "
+            "a prover calls it infeasible under assumptions about other code, but the check fails"
+                + " even with them: "
                 + why)
         : OpenReason.unconfirmed(why);
   }

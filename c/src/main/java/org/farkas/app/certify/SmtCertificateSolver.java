@@ -3,6 +3,7 @@ package org.farkas.app.certify;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import org.farkas.app.ScratchFolder;
 import org.farkas.base.Budget;
@@ -25,7 +26,7 @@ public record SmtCertificateSolver(CertifyOptions options, UserInterface user, B
   public Map<String, Boolean> unrefuted(
       String unit, String id, SequencedMap<String, Term> queries) {
     try (ScratchFolder scratch = ScratchFolder.create()) {
-      TextSolver solver = CheckingSolver.of(options.solver(), false, scratch.path(), budget);
+      TextSolver solver = CheckingSolver.of(Optional.of(name()), false, scratch.path(), budget);
       Refutations refutations = new Refutations(List.of(), solver, options.timeoutMillis());
       Map<String, Boolean> unrefuted = new HashMap<>();
       queries.forEach(

@@ -59,6 +59,16 @@ public final class Refutations {
     return answer;
   }
 
+  /** Asks, by {@link SmallValues} if the query allows that. */
+  public TextSolver.Answer decide(Term condition, TermContext terms, String name, long mostMillis) {
+    return SmallValues.of(condition, terms)
+        .filter(cases -> refuted(cases.outside(), name, mostMillis / 4) && answersAtAll(terms))
+        .flatMap(SmallValues::inside)
+        .map(cases -> ask(cases, name, mostMillis))
+        .filter(answer -> answer != TextSolver.Answer.UNKNOWN)
+        .orElseGet(() -> ask(condition, name, mostMillis));
+  }
+
   /**
    * Whether none of some conditions can hold. They are asked about at once at first; where that has
    * no answer in a part of the time, in halves, and one that is alone by cases.
@@ -68,7 +78,7 @@ public final class Refutations {
     Term any = terms.any(conditions);
     long millis = Math.min(mostMillis, leftMillis());
     long end = solver.nanoTime() + 1_000_000L * millis;
-    TextSolver.Answer answer = ask(any, name, Math.max(millis / 3, LEAST_MILLIS));
+    TextSolver.Answer answer = decide(any, terms, name, Math.max(millis / 3, LEAST_MILLIS));
     if (answer != TextSolver.Answer.UNKNOWN || millis < LEAST_MILLIS) {
       return answer;
     }

@@ -36,6 +36,7 @@ import org.farkas.proof.value.Datum.Pointer;
 import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Place;
 import org.farkas.proof.value.Unrepresented;
+import org.farkas.solve.TextSolver;
 
 /**
  * All ways through a unit at once. Blocks are visited in an order in which everything that leads to
@@ -334,7 +335,8 @@ final class Walk {
   private boolean ends(List<Passed> passed, int iteration, String line) {
     String name = "%s-ends-after-%d".formatted(line, iteration);
     long millis = Math.max(QUICK_MILLIS, refutations.leftMillis() / LOOP_SHARE);
-    return refutations.refuted(passed.get(iteration - 1).guard(), name, millis);
+    Term goesOn = passed.get(iteration - 1).guard();
+    return refutations.decide(goesOn, data.terms(), name, millis) == TextSolver.Answer.UNSAT;
   }
 
   /** Whether some loop may go on behind the iterations that were visited. */

@@ -85,6 +85,39 @@ class RefutationsTest {
         .isEqualTo(TextSolver.Answer.SAT);
   }
 
+  /** Euclid's algorithm, for numbers below a limit, has a remainder after so many steps. */
+  private Term goesOn(int steps, long limit) {
+    Term zero = terms.constant(32, 0);
+    List<Term> all = new ArrayList<>(List.of(less(x, limit), less(y, limit)));
+    Term left = x;
+    Term right = y;
+    for (int i = 0; i < steps; i++) {
+      all.add(terms.not(terms.eq(right, zero)));
+      Term rest = terms.make(Operator.UREM, left, right);
+      left = right;
+      right = rest;
+    }
+    all.add(terms.not(terms.eq(right, zero)));
+    return terms.all(all);
+  }
+
+  @Test
+  void divisionsOfSmallNumbersAreAskedValueByValue() {
+    TextSolver withoutDivision =
+        (text, millis) ->
+            text.contains("bvurem")
+                ? TextSolver.Answer.UNKNOWN
+                : new BitwuzlaTextSolver().check(text, millis);
+    // 13 and 21 take the most steps: seven.
+    assertThat(refutations(withoutDivision).decide(goesOn(7, 32), terms, "q", 60_000))
+        .isEqualTo(TextSolver.Answer.UNSAT);
+    assertThat(refutations(withoutDivision).decide(goesOn(6, 32), terms, "q", 60_000))
+        .isEqualTo(TextSolver.Answer.SAT);
+    // 21 and 34 take eight, but 34 is not among the listed values.
+    assertThat(refutations(withoutDivision).decide(goesOn(7, 35), terms, "q", 60_000))
+        .isEqualTo(TextSolver.Answer.UNKNOWN);
+  }
+
   @Test
   void noScriptIsAskedTwiceUnlessThereIsMoreTime() {
     TextSolver solver = new RememberedAnswers(shortSighted(1));

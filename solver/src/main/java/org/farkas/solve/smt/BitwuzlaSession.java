@@ -24,6 +24,9 @@ import org.sosy_lab.java_smt.solvers.bitwuzla.api.Vector_Term;
  * queries share the circuits of what they have in common, and a refuted query names its core.
  */
 final class BitwuzlaSession implements AutoCloseable, BackendModel.Backend {
+  /** What counts, where work is counted, between two polls; about what is measured. */
+  static final long POLL_NANOS = 60_000;
+
   /** Likewise, what counts for a term that becomes a circuit. */
   private static final long TERM_NANOS = 20_000;
 
@@ -38,8 +41,6 @@ final class BitwuzlaSession implements AutoCloseable, BackendModel.Backend {
 
   /** Polled by the native solver. */
   private static final class Deadline extends Terminator {
-    /** What counts, where work is counted, between two polls; about what is measured. */
-    private static final long POLL_NANOS = 60_000;
 
     private WorkLimit limit = WorkLimit.ofMillis(0);
 

@@ -1,5 +1,6 @@
 package org.farkas.solve.smt;
 
+import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.WorkLimit;
 import org.farkas.solve.TextSolver;
@@ -13,6 +14,27 @@ import org.sosy_lab.java_smt.solvers.bitwuzla.api.Terminator;
 
 /** Bitwuzla on scripts: it reads them itself. */
 public final class BitwuzlaTextSolver implements TextSolver {
+  private static final long QUERY_NANOS = 2_000_000;
+
+  private final boolean counts;
+  private long countedNanos;
+
+  public BitwuzlaTextSolver() {
+    this(false);
+  }
+
+  /**
+   * @param counts whether limits and clock count work instead of time; then it is for one thread
+   */
+  public BitwuzlaTextSolver(boolean counts) {
+    this.counts = counts;
+  }
+
+  @Override
+  public long nanoTime() {
+    return counts ? countedNanos : System.nanoTime();
+  }
+
   /** Polled by the native solver. */
   private static final class Deadline extends Terminator {
     private final WorkLimit limit;
@@ -23,6 +45,7 @@ public final class BitwuzlaTextSolver implements TextSolver {
 
     @Override
     public boolean terminate() {
+      limit.spend(BitwuzlaSession.POLL_NANOS);
       return limit.passed();
     }
   }
@@ -33,7 +56,11 @@ public final class BitwuzlaTextSolver implements TextSolver {
     TermManager terms = new TermManager();
     Options options = new Options();
     options.set(Option.PP_NORMALIZE, 0); // see BitwuzlaSession
-    Deadline deadline = new Deadline(WorkLimit.ofMillis(timeoutMillis));
+    WorkLimit limit =
+        counts
+            ? Budget.ofMillis(0).ofWork(timeoutMillis).work(timeoutMillis)
+            : WorkLimit.ofMillis(timeoutMillis);
+    Deadline deadline = new Deadline(limit);
     Parser parser = new Parser(terms, options);
     Bitwuzla solver = null;
     try {
@@ -49,6 +76,7 @@ public final class BitwuzlaTextSolver implements TextSolver {
       DebugLog.failure("Bitwuzla failed", e);
       return Answer.UNKNOWN; // the binding turns native exceptions into various Java ones
     } finally {
+      countedNanos += QUERY_NANOS + limit.spentNanos();
       // The binding has no finalizers. Each object must be freed before those that it uses.
       BitwuzlaTerms.forgetReferences();
       if (solver != null) {
