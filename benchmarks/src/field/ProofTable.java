@@ -96,6 +96,9 @@ public final class ProofTable {
       rows.forEach(out::println);
     }
     out.println(row("all proofs", proofs, compared, contradictions.size()));
+    if (compared == 0) {
+      out.println("\nNo proof was compared with existing tests.");
+    }
     if (!totalsOnly && !contradictions.isEmpty()) {
       out.println("\n" + String.join("\n", contradictions));
     }
