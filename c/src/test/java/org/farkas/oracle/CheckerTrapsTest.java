@@ -27,6 +27,7 @@ import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Traps;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -313,7 +314,6 @@ class CheckerTrapsTest {
     (FILE *f) { int c = getchar(); if (R(fgetc(f) == c)) return 1; return 0; }
     (FILE *f) { fgetc(f); ungetc('a', f); touch(f); if (R(fgetc(f) != 'a')) return 1; return 0; }
     (FILE *f) { fgetc(f); ungetc('a', f); fputs("b", f); if (R(fgetc(f) != 'a')) return 1; return 0; }
-    (FILE *f, FILE *g) { fgetc(f); ungetc('a', f); fgetc(g); if (R(fgetc(f) != 'a')) return 1; return 0; }
     (FILE *f, FILE *g) { fgetc(f); ungetc('a', f); if (R(f == g && fgetc(g) == 'a')) return 1; return 0; }
     (FILE **f) { if (R(fgetc(*f) == 'x')) return 1; return 0; }
     (int x) { FILE *f = fopen("a", "r"); if (R(!f)) return x; fclose(f); return 0; }
@@ -337,6 +337,13 @@ class CheckerTrapsTest {
   @Sampled(every = 20)
   void rareInputsAreNotOverlooked(String function) throws IOException {
     check(folder, PRELUDE, function, true);
+  }
+
+  @Test
+  void twoPointersMayShareAStream() throws IOException {
+    String reads =
+        "{ fgetc(f); ungetc('a', f); fgetc(g); if (R(fgetc(f) != 'a')) return 1; return 0; }";
+    check(folder, PRELUDE, "(FILE *f, FILE *g) " + reads, true);
   }
 
   /**

@@ -30,6 +30,7 @@ import org.farkas.proof.value.Unrepresented;
 import org.farkas.solve.TextSolver;
 import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputLayout;
+import org.farkas.testcase.InputObject;
 import org.farkas.testcase.SharedChoices;
 import org.farkas.testcase.UntypedOverlaps;
 
@@ -113,7 +114,9 @@ public final class Attempt {
       return Outcome.failed(targets, OTHER_MACHINE);
     }
     InputLayout apart = CheckedLayout.apart(unit);
-    if (apart.objects().stream().allMatch(object -> object.slots().isEmpty())) {
+    // Two pointers to one stream share a state that no write of the unit shows.
+    if (apart.objects().stream().allMatch(object -> object.slots().isEmpty())
+        || apart.objects().stream().filter(InputObject::isStream).count() > 1) {
       return obstacle()
           .map(why -> Outcome.failed(targets, why))
           .orElseGet(() -> walk(targets, millis, layout(), false));
