@@ -3,7 +3,6 @@ package org.farkas.app.project;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.delivery.SuiteBuild;
-import org.farkas.app.project.callees.Callees;
+import org.farkas.app.project.ModuleStore.Claim;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
@@ -32,23 +31,18 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
-import org.farkas.app.project.store.StoredModules;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
-import org.farkas.base.json.RecordJson;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.Outline;
-import org.farkas.report.json.ResultJson;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -62,7 +56,7 @@ final class CModule implements Project.Source {
   private final ModuleSource source;
   private final ProjectLayout layout;
   private final Optional<ModuleState> stored;
-  private volatile List<SuiteBuild> build;
+  private final ModuleStore store;
   private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
 
   /** Stubs that {@code --callees auto} would replace in functions with uncovered targets. */
@@ -74,14 +68,12 @@ final class CModule implements Project.Source {
   /** Present once the committed suite has run. */
   private volatile Optional<ModuleJudge> judge = Optional.empty();
 
-  private volatile List<ModuleReport.Change> orphanedTests = List.of();
-
   CModule(CProject project, ModuleSource source) {
     this.project = project;
     this.source = source;
     this.layout = project.layout;
     this.stored = ModuleState.read(layout.resolve(ProjectLayout.module(source.name())));
-    this.build = stored.map(ModuleState::build).orElse(List.of());
+    this.store = new ModuleStore(project, source, stored);
   }
 
   @Override
@@ -96,7 +88,7 @@ final class CModule implements Project.Source {
 
   /** How its suite is built: the one that stands in the output folder now. */
   List<SuiteBuild> build() {
-    return build;
+    return store.build();
   }
 
   /** Runs the committed suite. Call it before anything in the output folder is written. */
@@ -110,7 +102,7 @@ final class CModule implements Project.Source {
 
   /** Its committed tests, if the file has lost all its functions. */
   List<ModuleReport.Change> orphanedTests() {
-    return orphanedTests;
+    return store.orphanedTests();
   }
 
   List<String> obstructingStubs() {
@@ -254,13 +246,8 @@ final class CModule implements Project.Source {
         .forEach(path -> project.user.note(path + " was edited and is not overwritten"));
     return time -> {
       time.take(weight(), 0);
-      return done(reusable.get().report().reused(), ExitStatus.DECIDED);
+      return ModuleStore.done(reusable.get().report().reused(), ExitStatus.DECIDED);
     };
-  }
-
-  private static Project.Done done(ModuleReport report, ExitStatus status) {
-    return new Project.Done(
-        Optional.of(report).filter(each -> !each.functions().isEmpty()), status);
   }
 
   private String settings(ModuleSource complete, ModuleOptions options) {
@@ -409,39 +396,9 @@ final class CModule implements Project.Source {
   }
 
   private Project.Opened withoutFunctions() {
-    if (stored.isPresent() && !project.options.onlyMeasures()) {
-      String folder = ProjectLayout.module(source.name());
-      List<ModuleReport.Change> tests =
-          StoredModules.allTests(
-              layout.resolve(folder), stored.get(), file() + " no longer has functions");
-      if (project.options.accept()) {
-        ModuleReport.Change.accepted(file(), tests).forEach(project.user::note);
-        stored.get().outputs().forEach(project.files::delete);
-        layout.out().deleteFolder(folder);
-      } else {
-        orphanedTests = tests;
-      }
-    }
-    if (orphanedTests.isEmpty()) {
-      build = List.of();
-    }
+    store.withoutFunctions();
     scope = new ModuleScope(List.of(file()), Map.of(), List.of());
     return _ -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
-  }
-
-  /** The functions that the module has taken, and what its result will be made from. */
-  private record Claim(
-      ModuleFunctions seen,
-      String settings,
-      Map<String, String> inputs,
-      Map<String, String> helpedByAuto) {
-    /** The same after the wrappers of a program were replaced. */
-    Claim relinked(ReadTask before, Map<String, String> hashes) {
-      Map<String, String> all = new HashMap<>(inputs);
-      all.keySet().removeAll(before.link().texts().keySet());
-      hashes.forEach(all::putIfAbsent);
-      return new Claim(seen, settings, all, helpedByAuto);
-    }
   }
 
   private Claim claim(
@@ -464,7 +421,8 @@ final class CModule implements Project.Source {
     Optional<StubFallback.Relinked> relinked = outcome.relinked();
     relinked.ifPresent(each -> project.linked.writeOnly(each.program()));
     Project.Done done =
-        store(result, relinked.map(each -> claim.relinked(first, each.hashes())).orElse(claim));
+        store.store(
+            result, relinked.map(each -> claim.relinked(first, each.hashes())).orElse(claim));
     scope = claim.seen().scope();
     obstructingStubs =
         result.report().gaps().stream()
@@ -472,65 +430,5 @@ final class CModule implements Project.Source {
             .flatMap(gap -> Optional.ofNullable(claim.helpedByAuto().get(gap.function())).stream())
             .toList();
     return done;
-  }
-
-  /** Generated tests stay as they are. The next run that generates writes their result again. */
-  private Project.Done storeMeasured(ModuleRun.Result result) {
-    String folder = ProjectLayout.module(source.name()) + "/";
-    layout.store(folder + ResultJson.FILE_NAME, result.result());
-    layout.store(folder + Outline.FILE_NAME, result.outline());
-    ModuleState state =
-        new ModuleState(
-            ModuleState.FORMAT,
-            "",
-            Map.of(),
-            Map.of(),
-            stored.map(ModuleState::outputs).orElse(List.of()),
-            build,
-            result.report());
-    layout.store(folder + ModuleState.FILE_NAME, RecordJson.write(state));
-    return done(result.report(), result.status());
-  }
-
-  private Project.Done store(ModuleRun.Result result, Claim claim) {
-    if (result.files().isEmpty()) {
-      return done(result.report(), result.status());
-    }
-    if (project.options.onlyMeasures()) {
-      return storeMeasured(result);
-    }
-    List<OutputFile> files = result.files().get();
-    List<String> outputs = files.stream().map(OutputFile::path).toList();
-    ExitStatus written = project.write(files);
-    stored.stream()
-        .flatMap(state -> state.outputs().stream())
-        .filter(path -> !outputs.contains(path))
-        .forEach(project.files::delete);
-    build = result.build().stream().toList();
-    String folder = ProjectLayout.module(source.name());
-    Set<String> kept = new HashSet<>(claim.seen().names);
-    kept.addAll(
-        List.of(
-            ModuleState.FILE_NAME, ModuleScope.FILE_NAME, ResultJson.FILE_NAME, Outline.FILE_NAME));
-    if (project.linked.callees() == Callees.AUTO) {
-      kept.add(StubFallback.FILE_NAME);
-    }
-    layout.out().retain(folder, kept);
-    layout.store(folder + "/" + ResultJson.FILE_NAME, result.result());
-    layout.store(folder + "/" + Outline.FILE_NAME, result.outline());
-    layout.store(folder + "/" + ModuleScope.FILE_NAME, RecordJson.write(claim.seen().scope()));
-    boolean complete = result.complete() && written == ExitStatus.DECIDED;
-    layout.store(
-        folder + "/" + ModuleState.FILE_NAME,
-        RecordJson.write(
-            new ModuleState(
-                ModuleState.FORMAT,
-                claim.settings(),
-                complete ? claim.inputs() : Map.of(),
-                claim.seen().ofHeaders,
-                outputs,
-                build,
-                result.report())));
-    return done(result.report(), result.status().and(written));
   }
 }
