@@ -265,6 +265,35 @@ class CommittedSuiteTest extends ProjectFixture {
   }
 
   @Test
+  void damagedInputsCostNoTestWithoutAccept() throws IOException {
+    String suite = firstRun(TOLL);
+    String inputs = "farkas-out/modules/toll/toll/tests/inputs.json";
+    file(inputs, "<<<<<<< HEAD\n" + text(inputs));
+    assertThat(run()).as(said()).isEqualTo(2);
+    assertThat(said()).contains("inputs.json:1 has", "[merge-conflict]");
+
+    file(inputs, "{");
+    file("toll.c", "int toll(int axles) { return 400 + 500 * (axles > 2); }\n");
+    assertThat(run("--criterion=statement", "--strengthen=off")).as(said()).isOne();
+    assertThat(differences()).contains("dropped: its stored inputs cannot be read");
+    assertThat(text(SUITE)).isEqualTo(suite);
+  }
+
+  @Test
+  void aTestThatIsFoundAgainIsNotAddedTwice() throws IOException {
+    file(
+        "toll.c",
+        "__attribute__((weak)) int ready(void) { return 1; }\n"
+            + "int toll(void) { return ready() ? 0 : 1; }\n");
+    assertThat(run()).as(said()).isOne();
+    String suite = text(SUITE);
+
+    assertThat(run("--assume=not-overridden(ready)=no file does")).as(said()).isZero();
+
+    assertThat(text(SUITE).split("void test_", -1)).hasSameSizeAs(suite.split("void test_", -1));
+  }
+
+  @Test
   @InTier(Tier.ALL)
   void theCiJobsOfTheGuideFailOnARegression() throws IOException {
     String guide = Files.readString(Path.of("../docs/guides/projects-and-ci.md"));

@@ -20,8 +20,7 @@ public final class ConflictMarkers {
       Pattern.compile(
           "(?!report/|existing/)(.*/)?(Makefile|.*\\.(json|c|cpp|h|java|txt|mk|sha256))");
 
-  private static final String START = "<<<<<<<";
-  private static final String END = ">>>>>>>";
+  private static final Pattern MARKER = Pattern.compile("(<{7}|>{7})( .*)?", Pattern.DOTALL);
 
   private ConflictMarkers() {}
 
@@ -54,13 +53,10 @@ public final class ConflictMarkers {
 
   private static Optional<Integer> firstConflict(Path file) {
     try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
-      int start = 0;
       int number = 1;
       for (String line = reader.readLine(); line != null; line = reader.readLine(), number++) {
-        if (start == 0 && line.startsWith(START)) {
-          start = number;
-        } else if (start > 0 && line.startsWith(END)) {
-          return Optional.of(start);
+        if (MARKER.matcher(line).matches()) {
+          return Optional.of(number);
         }
       }
       return Optional.empty();

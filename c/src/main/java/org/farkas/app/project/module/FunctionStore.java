@@ -154,7 +154,16 @@ final class FunctionStore {
             : confirm(inputs, whole);
     if (!held && suite.isPresent()) {
       keep(module.committed.among(suite.get(), state), state, inputs, confirmed.candidates());
+    } else if (!held && state.isPresent()) {
+      Stream<String> names =
+          state.get().roles().entrySet().stream()
+              .filter(each -> each.getValue().inSuite())
+              .map(Map.Entry::getKey)
+              .sorted();
+      kept = KeptTests.lost(names, "its stored inputs cannot be read");
     }
+    frozen |= kept.losesAny() && !accept;
+
     Optional<List<Candidate>> withKills =
         suite
             .filter(_ -> unchanged())
@@ -188,8 +197,9 @@ final class FunctionStore {
     kept =
         samePlan
             ? KeptTests.of(committed, module.engine.source(), seeds, runs, superseded(runs))
-            : KeptTests.lost(committed, "tests now build the inputs of its function differently");
-    frozen |= kept.losesAny() && !accept;
+            : KeptTests.lost(
+                committed.stream().map(StoredTest::id),
+                "tests now build the inputs of its function differently");
     module.kept.addAll(kept.inputs());
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.report.ModuleReport;
@@ -70,10 +71,9 @@ final class KeptTests {
     return new KeptTests(tests);
   }
 
-  /** Tests whose stored inputs have no meaning any more. */
-  static KeptTests lost(List<StoredTest> committed, String reason) {
-    return new KeptTests(
-        committed.stream().map(test -> new Test(test.id(), Optional.empty(), reason)).toList());
+  /** Tests whose stored inputs are gone, or have no meaning any more. */
+  static KeptTests lost(Stream<String> names, String reason) {
+    return new KeptTests(names.map(name -> new Test(name, Optional.empty(), reason)).toList());
   }
 
   List<InputVector> inputs() {

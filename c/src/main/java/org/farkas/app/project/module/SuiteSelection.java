@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,11 +58,12 @@ final class SuiteSelection {
             Optional.empty(),
             false,
             new Effort(0, 0, 0, 0, 0));
-    Set<Integer> kept =
+    // A later search may find the inputs of a kept test again.
+    Map<InputVector, Integer> first =
         tests.stream()
             .filter(test -> test.clean() && module.kept.contains(test.inputs()))
-            .map(Candidate::number)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toMap(Candidate::inputs, Candidate::number, Math::min));
+    Set<Integer> kept = new HashSet<>(first.values());
     return SearchResults.of(result, kept, Optional.empty())
         .plan(
             ledger,
