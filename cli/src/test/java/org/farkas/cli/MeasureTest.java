@@ -234,6 +234,7 @@ class MeasureTest extends OwnTestsFixture {
         "test/main.cpp",
         """
         #include "range.hpp"
+        int *needsTheCppLibrary = new int;
         static_assert(within(0, 1, 2) == false, "");
         int main(int n, char **) { return !(within(n, 0, 5) && !within(n * 9.0, 0.0, 5.0) && code(Mode::A) == 1); }
         """);

@@ -137,11 +137,20 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
       if (object == null) {
         command.addAll(each);
       } else if (!has("-c")) {
-        command.addAll(List.of("-x", "none", object.toString()));
+        command.addAll(asObject(object, language));
         command.addAll(language);
       }
     }
-    added.forEach(each -> command.addAll(List.of("-x", "none", each.toString())));
+    for (Path each : added) {
+      command.addAll(asObject(each, language));
+    }
     return command;
+  }
+
+  /** Without need, {@code -x none} can keep g++ from linking the C++ library. */
+  private static List<String> asObject(Path object, List<String> language) {
+    return language.isEmpty()
+        ? List.of(object.toString())
+        : List.of("-x", "none", object.toString());
   }
 }
