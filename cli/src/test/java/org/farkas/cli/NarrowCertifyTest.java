@@ -66,7 +66,8 @@ class NarrowCertifyTest extends CertifyFixture {
     } catch (DiagnosticException e) {
       Tools.require(false, "gcc-multilib (" + e.getMessage() + ")");
     }
-    generated(TEXT, function, "--strategy", strategy, "--", "-m32");
+    String masked = "--assume=no-interrupts(device)=they are masked";
+    generated(TEXT, function, "--strategy", strategy, masked, "--", "-m32");
     assertThat(notCovered(result(function))).singleElement().asString().endsWith("true infeasible");
     assertThat(certify()).as(said()).isZero();
     edit(CertifyFixture::turn);
