@@ -15,6 +15,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
+import org.farkas.model.RunFault;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.ReplayMismatch;
@@ -56,11 +57,23 @@ final class PassMerge {
             .filter(each -> !each.clean())
             .map(Candidate::number)
             .collect(Collectors.toSet());
+    // More time would not help these, and their own reasons say more.
+    Set<Integer> unsupported =
+        found.candidates().stream()
+            .filter(
+                each ->
+                    each.fault().filter(it -> it.kind() == RunFault.Kind.UNSUPPORTED).isPresent())
+            .map(Candidate::number)
+            .collect(Collectors.toSet());
     boolean progressed = false;
     for (Target target : ledger.targets()) {
       switch (ledger.verdict(target)) {
         case Verdict.Covered covered when faulting.containsAll(covered.tests()) -> {
-          boolean early = !interrupted && !found.complete() && !isEvaluated(target, scope, tests);
+          boolean early =
+              !interrupted
+                  && !found.complete()
+                  && !unsupported.containsAll(covered.tests())
+                  && !isEvaluated(target, scope, tests);
           OpenReason reason =
               early
                   ? new OpenReason.OutOfBudget("only a test that faults was found in the time")
