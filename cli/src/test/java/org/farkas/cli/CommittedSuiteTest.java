@@ -283,8 +283,10 @@ class CommittedSuiteTest extends ProjectFixture {
   void aTestThatIsFoundAgainIsNotAddedTwice() throws IOException {
     file(
         "toll.c",
-        "__attribute__((weak)) int ready(void) { return 1; }\n"
-            + "int toll(void) { return ready() ? 0 : 1; }\n");
+        """
+        __attribute__((weak)) int ready(void) { return 1; }
+        int toll(void) { return ready() ? 0 : 1; }
+        """);
     assertThat(run()).as(said()).isOne();
     String suite = text(SUITE);
 
