@@ -59,7 +59,7 @@ class FieldBenchmarkTest {
   void aSuiteIsMeasuredWithoutFarkas() throws Exception {
     assertThat(field("work", CHECKOUT.resolve("farkas")))
         .contains(
-            "| acme/same | 5 of 5 | 3 of 4 | 3 of 3 | 3 of 3 | 1 of 1 |",
+            "| acme/same | 5 of 5 | 0 of 1 | 3 of 4 | 3 of 3 | 3 of 3 | 1 of 1 |",
             "| all proofs | 1 | 0 | 0 |");
   }
 
@@ -75,7 +75,7 @@ class FieldBenchmarkTest {
   @Test
   void aCrashCountsAsZeroAndTheBlindSetShowsOnlyTotals() throws Exception {
     assertThat(field("blind", Path.of("/bin/false")))
-        .contains("| sum | 0 of 5 | 0 of 4 | 0 of 3 | – | 0 of 1 |")
+        .contains("| sum | 0 of 5 | 1 of 1 | 0 of 4 | 0 of 3 | – | 0 of 1 |")
         .doesNotContain("acme");
   }
 
