@@ -76,6 +76,7 @@ class CppStyleTest extends CppFixture {
   }
 
   @Test
+  @Unstrengthened
   void valuesAreCopiedAndATestOfInitCallsItOnce() throws IOException {
     String text =
         """
