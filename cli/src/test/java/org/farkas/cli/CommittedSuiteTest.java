@@ -268,7 +268,7 @@ class CommittedSuiteTest extends ProjectFixture {
   void damagedInputsCostNoTestWithoutAccept() throws IOException {
     String suite = firstRun(TOLL);
     String inputs = "farkas-out/modules/toll/toll/tests/inputs.json";
-    file(inputs, "<<<<<<< HEAD\n" + text(inputs));
+    file(inputs, "<<<<<<<<< nested merges have longer markers\n" + text(inputs));
     assertThat(run()).as(said()).isEqualTo(2);
     assertThat(said()).contains("inputs.json:1 has", "[merge-conflict]");
 

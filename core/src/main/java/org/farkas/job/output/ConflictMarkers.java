@@ -20,7 +20,7 @@ public final class ConflictMarkers {
       Pattern.compile(
           "(?!report/|existing/)(.*/)?(Makefile|.*\\.(json|c|cpp|h|java|txt|mk|sha256))");
 
-  private static final Pattern MARKER = Pattern.compile("(<{7}|>{7})( .*)?", Pattern.DOTALL);
+  private static final Pattern MARKER = Pattern.compile("(<{7,}|>{7,})( .*)?", Pattern.DOTALL);
 
   private ConflictMarkers() {}
 

@@ -14,7 +14,7 @@ public final class Z3TextSolver implements TextSolver {
   private static final long STEPS_PER_MILLI = 2_000;
 
   /** How much longer than its count says a query may take, where work is counted. */
-  public static final long PATIENCE = 20;
+  private static final long PATIENCE = 20;
 
   private static final long QUERY_NANOS = 2_000_000;
 
