@@ -1,19 +1,16 @@
 package org.farkas.proof.query;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.expr.Terms;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -47,10 +44,10 @@ final class SmallValues {
 
   /** Returns nothing if the query is large or easy, or has too many such variables. */
   static Optional<SmallValues> of(Term query, TermContext terms) {
-    Set<Term> all = parts(List.of(query), Term::operands);
+    Set<Term> all = Terms.reachable(List.of(query), Term::operands);
     List<Term> costly = all.stream().filter(SmallValues::costly).toList();
     List<Term> variables =
-        parts(costly, SmallValues::values).stream()
+        Terms.reachable(costly, SmallValues::values).stream()
             .filter(each -> each.operator() == Operator.VARIABLE)
             .sorted(Comparator.comparingInt(Term::id))
             .toList();
@@ -117,17 +114,5 @@ final class SmallValues {
   /** The operands of a term, without the condition of a choice. */
   private static List<Term> values(Term term) {
     return term.operator() == Operator.ITE ? term.operands().subList(1, 3) : term.operands();
-  }
-
-  private static Set<Term> parts(List<Term> roots, Function<Term, List<Term>> below) {
-    Set<Term> seen = new HashSet<>();
-    Deque<Term> open = new ArrayDeque<>(roots);
-    while (!open.isEmpty()) {
-      Term term = open.pop();
-      if (seen.add(term)) {
-        below.apply(term).forEach(open::push);
-      }
-    }
-    return seen;
   }
 }
