@@ -1,7 +1,6 @@
 package org.farkas.app.project;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
@@ -28,13 +26,10 @@ import org.farkas.app.project.module.OpenModule;
 import org.farkas.app.project.module.SuiteJudge;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.ProjectFiles;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.project.Parcel;
@@ -44,7 +39,6 @@ import org.farkas.job.project.SearchTime;
 import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -127,16 +121,8 @@ final class CModule implements Project.Source {
     return project.mentions(source.file(), pattern);
   }
 
-  /** The program, with the paths and flags that a user would type in the working folder. */
   SourceRequest requestFromHere(ModuleOptions options) {
-    Path here = ProjectFiles.real(Path.of(""));
-    UnaryOperator<Path> typed = file -> here.relativize(layout.root().resolve(file));
-    ReadTask program = project.linked.link(program(options), options);
-    return options
-        .general()
-        .source()
-        .withFiles(typed.apply(source.file()), program.linked().stream().map(typed).toList())
-        .withFlags(FlagPaths.rebased(program.flags(), layout.root(), here));
+    return request(options).fromHere();
   }
 
   /** Opens files with a factory, and gives their stubs the summaries of the project's code. */
@@ -149,73 +135,34 @@ final class CModule implements Project.Source {
     };
   }
 
-  /** The module with the user's flags. */
   ModuleSource withFlags() {
-    return withFlags(options());
+    return request(options()).withFlags();
   }
 
-  private ModuleSource withFlags(ModuleOptions options) {
-    List<String> flags = new ArrayList<>(source.flags());
-    flags.addAll(
-        ProjectSources.portable(
-            options.general().source().clangFlags().stream()
-                .filter(Language.of(source.file())::takesFlag)
-                .toList(),
-            ProjectFiles.real(Path.of("")),
-            layout.root()));
-    return new ModuleSource(source.name(), source.suite(), source.file(), flags);
-  }
-
-  /** The files that the user links it with, from the root. */
   List<Path> namedOthers() {
-    return namedOthers(options());
+    return request(options()).namedOthers();
   }
 
-  private List<Path> namedOthers(ModuleOptions options) {
-    return options.general().source().others().stream()
-        .map(each -> layout.relative(ProjectFiles.real(each)))
-        .toList();
-  }
-
-  /** The module with all its flags, and the files that the user links it with. */
   ReadTask program() {
-    return program(options());
+    return request(options()).program();
   }
 
-  private ReadTask program(ModuleOptions options) {
-    List<String> others =
-        namedOthers(options).stream()
-            .filter(
-                each ->
-                    Language.of(source.file()) == Language.CPP || Language.of(each) == Language.C)
-            .filter(each -> !each.equals(source.file()))
-            .distinct()
-            .map(Path::toString)
-            .toList();
-    Path folder = layout.resolve(ProjectLayout.module(source.name()));
-    return new ReadTask(
-        layout.root().toString(),
-        source.name(),
-        source.suite(),
-        file(),
-        withFlags(options).flags(),
-        others,
-        LinkWrappers.NONE,
-        StoredEntries.in(folder),
-        StubFallback.stored(folder));
+  private ModuleRequest request(ModuleOptions options) {
+    return new ModuleRequest(project, source, options);
   }
 
   /** Whether it must be read again, whatever functions other modules claim. */
   boolean hasChanged() {
     ModuleOptions options = options();
-    return unchanged(options, settings(withFlags(options), options)).isEmpty();
+    return unchanged(options, settings(request(options).withFlags(), options)).isEmpty();
   }
 
   /** Reads it without the project's other files. */
   boolean hasFunctions() {
     ModuleOptions options = options();
     Optional<ClangEngine> engine =
-        withFunctions(() -> ClangEngine.open(program(options).request(layout.root(), options)));
+        withFunctions(
+            () -> ClangEngine.open(request(options).program().request(layout.root(), options)));
     engine.ifPresent(ClangEngine::close);
     return engine.isPresent();
   }
@@ -228,7 +175,7 @@ final class CModule implements Project.Source {
   @Override
   public Project.Opened open() {
     ModuleOptions options = options();
-    String settings = settings(withFlags(options), options);
+    String settings = settings(request(options).withFlags(), options);
     Optional<ModuleState> reusable =
         unchanged(options, settings).filter(this::hasSameHeaderFunctions);
     Optional<ModuleScope> storedScope =
@@ -380,7 +327,7 @@ final class CModule implements Project.Source {
   }
 
   private Optional<LinkedFiles.Opened> linked(ModuleOptions options) {
-    return withFunctions(() -> project.linked.open(program(options), options));
+    return withFunctions(() -> project.linked.open(request(options).program(), options));
   }
 
   /** Empty for a file without functions, such as a table or code that a macro turns off. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,14 +21,12 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateJson;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
-import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.store.StoredSuite;
@@ -37,7 +34,6 @@ import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
-import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.portfolio.Strategy;
@@ -182,7 +178,9 @@ final class FunctionStore {
             List.of(),
             Map.of(),
             FunctionResult.NONE.progress());
-    return unchanged ? withVerdicts(tests, state.orElseThrow(), path) : tests;
+    return unchanged
+        ? new StoredVerdicts(module, scope, fingerprint).addedTo(tests, state.orElseThrow(), path)
+        : tests;
   }
 
   /** The committed tests stay in the suite, as far as they can. */
@@ -277,50 +275,6 @@ final class FunctionStore {
             new UnitEngine.Simplification(_ -> Set.of(), whole.ofWork(0)),
             module.user.warningOfFailures(function, Progress.NONE));
     return module.engine.search(task.with(seeds)).result();
-  }
-
-  private FunctionResult withVerdicts(FunctionResult tests, FunctionState state, Path path) {
-    boolean sameSource = state.sourceHash().equals(module.engine.sourceHash());
-    Map<String, Target> byKey =
-        scope.targets().stream().collect(Collectors.toMap(module::key, target -> target));
-    Map<String, Target> byId =
-        scope.targets().stream().collect(Collectors.toMap(Target::id, target -> target));
-    Map<Target, Verdict> verdicts = new HashMap<>();
-    state
-        .open()
-        .forEach(
-            (key, open) ->
-                Optional.ofNullable(byKey.get(key))
-                    .ifPresent(target -> verdicts.put(target, open.verdict(sameSource))));
-    List<Certificate> certificates =
-        StoredProofs.read(path, state, byKey, state.fingerprint().equals(fingerprint));
-    for (Certificate each : certificates) {
-      each.claims()
-          .forEach(
-              claim ->
-                  verdicts.put(
-                      Objects.requireNonNull(byId.get(claim.target())),
-                      new Verdict.Infeasible(each.id(), each.assumptions())));
-    }
-    List<RequiredPrecondition> preconditions =
-        state.preconditions().stream()
-            .map(
-                each ->
-                    new RequiredPrecondition(
-                        each.subject(),
-                        each.message(),
-                        sameSource ? each.where() : SourceSpan.UNKNOWN,
-                        each.kind()))
-            .toList();
-    return new FunctionResult(
-        tests.tests(),
-        tests.findings(),
-        preconditions,
-        tests.mismatches(),
-        certificates,
-        verdicts,
-        new FunctionResult.Progress(
-            state.passes(), state.progressed(), state.finished(), state.foundWithZ3()));
   }
 
   /** Stores a result. The state comes last. */
