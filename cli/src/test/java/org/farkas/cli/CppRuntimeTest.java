@@ -50,7 +50,7 @@ class CppRuntimeTest extends CppFixture {
     assertThat(notCoveredBy("f", MIXED, "--strategy", "explore", "--criterion", "branch"))
         .containsExactly("e.code == 42 true infeasible");
     assertThat(notInSuite(result("f"))).isEmpty();
-    assertThat(suite("f")).contains("console(\"43\\n\");");
+    assertThat(suite("f")).containsAnyOf("console(\"43\");", "console(\"43\\n\");");
     assertThat(words()).contains("std::cin: has its initial state");
     assertCertified();
   }

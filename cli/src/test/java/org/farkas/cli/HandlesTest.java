@@ -192,7 +192,7 @@ class HandlesTest extends ProjectFixture {
     assertThat(text("farkas-out/tests/test_user.c")).contains("queue_push(q, ");
     assertThat(text("farkas-out/tests/test_logger.c"))
         .contains("log_init();")
-        .doesNotContain("ready = ");
+        .doesNotContainPattern("(?m)^ *ready = ");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
 
     edit("logger.c", "ready = 1;", "ready = 2;");

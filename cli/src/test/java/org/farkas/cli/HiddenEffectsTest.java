@@ -47,7 +47,7 @@ class HiddenEffectsTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void verdictsNameThatTheLibrarysStateIsLeftAlone() throws IOException {
+  void otherCodeMayChangeTheStateOfTheLibrary() throws IOException {
     String text =
         """
         #include <stdio.h>
@@ -58,7 +58,8 @@ class HiddenEffectsTest extends CommandLineFixture {
         int gone(void) { char *a = getenv("A"); environ = 0; return a && !getenv("A") ? 1 : 0; }
         """;
     generate(text, "--all", "--budget", "10s");
-    assertThat(result("ended").toString()).contains("streams that it is not given");
+    assertThat(notCovered(result("ended"))).containsExactly("feof(stdin) true open");
+    assertThat(result("ended").toString()).contains("local-effects(skip_line)");
     assertThat(notCovered(result("gone"))).isNotEmpty().allMatch(each -> each.endsWith(" open"));
   }
 
