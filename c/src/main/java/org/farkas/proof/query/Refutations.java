@@ -59,14 +59,24 @@ public final class Refutations {
     return answer;
   }
 
-  /** Asks, by {@link SmallValues} if the query allows that. */
+  /** Asks, by {@link SmallValues} if the query allows that, and last by {@link ValueClasses}. */
   public TextSolver.Answer decide(Term condition, TermContext terms, String name, long mostMillis) {
-    return SmallValues.of(condition, terms)
-        .filter(cases -> refuted(cases.outside(), name, mostMillis / 4) && answersAtAll(terms))
-        .flatMap(SmallValues::inside)
-        .map(cases -> ask(cases, name, mostMillis))
-        .filter(answer -> answer != TextSolver.Answer.UNKNOWN)
-        .orElseGet(() -> ask(condition, name, mostMillis));
+    TextSolver.Answer answer =
+        SmallValues.of(condition, terms)
+            .filter(cases -> refuted(cases.outside(), name, mostMillis / 4) && answersAtAll(terms))
+            .flatMap(SmallValues::inside)
+            .map(cases -> ask(cases, name, mostMillis))
+            .filter(each -> each != TextSolver.Answer.UNKNOWN)
+            .orElseGet(() -> ask(condition, name, mostMillis));
+    boolean byClasses =
+        answer == TextSolver.Answer.UNKNOWN
+            && ValueClasses.of(condition, terms)
+                .filter(
+                    cases -> refuted(cases.outside(), name, mostMillis / 4) && answersAtAll(terms))
+                .flatMap(ValueClasses::inside)
+                .filter(cases -> refuted(cases, name, mostMillis))
+                .isPresent();
+    return byClasses ? TextSolver.Answer.UNSAT : answer;
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
@@ -62,21 +63,28 @@ final class SmallValues {
 
   /** The query where some variable has no listed value, and those operations give any result. */
   Term outside() {
-    List<Term> far = new ArrayList<>();
-    for (Term variable : variables) {
-      int width = variable.widthBits();
-      far.add(terms.make(Operator.SLT, variable, terms.constant(width, -half(variable))));
-      far.add(terms.make(Operator.SLT, terms.constant(width, half(variable) - 1), variable));
-    }
-    Rewriting forgetting =
-        new Rewriting(
-            terms,
-            each -> each,
-            each -> costly(each) ? Optional.of(anyResult(each)) : Optional.empty());
-    return terms.and(terms.any(far), forgetting.of(query));
+    List<Term> far = variables.stream().map(each -> far(terms, each, half(each))).toList();
+    return terms.and(terms.any(far), forgetting(terms, query, SmallValues::costly));
   }
 
-  private Term anyResult(Term operation) {
+  /** Whether a signed variable is below {@code -half}, or at least {@code half}. */
+  static Term far(TermContext terms, Term variable, long half) {
+    int width = variable.widthBits();
+    return terms.or(
+        terms.make(Operator.SLT, variable, terms.constant(width, -half)),
+        terms.make(Operator.SLT, terms.constant(width, half - 1), variable));
+  }
+
+  /** The query where some operations give any result. */
+  static Term forgetting(TermContext terms, Term query, Predicate<Term> operations) {
+    return new Rewriting(
+            terms,
+            each -> each,
+            each -> Optional.of(each).filter(operations).map(it -> anyResult(terms, it)))
+        .of(query);
+  }
+
+  private static Term anyResult(TermContext terms, Term operation) {
     return terms.variable(
         "result-of-" + operation.id(), operation.widthBits(), Term.VariableKind.INPUT);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -19,6 +20,11 @@ class RefutationsTest {
   private final Term y = terms.variable("y", 32, Term.VariableKind.INPUT);
   private final Term way = terms.variable("way", 1, Term.VariableKind.INPUT);
   private final List<String> asked = new ArrayList<>();
+  private final TextSolver withoutDivision =
+      (text, millis) ->
+          text.contains("bvurem")
+              ? TextSolver.Answer.UNKNOWN
+              : new BitwuzlaTextSolver().check(text, millis);
 
   /** Knows nothing of what is longer than so many characters. */
   private TextSolver shortSighted(int most) {
@@ -103,11 +109,7 @@ class RefutationsTest {
 
   @Test
   void divisionsOfSmallNumbersAreAskedValueByValue() {
-    TextSolver withoutDivision =
-        (text, millis) ->
-            text.contains("bvurem")
-                ? TextSolver.Answer.UNKNOWN
-                : new BitwuzlaTextSolver().check(text, millis);
+
     // 13 and 21 take the most steps: seven.
     assertThat(refutations(withoutDivision).decide(goesOn(7, 32), terms, "q", 60_000))
         .isEqualTo(TextSolver.Answer.UNSAT);
@@ -115,6 +117,43 @@ class RefutationsTest {
         .isEqualTo(TextSolver.Answer.SAT);
     // 21 and 34 take eight, but 34 is not among the listed values.
     assertThat(refutations(withoutDivision).decide(goesOn(7, 35), terms, "q", 60_000))
+        .isEqualTo(TextSolver.Answer.UNKNOWN);
+  }
+
+  private Term multipleOf(Integer... divisors) {
+    return terms.all(
+        Stream.of(divisors)
+            .map(each -> terms.make(Operator.UREM, x, terms.constant(32, each)))
+            .map(rest -> terms.eq(rest, terms.constant(32, 0)))
+            .toList());
+  }
+
+  /** Can hold only for a positive multiple of 14,550 below the limit. */
+  private Term rareYear(long limit) {
+    Term zero = terms.constant(32, 0);
+    Term rare = multipleOf(97, 50, 3);
+    Term days = terms.ite(rare, terms.make(Operator.ADD, y, terms.constant(32, 1)), y);
+    return terms.all(
+        List.of(
+            less(x, limit), terms.not(terms.eq(x, zero)), less(y, 9), terms.not(less(days, 9))));
+  }
+
+  @Test
+  void divisionsOfOneNumberAreAskedClassByClass() {
+    assertThat(refutations(withoutDivision).decide(rareYear(14_550), terms, "q", 60_000))
+        .isEqualTo(TextSolver.Answer.UNSAT);
+    assertThat(refutations(withoutDivision).decide(rareYear(14_551), terms, "q", 60_000))
+        .isEqualTo(TextSolver.Answer.UNKNOWN);
+    // The next such year is not among the listed values.
+    Term later = terms.and(rareYear(29_101), terms.not(less(x, 14_551)));
+    assertThat(refutations(withoutDivision).decide(later, terms, "q", 60_000))
+        .isEqualTo(TextSolver.Answer.UNKNOWN);
+    // An assumption may exclude the value that stands for a class, but not the class.
+    List<Term> assumed = List.of(terms.not(less(x, 1_000)));
+    Term leap = multipleOf(3, 10, 25);
+    assertThat(
+            new Refutations(assumed, withoutDivision, 60_000)
+                .decide(terms.and(leap, less(x, 2_000)), terms, "q", 60_000))
         .isEqualTo(TextSolver.Answer.UNKNOWN);
   }
 
