@@ -53,7 +53,15 @@ class ManualTest {
       exec "$MANUAL_JDK/bin/java" "${java_options[@]}" -cp "$MANUAL_CLASSES" org.farkas.cli.Main "$@"
       """;
 
+  /** Several pages start with it. */
+  private static final String FIRST_RUN = "farkas generate examples/greenhouse";
+
   private record Result(int status, String output, String errors) {}
+
+  private static Result firstRun;
+
+  /** Holds the output folder of {@link #firstRun}. */
+  @TempDir static Path shared;
 
   @TempDir Path folder;
   @TempDir Path tools;
@@ -138,7 +146,7 @@ class ManualTest {
           last = new Result(0, String.valueOf(last.status()), "");
         } else {
           assertThat(last.status()).as("exit code in %s", context).isZero();
-          last = run(command);
+          last = command.equals(FIRST_RUN) && isUntouched() ? shareFirstRun() : run(command);
         }
         context =
             "%s: %s%nprints%n%s%nand on standard error%n%s"
@@ -152,6 +160,22 @@ class ManualTest {
       }
     }
     assertThat(last.status()).as("exit code in %s", context).isZero();
+  }
+
+  private boolean isUntouched() throws IOException, InterruptedException {
+    String check = "test \"$(ls -A)\" = examples && diff -r examples \"$MANUAL_CHECKOUT/examples\"";
+    return run(check).status() == 0;
+  }
+
+  private Result shareFirstRun() throws IOException, InterruptedException {
+    if (firstRun == null) {
+      Result result = run(FIRST_RUN);
+      Programs.run(folder, "cp", "-a", "farkas-out", shared.toString());
+      firstRun = result;
+    } else {
+      Programs.run(shared, "cp", "-a", "farkas-out", folder.toString());
+    }
+    return firstRun;
   }
 
   private static boolean shows(String page, String printed) {
