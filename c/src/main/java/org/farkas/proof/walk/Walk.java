@@ -243,7 +243,7 @@ final class Walk {
       throw new TooLarge("the formula of the function is too large");
     }
     if (refutations.leftMillis() <= 0) {
-      throw new TooLarge("time ran out: try a longer --timeout or another --solver");
+      throw new TooLarge("time ran out");
     }
     return result;
   }
