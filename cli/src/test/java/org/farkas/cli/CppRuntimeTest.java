@@ -46,11 +46,12 @@ class CppRuntimeTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  @Unstrengthened
   void aProofThroughInputAndAnExceptionIsConfirmed() throws IOException {
     assertThat(notCoveredBy("f", MIXED, "--strategy", "explore", "--criterion", "branch"))
         .containsExactly("e.code == 42 true infeasible");
     assertThat(notInSuite(result("f"))).isEmpty();
-    assertThat(suite("f")).containsAnyOf("console(\"43\");", "console(\"43\\n\");");
+    assertThat(suite("f")).contains("console(\"43\\n\");");
     assertThat(words()).contains("std::cin: has its initial state");
     assertCertified();
   }

@@ -190,9 +190,9 @@ class HandlesTest extends ProjectFixture {
     file("farkas.yaml", "callees: real\nfiles:\n  logger.c:\n    setup: log_init\n");
     assertThat(run()).as(said()).isLessThan(2);
     assertThat(text("farkas-out/tests/test_user.c")).contains("queue_push(q, ");
-    assertThat(text("farkas-out/tests/test_logger.c"))
-        .contains("log_init();")
-        .doesNotContainPattern("(?m)^ *ready = ");
+    String withoutComments =
+        text("farkas-out/tests/test_logger.c").replaceAll("(?s)/\\*.*?\\*/", "");
+    assertThat(withoutComments).contains("log_init();").doesNotContain("ready = ");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
 
     edit("logger.c", "ready = 1;", "ready = 2;");

@@ -1,6 +1,5 @@
 package org.farkas.app.project;
 
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.ModuleState;
@@ -121,10 +119,6 @@ final class CModule implements Project.Source {
     return project.mentions(source.file(), pattern);
   }
 
-  SourceRequest requestFromHere(ModuleOptions options) {
-    return request(options).fromHere();
-  }
-
   /** Opens files with a factory, and gives their stubs the summaries of the project's code. */
   UnitEngine.Factory summarising(UnitEngine.Factory engines) {
     return request -> {
@@ -135,19 +129,11 @@ final class CModule implements Project.Source {
     };
   }
 
-  ModuleSource withFlags() {
-    return request(options()).withFlags();
+  ModuleRequest request() {
+    return request(options());
   }
 
-  List<Path> namedOthers() {
-    return request(options()).namedOthers();
-  }
-
-  ReadTask program() {
-    return request(options()).program();
-  }
-
-  private ModuleRequest request(ModuleOptions options) {
+  ModuleRequest request(ModuleOptions options) {
     return new ModuleRequest(project, source, options);
   }
 
@@ -167,7 +153,7 @@ final class CModule implements Project.Source {
     return engine.isPresent();
   }
 
-  /** Takes what an executor answers to its {@link #program}. */
+  /** Takes what an executor answers to its {@link ModuleRequest#program}. */
   void take(Supplier<String> read) {
     answer = Optional.of(read);
   }

@@ -42,7 +42,7 @@ final class ClusterReading {
     Map<CModule, Cluster.Query> queries = new LinkedHashMap<>();
     for (CModule module : changed) {
       if (!whole.cancelled()) {
-        attempt(module::program)
+        attempt(() -> module.request().program())
             .ifPresent(
                 task ->
                     queries.put(
@@ -60,8 +60,8 @@ final class ClusterReading {
     ProjectLayout layout = project.layout;
     TravellingFiles files = new TravellingFiles(layout.root(), layout.resolve(""));
     for (CModule module : project.chosen()) {
-      attempt(module::withFlags).ifPresent(files::add);
-      attempt(module::namedOthers).ifPresent(others -> others.forEach(files::add));
+      attempt(() -> module.request().withFlags()).ifPresent(files::add);
+      attempt(() -> module.request().namedOthers()).ifPresent(others -> others.forEach(files::add));
     }
     for (ModuleSource callee : project.linked.code().files()) {
       attempt(() -> List.copyOf(callee.flags())).ifPresent(_ -> files.add(callee));

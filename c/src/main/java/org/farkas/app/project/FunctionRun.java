@@ -80,7 +80,7 @@ public final class FunctionRun {
 
   private CSubject open(CModule module) {
     ModuleOptions given = module.options();
-    return open(module.summarising(engines), given, module.requestFromHere(given));
+    return open(module.summarising(engines), given, module.request(given).fromHere());
   }
 
   /** Without names, all functions of the file are meant. */

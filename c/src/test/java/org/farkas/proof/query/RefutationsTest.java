@@ -109,7 +109,6 @@ class RefutationsTest {
 
   @Test
   void divisionsOfSmallNumbersAreAskedValueByValue() {
-
     // 13 and 21 take the most steps: seven.
     assertThat(refutations(withoutDivision).decide(goesOn(7, 32), terms, "q", 60_000))
         .isEqualTo(TextSolver.Answer.UNSAT);
