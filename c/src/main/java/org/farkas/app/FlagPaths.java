@@ -49,6 +49,13 @@ public final class FlagPaths {
                 : path);
   }
 
+  /** The same without {@code ..}, for a folder that is about to be deleted. */
+  public static List<String> absolute(List<String> flags, Path folder) {
+    return mapped(
+        beneath(flags, folder),
+        (_, path) -> path.startsWith("/") ? Path.of(path).normalize().toString() : path);
+  }
+
   /**
    * The flags with absolute paths made relative to a project's root, where they lie in it or near
    * it. The system's folders stay absolute.

@@ -12,6 +12,7 @@ import org.farkas.base.Executables;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.build.NativeBuild;
@@ -23,6 +24,7 @@ import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
@@ -61,7 +63,7 @@ public final class EnvironmentProbe {
     if (probe.checkScratch()) {
       Optional<Path> clang = probe.checkClang();
       if (clang.isPresent() && probe.checkHeaders(clang.get())) {
-        probe.checkNativeRun(clang.get());
+        probe.checkNativeRun();
       }
       probe.checkCompiler("gcc", "apt install gcc");
       probe.checkCompiler("clang", "apt install clang");
@@ -132,10 +134,10 @@ public final class EnvironmentProbe {
     return false;
   }
 
-  private void checkNativeRun(Path clang) {
+  private void checkNativeRun() {
     NativeProgram program;
     try {
-      program = NativeBuild.build(tinySource(clang), scratch);
+      program = NativeBuild.build(tinySource(), scratch);
       checks.add(EnvironmentCheck.ok("linker", "builds a replay program"));
     } catch (DiagnosticException e) {
       checks.add(EnvironmentCheck.missing("linker", e.diagnostic().message(), LIBRARY_ADVICE));
@@ -229,7 +231,7 @@ public final class EnvironmentProbe {
 
   private static final String TINY = "farkas_probe";
 
-  private ReplaySource tinySource(Path clang) throws IOException {
+  private ReplaySource tinySource() throws IOException {
     Path file = scratch.resolve("probe.c");
     Files.writeString(file, "void " + TINY + "(void) { }\n");
     FunctionInfo function =
@@ -245,6 +247,7 @@ public final class EnvironmentProbe {
     SourceModel model =
         new SourceModel(
             file, List.of(function), List.of(), List.of(), List.of(), List.of(), Long.BYTES);
-    return new ReplaySource(model, file, List.of(), clang, new TreeSet<>());
+    return new ReplaySource(
+        model, file, List.of(), BuildToolchain.of(Language.C, List.of()), new TreeSet<>());
   }
 }

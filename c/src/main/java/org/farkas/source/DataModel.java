@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param pointerBytes size of a data pointer, and of {@code long}
  * @param target the embedded processor that the model stands for; empty if there is none
  * @param proofObstacle why no proof in this model holds for that processor
+ * @param guessedFlags whether the project has a build that has not confirmed the flags
  */
 @NullMarked
 public record DataModel(
@@ -19,9 +20,10 @@ public record DataModel(
     boolean signedChar,
     boolean shortEnums,
     String target,
-    Optional<String> proofObstacle) {
+    Optional<String> proofObstacle,
+    boolean guessedFlags) {
   public DataModel(int pointerBytes, boolean signedChar) {
-    this(pointerBytes, signedChar, false, "", Optional.empty());
+    this(pointerBytes, signedChar, false, "", Optional.empty(), false);
   }
 
   /** The model of an x86 program that is compiled with these flags. */
@@ -36,12 +38,12 @@ public record DataModel(
           };
     }
     boolean shortEnums = flags.lastIndexOf("-fshort-enums") > flags.lastIndexOf("-fno-short-enums");
-    return new DataModel(pointerBytes, signedChar, shortEnums, "", Optional.empty());
+    return new DataModel(pointerBytes, signedChar, shortEnums, "", Optional.empty(), false);
   }
 
   /** The same model as a stand-in for an embedded processor. */
-  public DataModel standingFor(String processor, Optional<String> obstacle) {
-    return new DataModel(pointerBytes, signedChar, shortEnums, processor, obstacle);
+  public DataModel standingFor(String processor, Optional<String> obstacle, boolean guessed) {
+    return new DataModel(pointerBytes, signedChar, shortEnums, processor, obstacle, guessed);
   }
 
   /** The model in words, if it stands for an embedded processor. */
@@ -56,7 +58,8 @@ public record DataModel(
     String model =
         "32-bit int, %d-bit long, %s char"
                 .formatted(Byte.SIZE * pointerBytes, signedChar ? "signed" : "unsigned")
-            + (shortEnums ? ", short enums" : "");
+            + (shortEnums ? ", short enums" : "")
+            + (guessedFlags ? ", guessed compiler flags" : "");
     String obstacle = proofObstacle.map(" (no proofs, because %s)"::formatted).orElse("");
     return target.isEmpty()
         ? AssumptionTemplate.DATA_MODEL.of(model + obstacle)

@@ -85,7 +85,7 @@ public final class EmissionTrial implements AutoCloseable {
     List<String> all = new ArrayList<>(flags);
     all.addAll(BuildSettings.SEMANTICS_FLAGS);
     return new TrialSource(
-        program.clangExecutable(),
+        program.toolchain(),
         SuiteCompilers.BOTH,
         folder,
         folder.resolve("unit.c"),

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.farkas.base.SourceSpan;
-import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
@@ -23,6 +23,7 @@ import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testing.InTier;
@@ -161,7 +162,7 @@ public final class NativeUnit {
     try {
       Path file = Files.createTempFile(scratch, "unit", ".c");
       Files.writeString(file, text);
-      return new ReplaySource(model(), file, flags, ClangTools.unpacked().clang(), stubs);
+      return new ReplaySource(model(), file, flags, BuildToolchain.of(Language.C, flags), stubs);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

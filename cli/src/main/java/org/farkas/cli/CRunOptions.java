@@ -21,11 +21,13 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.project.CProject;
+import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.BuildFlags;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.model.Decision;
@@ -33,6 +35,7 @@ import org.farkas.source.CallCounts;
 import org.farkas.source.CppOptions;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Language;
 import org.farkas.source.MarkRequest;
 import org.farkas.source.Preparations;
 import org.farkas.testcase.recorded.RecordedCalls;
@@ -98,16 +101,35 @@ record CRunOptions(
                 .anyMatch(folder -> root.startsWith(folder) && !root.equals(folder));
     Settings settings =
         configuration
-            .ignoring(above ? List.of(Options.INCLUDE, Options.EXCLUDE) : List.of())
+            .ignoring(
+                above
+                    ? List.of(
+                        Options.INCLUDE,
+                        Options.EXCLUDE,
+                        Options.ALSO,
+                        Options.BUILD,
+                        Options.PRESET,
+                        Options.CMAKE_ARG)
+                    : List.of())
             .settings();
+    // The build in farkas.yaml is for runs of the whole project.
+    Settings ofBuild = Files.isDirectory(path) ? settings : configuration.given();
+    BuildRequest build =
+        new BuildRequest(
+            ofBuild.get(Options.BUILD).strip(),
+            ofBuild.get(Options.PRESET),
+            ofBuild.all(Options.CMAKE_ARG),
+            settings.get(Options.EXISTING) || settings.get(Options.ALLOW_UNCONTAINED));
     return new CProject.Selection(
         configuration
             .file()
-            .filter(_ -> Files.isDirectory(path))
+            .filter(_ -> Files.isDirectory(path) && !build.namesBuild())
             .flatMap(ConfigurationFile::database)
             .orElse(path),
         settings.all(Options.INCLUDE),
         settings.all(Options.EXCLUDE),
+        settings.all(Options.ALSO),
+        build,
         settings.convert(CRunOptions::callees));
   }
 
@@ -140,6 +162,9 @@ record CRunOptions(
       flags.addAll(FlagPaths.rebased(own, each.folder(), Path.of("")));
     }
     flags.addAll(clangFlags);
+    if (isSourceFile()) {
+      flags.addAll(BuildToolchain.impliedFlags(Language.of(file), flags));
+    }
     return flags;
   }
 

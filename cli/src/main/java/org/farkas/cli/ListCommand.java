@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ListJob;
 import org.farkas.app.jvm.ClassList;
+import org.farkas.app.project.ProjectListing;
 import org.farkas.criteria.Criterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
@@ -23,10 +25,11 @@ import picocli.CommandLine.Model.CommandSpec;
     description = {
       "Lists the functions, decisions, conditions and targets of a C or C++ file, or the methods of"
           + " a Java class.",
+      "For a C or C++ project, lists the files in scope and the expected time.",
       "For a Java project, lists its classes with their targets.",
       "Everything after -- goes to clang."
     },
-    customSynopsis = "farkas list [OPTION]... FILE [-- CLANG-FLAG...]",
+    customSynopsis = "farkas list [OPTION]... PATH [-- CLANG-FLAG...]",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)
@@ -38,7 +41,17 @@ final class ListCommand implements Callable<ExitStatus> {
   @Mixin
   CommandSpec options =
       OptionSpecs.of(
-          List.of(Options.CLASS, Options.CLASS_PATH, Options.FUNCTION, Options.CONFIG),
+          List.of(
+              Options.CLASS,
+              Options.CLASS_PATH,
+              Options.FUNCTION,
+              Options.CONFIG,
+              Options.INCLUDE,
+              Options.EXCLUDE,
+              Options.ALSO,
+              Options.BUILD,
+              Options.PRESET,
+              Options.CMAKE_ARG),
           Map.of(
               Options.CLASS,
               "List only this class, such as com.acme.Account.",
@@ -68,9 +81,17 @@ final class ListCommand implements Callable<ExitStatus> {
       session.console().print(ClassList.of(code.javaInput(), session.console()::note));
       return ExitStatus.DECIDED;
     }
-    List<String> flags = code.cOptions(session).flags(file.path());
-    SourceRequest source = new SourceRequest(file.path(), flags, ALL, false, false);
+    CRunOptions own = code.cOptions(session);
     TerminalConsole console = session.console();
+    if (!own.isSourceFile() && functions.isEmpty()) {
+      Path out = own.configuration().settings().get(Options.OUT);
+      console.print(
+          ProjectListing.of(
+              own.selection(), out, own::flags, console.style(), console, session.budget()));
+      return ExitStatus.DECIDED;
+    }
+    SourceRequest source =
+        new SourceRequest(file.path(), own.flags(file.path()), ALL, false, false);
     console.print(
         ListJob.run(source, functions, session.engines(), console.style(), console::note));
     return ExitStatus.DECIDED;

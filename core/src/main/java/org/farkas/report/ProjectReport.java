@@ -34,7 +34,8 @@ public record ProjectReport(
     List<Requirement> requirements,
     boolean interrupted,
     Optional<ExistingTestRun> existing,
-    List<ModuleReport.Change> orphanedTests) {
+    List<ModuleReport.Change> orphanedTests,
+    BuildReport build) {
 
   /** A file that could not be tested, with the error's code and message. */
   public record Failure(String file, String code, String message) {
@@ -120,7 +121,13 @@ public record ProjectReport(
             modules.stream().flatMap(module -> Stream.ofNullable(module.byCriterion().get(name))));
     long waived = gaps().filter(gap -> isJustified(gap) && gap.criteria().contains(name)).count();
     long missing = missing().stream().mapToLong(each -> each.targetsOf(name)).sum();
-    long wanted = totals.all() - totals.infeasible() - waived + missing;
+    long unconfirmed =
+        modules.stream()
+            .filter(module -> build.unconfirmed().contains(module.file()))
+            .flatMap(module -> Stream.ofNullable(module.byCriterion().get(name)))
+            .mapToLong(Totals::infeasible)
+            .sum();
+    long wanted = totals.all() - totals.infeasible() + unconfirmed - waived + missing;
     if (wanted == 0) {
       return BigDecimal.valueOf(hasTargets() ? 10_000 : 0, 2);
     }

@@ -61,7 +61,8 @@ final class CSuiteWriter implements SuiteWriter {
     Optional<TestFramework> framework =
         options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
     return TriedSuite.of(
-        result.delivered(), files -> SuiteBuild.of(result, files, framework, order.folder()));
+        result.delivered(),
+        files -> SuiteBuild.of(result, files, framework, order.folder()).with(program.toolchain()));
   }
 
   private TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {

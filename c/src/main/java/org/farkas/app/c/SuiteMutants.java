@@ -150,7 +150,7 @@ final class SuiteMutants {
       flags.remove(LIBRARY_CHECKS);
     }
     flags.addAll(Program.semanticsFlags(program.source()));
-    MutantTrial trial = new MutantTrial(program.clangExecutable(), work);
+    MutantTrial trial = new MutantTrial(program.toolchain(), work);
     trial.compile(written(plain.delivered(), build.parts().getFirst().source(), text), flags);
     List<Program.Companion> others = program.companions();
     for (int i = 0; i < others.size(); i++) {

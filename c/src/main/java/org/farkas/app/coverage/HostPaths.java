@@ -78,7 +78,8 @@ final class HostPaths {
   }
 
   private void compile(List<String> flags, List<String> arguments, Path output) throws IOException {
-    List<String> command = new ArrayList<>(List.of(build.needsClang() ? "clang" : "cc"));
+    List<String> command =
+        new ArrayList<>(List.of(build.needsClang() ? "clang" : build.hostCompiler(false)));
     command.addAll(flags);
     command.addAll(arguments);
     command.addAll(List.of("-w", "-o", output.toString()));

@@ -1,5 +1,7 @@
 package org.farkas.app.delivery;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.farkas.base.json.RecordJson;
@@ -19,6 +21,10 @@ public final class BuildFile {
 
   /** Empty if the file is damaged, or the folder is older than such files. */
   public static Optional<SuiteBuild> read(Path folder) {
-    return RecordJson.read(folder.resolve(NAME), SuiteBuild.class);
+    JsonNode build = RecordJson.tree(folder.resolve(NAME));
+    if (build instanceof ObjectNode members) {
+      members.putIfAbsent("compiler", members.textNode("")); // older files lack it
+    }
+    return RecordJson.read(build, SuiteBuild.class);
   }
 }

@@ -59,7 +59,7 @@ public final class CppDelivery {
   // What the trials have shown so far.
   private final SortedSet<String> quiet = new TreeSet<>();
   private SortedSet<String> hidden = new TreeSet<>();
-  private Optional<String> gcc = CppTrial.gcc();
+  private Optional<String> gcc;
   private Optional<String> gccRefusal = Optional.empty();
   private List<String> renamed = List.of();
   private boolean sourceChecked;
@@ -90,6 +90,7 @@ public final class CppDelivery {
       CppTrial.Builds builds) {
     this.program = program;
     this.order = order;
+    this.gcc = program.toolchain().gcc().map(Path::toString);
     this.stateful = form.stateful();
     this.format = form.format();
     this.doubles = UsedDoubles.of(program.doubles(), program.module());
@@ -100,8 +101,7 @@ public final class CppDelivery {
     List<String> flags =
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
     flags.addAll(BuildSettings.SEMANTICS_FLAGS);
-    this.trial =
-        new CppTrial(program.clangExecutable(), order.folder(), flags, others(flags), builds);
+    this.trial = new CppTrial(program.toolchain(), order.folder(), flags, others(flags), builds);
     this.recordings = new CppRecordings(trial);
     this.allCalls = form.allCalls();
     Set<String> undefined = words.undefined();
@@ -165,13 +165,14 @@ public final class CppDelivery {
         new Delivered(files, tests.remarks(order.plan()), reduced.problem()),
         names ->
             SuiteBuild.ofCpp(
-                names.getFirst(),
-                trial.flags(),
-                trial.others().stream()
-                    .map(it -> new SuiteBuild.Part(it.source(), it.flags()))
-                    .toList(),
-                passing.orElseThrow().libraries(),
-                gccRefusal.isPresent()));
+                    names.getFirst(),
+                    trial.flags(),
+                    trial.others().stream()
+                        .map(it -> new SuiteBuild.Part(it.source(), it.flags()))
+                        .toList(),
+                    passing.orElseThrow().libraries(),
+                    gccRefusal.isPresent())
+                .with(program.toolchain()));
   }
 
   /** Leaves out the tests that cannot be written; returns the others with what they need. */

@@ -113,7 +113,7 @@ final class RedirectedSuite {
     SuiteTrial.Result result =
         new SuiteTrial(
                 new TrialSource(
-                    host.clang(),
+                    host.toolchain(),
                     request.compilers(),
                     host.folder(),
                     host.sourceFile(),

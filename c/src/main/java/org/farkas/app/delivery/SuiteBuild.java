@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.Executables;
+import org.farkas.base.ProjectFiles;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.dialect.HostCopies;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * @param unity the folder of Unity's sources, if the suite needs them and they were found; else
  *     empty
  * @param redirected empty or one; see {@link #forBoard}
+ * @param compiler the name or path of the build's compiler; empty if it is the usual one
  */
 @NullMarked
 public record SuiteBuild(
@@ -37,7 +41,8 @@ public record SuiteBuild(
     String pkgConfig,
     boolean needsUnity,
     String unity,
-    List<Redirected> redirected) {
+    List<Redirected> redirected,
+    String compiler) {
   /** The flags that only this machine's compilers need or know. */
   private static final Pattern OF_HOST =
       Pattern.compile(
@@ -63,7 +68,48 @@ public record SuiteBuild(
       String pkgConfig,
       boolean needsUnity,
       String unity) {
-    this(program, needsClang, flags, parts, libraries, pkgConfig, needsUnity, unity, List.of());
+    this(program, needsClang, flags, parts, libraries, pkgConfig, needsUnity, unity, List.of(), "");
+  }
+
+  /** The same for the compiler of a toolchain. */
+  public SuiteBuild with(BuildToolchain toolchain) {
+    return withCompiler(toolchain.named());
+  }
+
+  private SuiteBuild withCompiler(String name) {
+    return new SuiteBuild(
+        program,
+        needsClang,
+        flags,
+        parts,
+        libraries,
+        pkgConfig,
+        needsUnity,
+        unity,
+        redirected,
+        name);
+  }
+
+  /** The build's compiler for the files of a language, if it is not the usual one. */
+  public Optional<String> compilerFor(boolean cpp) {
+
+    return compiler.isEmpty() || cpp != parts.getFirst().cpp()
+        ? Optional.empty()
+        : Optional.of(compiler);
+  }
+
+  /** The compiler that its Makefile takes here; gcc by its own name if it is the usual one. */
+  public String hostCompiler(boolean cpp) {
+    Language language = cpp ? Language.CPP : Language.C;
+    Optional<Path> gcc = Executables.find(language.gnuCompiler()).map(ProjectFiles::real);
+    return compilerFor(cpp)
+        .filter(name -> Executables.find(name).isPresent() || Files.isExecutable(Path.of(name)))
+        .or(
+            () ->
+                BuildToolchain.usual(language)
+                    .filter(usual -> !gcc.equals(Optional.of(ProjectFiles.real(usual))))
+                    .map(usual -> String.valueOf(usual.getFileName())))
+        .orElse(language.gnuCompiler());
   }
 
   /** A file to compile, with the flags that only it gets. */
@@ -96,7 +142,8 @@ public record SuiteBuild(
         framework.flatMap(TestFramework::packageName).orElse(""),
         unity,
         unity ? unityFolder(request.compilerFlags(), folder) : "",
-        suite.redirected().stream().toList());
+        suite.redirected().stream().toList(),
+        "");
   }
 
   static List<Part> partsOf(List<OtherFile> others) {
@@ -184,14 +231,15 @@ public record SuiteBuild(
     Stream<Part> own = ownParts().stream().map(part -> new Part(part.source(), ownFlags));
     Stream<Part> linked = other.parts.stream().filter(part -> !other.ownParts().contains(part));
     return new SuiteBuild(
-        program,
-        other.needsClang,
-        other.flags,
-        Stream.concat(own, linked).toList(),
-        libraries,
-        pkgConfig,
-        needsUnity,
-        unity);
+            program,
+            other.needsClang,
+            other.flags,
+            Stream.concat(own, linked).toList(),
+            libraries,
+            pkgConfig,
+            needsUnity,
+            unity)
+        .withCompiler(other.compiler);
   }
 
   public boolean cpp() {

@@ -127,7 +127,7 @@ public final class TestDelivery {
     SuiteSources trialSources = sources.writtenTo(scratch);
     TrialSource tried =
         new TrialSource(
-            program.clangExecutable(),
+            program.toolchain(),
             compilers.get(),
             folder,
             folder.resolve(trialSources.pathOf(source)).normalize(),

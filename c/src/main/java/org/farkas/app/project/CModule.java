@@ -29,6 +29,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
@@ -37,6 +38,7 @@ import org.farkas.job.project.SearchTime;
 import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -185,6 +187,7 @@ final class CModule implements Project.Source {
 
   private String settings(ModuleSource complete, ModuleOptions options) {
     ContentHash hash = new ContentHash().add(file()).add(complete.flags()).add(project.excludes);
+    hash.add(BuildToolchain.of(Language.of(source.file()), complete.flags()).identity());
     hash.add("checked proofs"); // a module with unchecked ones is opened again, to check them
     hash.add(layout.relative(layout.resolve("")).toString());
     hash.add(options.general().format().map(SuiteFormat::name).orElse(""));

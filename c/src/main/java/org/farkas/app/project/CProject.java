@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
@@ -23,9 +24,9 @@ import java.util.stream.Stream;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.build.CMakeLists;
 import org.farkas.app.project.build.Makefile;
+import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
-import org.farkas.app.project.existing.TestFiles;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.IncludeGraph;
@@ -54,6 +55,7 @@ import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.report.BuildReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
@@ -79,6 +81,11 @@ public final class CProject implements Project, AutoCloseable {
   /** The functions of headers that a module has claimed, by place and name. */
   final Set<String> headerFunctions = new HashSet<>();
 
+  private final ProjectInventory inventory;
+
+  /** By source file, its configurations that are not tested. */
+  private final Map<Path, List<Untested>> otherConfigurations = new ConcurrentHashMap<>();
+
   private final FileFilter filter;
   private final Optional<Measurement> measurement;
   private final List<ModuleSource> chosen;
@@ -98,7 +105,17 @@ public final class CProject implements Project, AutoCloseable {
    * @param path a compilation database, a folder or a file
    */
   public record Selection(
-      Path path, List<String> includes, List<String> excludes, Callees callees) {
+      Path path,
+      List<String> includes,
+      List<String> excludes,
+      List<String> also,
+      BuildRequest build,
+      Callees callees) {
+    /** With the default scope and build. */
+    public Selection(Path path, List<String> includes, List<String> excludes, Callees callees) {
+      this(path, includes, excludes, List.of(), BuildRequest.DEFAULT, callees);
+    }
+
     /** Whether it is a source file, and nothing remains to be chosen. */
     public boolean isOneFile() {
       return isSourceFile() && includes.isEmpty() && excludes.isEmpty();
@@ -109,7 +126,7 @@ public final class CProject implements Project, AutoCloseable {
       return HeaderLibrary.isCppHeader(path);
     }
 
-    private boolean isSourceFile() {
+    boolean isSourceFile() {
       return !Files.isDirectory(path) && !ProjectSources.isDatabase(path);
     }
   }
@@ -127,24 +144,26 @@ public final class CProject implements Project, AutoCloseable {
       Budget whole) {
     OutputFolder out = new OutputFolder(options.out(), "", true);
     boolean measures = options.existing().isPresent();
-    this.filter =
-        new FileFilter(
-            selection.includes(), selection.excludes(), measures ? TestFiles::isTest : _ -> false);
-    boolean mayBeEmpty = measures || HeaderLibrary.mayBeIn(selection.path());
-    ProjectSources listed =
-        ProjectSources.of(selection.path(), filter, mayBeEmpty, out, user::note);
-    List<Path> library =
-        !measures && listed.chosen(filter).isEmpty() && !selection.isSourceFile()
-            ? HeaderLibrary.headers(listed, filter, out)
-            : List.of();
+    out.check();
+    long startMillis = whole.nowMillis();
+    this.inventory =
+        new ProjectInventory(
+            selection,
+            options.out(),
+            out,
+            file -> optionsOf.apply(file).general().source().clangFlags(),
+            measures,
+            user,
+            whole);
+    this.options = afterBuild(options, whole.nowMillis() - startMillis);
+    this.filter = inventory.filter;
+    ProjectSources listed = inventory.sources;
+    List<Path> library = inventory.headerLibrary;
     if (measures ? !OwnTests.hasHeaders(listed, filter) : library.isEmpty()) {
       requireSources(listed.chosen(filter), listed, selection);
     }
-    out.check();
     Optional<OwnTests> own =
-        options
-            .existing()
-            .map(_ -> OwnTests.measure(selection, listed, filter, options, user, whole));
+        options.existing().map(_ -> OwnTests.measure(selection, inventory, options, user, whole));
     boolean hosted = !measures && selection.needsHost();
     ProjectSources found =
         hosted
@@ -166,7 +185,7 @@ public final class CProject implements Project, AutoCloseable {
                 : found.files().stream().map(ModuleSource::file).toList())
         .forEach(user::note);
     this.layout = new ProjectLayout(found.root(), out);
-    this.options = options;
+
     this.user = user;
     this.measurement = own.map(OwnTests::measurement);
     RecordedCalls calls = own.map(OwnTests::calls).orElseGet(RecordedCalls::new);
@@ -185,7 +204,7 @@ public final class CProject implements Project, AutoCloseable {
             layout,
             new ProjectCode(
                 layout.root(),
-                found.files().stream().filter(each -> !filter.excludes(each.file())).toList(),
+                found.files().stream().filter(inventory::isLinkable).toList(),
                 options.cores()),
             selection.callees(),
             user);
@@ -197,8 +216,30 @@ public final class CProject implements Project, AutoCloseable {
     noteRenamed(chosen);
   }
 
-  private static void requireSources(
-      List<ModuleSource> chosen, ProjectSources found, Selection selection) {
+  /** The build takes its time from the total budget, but at most half of it. */
+  private static ProjectOptions afterBuild(ProjectOptions options, long buildMillis) {
+    long total = options.totalMillis().orElse(0);
+    return total == 0 || options.deterministic()
+        ? options
+        : options.withTotalMillis(Math.max(total / 2, total - buildMillis));
+  }
+
+  /** Whether the build also compiles a module to other code. */
+  boolean hasOtherConfigurations(ModuleSource source) {
+    return !otherConfigurations
+        .computeIfAbsent(source.file(), _ -> inventory.otherConfigurations(source))
+        .isEmpty();
+  }
+
+  @Override
+  public BuildReport build() {
+    Set<Path> read = new HashSet<>();
+    modules.forEach(each -> each.scope().read().forEach(file -> read.add(Path.of(file))));
+    read.removeIf(file -> root().resolve(file).normalize().startsWith(layout.resolve("")));
+    return inventory.report(chosen, read);
+  }
+
+  static void requireSources(List<ModuleSource> chosen, ProjectSources found, Selection selection) {
     if (chosen.isEmpty()) {
       throw DiagnosticException.user(
           "no-sources",
@@ -362,7 +403,8 @@ public final class CProject implements Project, AutoCloseable {
     Set<Path> read = new HashSet<>();
     for (CModule module : modules) {
       ModuleScope scope = module.scope();
-      untested.addAll(scope.untested());
+      scope.untested().stream().filter(each -> !untested.contains(each)).forEach(untested::add);
+      untested.addAll(otherConfigurations.getOrDefault(Path.of(module.file()), List.of()));
       scope
           .unclaimed()
           .forEach(

@@ -14,13 +14,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.existing.HeaderHosts;
-import org.farkas.app.project.existing.TestFiles;
 import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.scope.IncludeGraph;
+import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
 import org.farkas.source.FileKind;
@@ -36,11 +37,6 @@ final class HeaderLibrary {
   private static final int NEIGHBOUR_DEPTH = 4;
 
   private HeaderLibrary() {}
-
-  /** Whether a folder has headers, so that a build without sources is no error. */
-  static boolean mayBeIn(Path given) {
-    return Files.isDirectory(given) && neighbours(given).stream().anyMatch(FileKind.HEADER::has);
-  }
 
   /** Whether the user names a header of C++ whose name says C. It then needs a host. */
   static boolean isCppHeader(Path given) {
@@ -139,7 +135,14 @@ final class HeaderLibrary {
         file ->
             Optional.ofNullable(built.get(file))
                 .map(ModuleSource::flags)
-                .orElseGet(() -> guessed.apply(file)),
+                .orElseGet(
+                    () ->
+                        Stream.concat(
+                                BuildToolchain.impliedFlags(
+                                    language(root.relativize(file), root, files, graph), List.of())
+                                    .stream(),
+                                guessed.apply(file).stream())
+                            .toList()),
         file -> language(file, root, files, graph),
         out);
   }

@@ -70,6 +70,9 @@ final class ModuleFunctions {
       }
     }
     survey.unmarked().forEach(this::unmarked);
+    survey.unmarked().stream()
+        .filter(ModuleSurvey.Unmarked::wholeFunction)
+        .forEach(each -> names.remove(each.owner()));
     Set<String> owned = Set.copyOf(names);
     instances.stream()
         .filter(each -> owned.contains(each.of().template()) && !foreign.contains(each.name()))

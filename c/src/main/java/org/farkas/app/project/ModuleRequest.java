@@ -2,8 +2,11 @@ package org.farkas.app.project;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.project.callees.LinkWrappers;
@@ -13,12 +16,16 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.NotModelled;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** How to read a module: the flags and files of the project, together with those of the user. */
 @NullMarked
 record ModuleRequest(CProject project, ModuleSource source, ModuleOptions options) {
+  private static final Pattern HEADER_FOLDER = Pattern.compile("(?s)-(I|isystem|iquote).*");
+
   /** The program, with the paths and flags that a user would type in the working folder. */
   SourceRequest fromHere() {
     Path here = ProjectFiles.real(Path.of(""));
@@ -33,15 +40,42 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
 
   /** The module with the user's flags. */
   ModuleSource withFlags() {
-    List<String> flags = new ArrayList<>(source.flags());
-    flags.addAll(
-        ProjectSources.portable(
-            options.general().source().clangFlags().stream()
-                .filter(Language.of(source.file())::takesFlag)
-                .toList(),
-            ProjectFiles.real(Path.of("")),
-            project.layout.root()));
+    List<String> flags =
+        joined(
+            source.flags(),
+            options.general().source().clangFlags(),
+            source.file(),
+            project.layout.root());
+    if (project.hasOtherConfigurations(source)) {
+      flags = NotModelled.withOtherConfiguration(flags);
+    }
     return new ModuleSource(source.name(), source.suite(), source.file(), flags);
+  }
+
+  /**
+   * The flags of a build and of the user, so that the user's win: those that name header folders
+   * come first, and the others last.
+   *
+   * @param typed the user's, with paths from the working folder
+   */
+  static List<String> joined(List<String> built, List<String> typed, Path file, Path root) {
+    List<String> own =
+        ProjectSources.portable(
+            typed.stream().filter(Language.of(file)::takesFlag).toList(),
+            ProjectFiles.real(Path.of("")),
+            root);
+    boolean competes = built.stream().anyMatch(HEADER_FOLDER.asMatchPredicate());
+    List<String> first = new ArrayList<>();
+    List<String> last = new ArrayList<>();
+    for (Iterator<String> rest = own.iterator(); rest.hasNext(); ) {
+      String flag = rest.next();
+      List<String> side = competes && HEADER_FOLDER.matcher(flag).matches() ? first : last;
+      side.add(flag);
+      if (ClangFlags.takesValue(flag) && rest.hasNext()) {
+        side.add(rest.next());
+      }
+    }
+    return Stream.of(first, built, last).flatMap(List::stream).toList();
   }
 
   /** The files that the user links it with, from the root. */

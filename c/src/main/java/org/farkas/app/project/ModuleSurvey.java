@@ -70,9 +70,15 @@ record ModuleSurvey(
    * Code without targets.
    *
    * @param inFunction whether its owner is a function, and not a variable
+   * @param wholeFunction whether the rest of that function must not be tested either
    */
   record Unmarked(
-      String owner, String shownOwner, boolean inFunction, SourceSpan where, String reason) {}
+      String owner,
+      String shownOwner,
+      boolean inFunction,
+      SourceSpan where,
+      String reason,
+      boolean wholeFunction) {}
 
   /**
    * Surveys a program.
@@ -118,7 +124,8 @@ record ModuleSurvey(
                         source.shownName(code.owner()),
                         source.function(code.owner()).isPresent(),
                         placed.apply(code.where()),
-                        code.reason()))
+                        code.reason(),
+                        code.wholeFunction()))
             .toList(),
         read,
         ModuleState.hashes(Stream.concat(read.stream(), callees).toList(), root),

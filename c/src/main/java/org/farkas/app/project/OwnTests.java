@@ -8,14 +8,12 @@ import java.util.stream.Stream;
 import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.existing.NativeMeter;
-import org.farkas.app.project.existing.TestFiles;
 import org.farkas.app.project.scope.IncludeGraph;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.RecordedFlags;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
-import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFolder;
@@ -47,12 +45,12 @@ record OwnTests(
 
   static OwnTests measure(
       CProject.Selection selection,
-      ProjectSources found,
-      FileFilter filter,
+      ProjectInventory inventory,
       ProjectOptions options,
       UserInterface user,
       Budget whole) {
-    noteTests(selection, found, filter, user);
+    ProjectSources found = inventory.sources;
+    FileFilter filter = inventory.filter;
     Path home = ProjectSources.home(selection.path());
     Path root = found.root();
     IncludeGraph graph = IncludeGraph.below(root);
@@ -79,8 +77,7 @@ record OwnTests(
       meter.recordCalls(options.deterministic());
     }
     Measurement measurement = ExistingTests.measure(home, options, criterion, meter, user, whole);
-    ProjectSources sources =
-        ProjectSources.statesFlags(selection.path()) ? found : flags.appliedTo(found);
+    ProjectSources sources = inventory.after(flags);
     List<ModuleSource> chosen = sources.chosen(filter);
     List<ModuleSource> hosts = headers.write(sources, chosen, graph, flags::of, Language::of, out);
     return new OwnTests(
@@ -88,20 +85,5 @@ record OwnTests(
         meter.calls(),
         sources,
         Stream.concat(chosen.stream(), hosts.stream()).toList());
-  }
-
-  /** Outside a folder of tests, a name such as {@code self_test.c} may mislead. */
-  private static void noteTests(
-      CProject.Selection selection, ProjectSources found, FileFilter filter, UserInterface user) {
-    List<String> tests =
-        found.chosen(new FileFilter(selection.includes(), selection.excludes())).stream()
-            .map(ModuleSource::file)
-            .filter(file -> filter.excludes(file) && !TestFiles.isInTestFolder(file))
-            .map(Path::toString)
-            .toList();
-    if (!tests.isEmpty()) {
-      user.note(
-          "these files count as tests, unless --include names them: " + Suggestions.listing(tests));
-    }
   }
 }

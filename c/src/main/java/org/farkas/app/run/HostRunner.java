@@ -180,7 +180,7 @@ final class HostRunner {
     if (sandbox.isPresent()) {
       return sandbox.get().compiler(build, cpp);
     }
-    String usual = cpp ? variable("CXX", "g++") : variable("CC", "gcc");
+    String usual = variable(cpp ? "CXX" : "CC", build.hostCompiler(cpp));
     List<String> words =
         new ArrayList<>(split(build.needsClang() ? variable("CLANG", "clang") : usual));
     String usedCompiler = words.getFirst();

@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.farkas.app.board.BuildStep;
 import org.farkas.app.delivery.SuiteBuild;
-import org.farkas.base.Executables;
 import org.farkas.base.ToolRun;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,15 +25,19 @@ record SandboxTools(Path scratch) {
 
   /** The start of a command that compiles one file. */
   List<String> compiler(SuiteBuild build, boolean cpp) {
-    Path compiler =
-        Executables.find(cpp ? "g++" : "gcc")
-            .filter(_ -> !build.needsClang())
-            .orElseGet(() -> ClangTools.unpacked().clang());
-    List<String> words = new ArrayList<>(List.of(compiler.toString(), "-fno-pie"));
+    BuildToolchain toolchain = toolchain(build, cpp);
+    Path compiler = toolchain.gcc().filter(_ -> !build.needsClang()).orElseGet(toolchain::clang);
+    List<String> words = toolchain.command(compiler.toString(), List.of("-fno-pie"));
     if (build.parts().stream().allMatch(SuiteBuild.Part::cpp) && knowsFill(compiler)) {
       words.add(FILL);
     }
     return words;
+  }
+
+  private static BuildToolchain toolchain(SuiteBuild build, boolean cpp) {
+    List<String> flags = new ArrayList<>(build.widthFlags());
+    build.compilerFor(cpp).map(BuildToolchain.MARK::concat).ifPresent(flags::add);
+    return BuildToolchain.of(cpp ? Language.CPP : Language.C, flags);
   }
 
   private boolean knowsFill(Path compiler) {
@@ -54,7 +59,8 @@ record SandboxTools(Path scratch) {
     if (build.cpp()) {
       all.add("-lstdc++");
     }
-    ToolRun linked = new LinkCommand(clang, build.widthFlags()).run(all, program, log());
+    ToolRun linked =
+        new LinkCommand(toolchain(build, build.cpp()), build.widthFlags()).run(all, program, log());
     return new BuildStep(linked.exitCode(), linked.output().lines().toList());
   }
 

@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +18,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.dialect.Dialect;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.dialect.KeywordHint;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossFlags;
-import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.text.ContinuedComments;
 import org.farkas.source.DataModel;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
+import org.farkas.source.SourceModel;
+import org.farkas.source.UnmarkedCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -58,6 +65,12 @@ final class CheckedSources {
   private ClangFlags flags;
   private boolean oldStyle;
 
+  /** Whether the overlay makes clang read other lines, as the build's compiler does. */
+  private boolean followsCompiler;
+
+  /** The places at which clang cannot read what the build's compiler does. */
+  private final List<SourceSpan> misread = new ArrayList<>();
+
   private CheckedSources(ClangDriver driver, ClangFlags flags, Path scratch) {
     this.driver = driver;
     this.flags = flags;
@@ -78,6 +91,9 @@ final class CheckedSources {
     CheckedSources sources = new CheckedSources(driver, flags, scratch);
     for (Path file : files) {
       sources.check(file);
+    }
+    if (files.size() > 1 && sources.followsCompiler && sources.dialect.rewrites()) {
+      sources.check(files.getFirst()); // adapting a later file may have replaced its overlay
     }
     HostCopies copies = sources.copies();
     for (Path file : files) {
@@ -110,10 +126,29 @@ final class CheckedSources {
 
   /** The model of the files as this machine compiles them. */
   DataModel dataModel(int pointerBytes) {
-    return DataModel.of(pointerBytes, flags.original())
-        .standingFor(
-            flags.target().map(CrossTarget::name).orElse(""),
-            dialect.proofObstacle().or(flags::proofObstacle));
+    return flags.dataModel(pointerBytes, dialect.proofObstacle());
+  }
+
+  /** The code that the build compiles otherwise. A place belongs to the function before it. */
+  List<UnmarkedCode> misread(SourceModel model) {
+    Map<List<String>, UnmarkedCode> byOwner = new LinkedHashMap<>();
+    for (SourceSpan place : misread) {
+      String owner =
+          model.functions().stream()
+              .filter(each -> each.defined() && each.where().line() <= place.line())
+              .filter(each -> isSame(each.where().file(), place.file()))
+              .max(Comparator.comparingInt(each -> each.where().line()))
+              .map(FunctionInfo::name)
+              .orElse("");
+      byOwner.putIfAbsent(
+          List.of(place.file(), owner),
+          new UnmarkedCode(place, owner, "code that only the build's compiler can read", true));
+    }
+    return List.copyOf(byOwner.values());
+  }
+
+  private static boolean isSame(String name, String absolute) {
+    return Path.of(name).toAbsolutePath().normalize().toString().equals(absolute);
   }
 
   /** What a suite compiles in place of the user's files. */
@@ -170,6 +205,9 @@ final class CheckedSources {
 
   /** Why clang cannot compile the files without the overlay, as a suite would need. */
   Optional<String> clangRefusal() {
+    if (followsCompiler && flags.toolchain().isGcc()) {
+      return Optional.of("some of its lines are only for gcc");
+    }
     return preludes.isEmpty()
         ? flags.inputCharset().map(name -> "it is encoded in " + name)
         : Optional.of("it calls a void function before declaring it");
@@ -192,6 +230,9 @@ final class CheckedSources {
                 .formatted(each, line));
       }
     }
+
+    boolean followed = errors.isPresent() && followCompiler(file, false);
+    errors = followed ? Optional.empty() : errors;
     if (errors.isPresent() && driver.language().equals("c") && OldStyleC.mayExplain(errors.get())) {
       errors = errorsAsOldStyle(file, errors.get());
     }
@@ -201,9 +242,45 @@ final class CheckedSources {
       throw new DiagnosticException(withWarnings(KeywordHint.added(error, text), warnings));
     }
     notes.addAll(warnings);
+    if (!followed) {
+      followCompiler(file, true);
+    }
     if (dialect.hasOwnLibrary()) {
       learnConstants(file);
     }
+  }
+
+  /**
+   * Makes clang read the lines of a scanned file that the build's compiler reads. Returns whether
+   * it now reads other lines, and compiles them.
+   */
+  boolean followCompiler(Path file, boolean compiles) throws IOException {
+    String scanned = Files.readString(scratch.resolve(SCANNED), StandardCharsets.ISO_8859_1);
+    CompilerReading.Result result =
+        new CompilerReading(driver, this, file).align(scanned, compiles);
+    switch (result) {
+      case CompilerReading.Same _ -> {}
+      case CompilerReading.Adapted _ -> {
+        followsCompiler = true;
+        scans.remove(file);
+        scan(file);
+        BuildToolchain toolchain = flags.toolchain();
+        // The values that C++ tests expect come from a build of the original files with clang.
+        if (toolchain.language() == Language.CPP) {
+          flags = flags.with(toolchain.with(overlay.flags()), flags.proofObstacle());
+        }
+      }
+      case CompilerReading.Different(List<SourceSpan> places) -> {
+        misread.addAll(places);
+        flags =
+            flags.with(
+                flags.toolchain(),
+                flags
+                    .proofObstacle()
+                    .or(() -> Optional.of("the build's compiler reads other lines")));
+      }
+    }
+    return result instanceof CompilerReading.Adapted;
   }
 
   private void learnConstants(Path file) throws IOException {
@@ -310,7 +387,7 @@ final class CheckedSources {
     return errors.isEmpty() ? errors : lenient;
   }
 
-  private Optional<Diagnostic> errors(Path file) throws IOException {
+  Optional<Diagnostic> errors(Path file) throws IOException {
     try {
       driver.check(file, flagsFor(file));
       return Optional.empty();

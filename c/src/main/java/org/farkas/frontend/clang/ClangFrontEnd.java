@@ -113,7 +113,7 @@ public final class ClangFrontEnd {
       throw ClangFlags.notForCpp(
           "a C file cannot be linked with C++ files", "remove them from --with");
     }
-    ClangFlags given = ClangFlags.of(language, clangFlags);
+    ClangFlags given = ClangFlags.withToolchain(language, clangFlags);
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = driver(language, tools.clang(), scratchDir);
     ClangFrontEnd frontEnd = new ClangFrontEnd(tools, driver, scratchDir);
@@ -243,14 +243,14 @@ public final class ClangFrontEnd {
         flags.forSuites(),
         flags.preprocessed(),
         new Program.NativeText(instrumented, flags.preprocessed()),
-        tools.clang(),
+        sources.flags().toolchain(),
         bitcodeFiles,
         module,
         sources.notes(),
         sources.clangRefusal(),
         sources.copies(),
         CppDoubles.NONE,
-        List.of(),
+        sources.misread(settled),
         new MutatedProgram(
             source.mutated(),
             new MutatedProgram.Recipe(

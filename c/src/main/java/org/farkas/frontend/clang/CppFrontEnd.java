@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
@@ -145,14 +146,14 @@ final class CppFrontEnd {
             .filter(each -> !each.hasAssembly() && files.size() == 1)
             .map(each -> new Program.NativeText(rest(), each.addedTo(flags)))
             .orElse(new Program.NativeText(instrumented, flags)),
-        tools.clang(),
+        sources.flags().toolchain(),
         List.of(bitcode),
         module,
         notes,
         sources.clangRefusal(),
         HostCopies.NONE,
         source.doubles(),
-        source.unmarked(),
+        Stream.concat(source.unmarked().stream(), sources.misread(model).stream()).toList(),
         new MutatedProgram(
             source.mutated(),
             new MutatedProgram.Recipe(

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 final class FileOverlay {
   private final Path folder;
   private final Map<Path, Path> copies = new LinkedHashMap<>();
+  private int made;
 
   /** Creates an empty overlay that keeps its copies in a folder. */
   FileOverlay(Path folder) {
@@ -26,8 +27,7 @@ final class FileOverlay {
 
   /** Replaces a file's text. The file need not exist. */
   void put(Path file, String text) throws IOException {
-    Path copy =
-        copies.computeIfAbsent(key(file), _ -> folder.resolve("overlay" + copies.size() + ".h"));
+    Path copy = copies.computeIfAbsent(key(file), _ -> folder.resolve("overlay" + made++ + ".h"));
     Files.writeString(copy, text, StandardCharsets.ISO_8859_1);
   }
 
@@ -54,6 +54,14 @@ final class FileOverlay {
         overlay,
         "{\"version\": 0, \"use-external-names\": false, \"roots\": [\n" + roots + "\n]}\n");
     return List.of("-ivfsoverlay", overlay.toString());
+  }
+
+  /** Gives a file an earlier text again; it has no copy if that is its text on the disk. */
+  void restore(Path file, String text) throws IOException {
+    copies.remove(key(file));
+    if (!text(file).equals(text)) {
+      put(file, text);
+    }
   }
 
   private static Path key(Path file) {

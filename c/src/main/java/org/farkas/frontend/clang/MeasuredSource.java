@@ -115,7 +115,7 @@ public record MeasuredSource(
   public static Optional<MeasuredSource> read(Request request, Path scratch) throws IOException {
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = ClangFrontEnd.driver(request.language(), tools.clang(), scratch);
-    ClangFlags given = ClangFlags.of(request.language(), request.flags());
+    ClangFlags given = ClangFlags.withToolchain(request.language(), request.flags());
     CheckedSources sources = CheckedSources.scanned(request.file(), driver, given, scratch);
     if (sources.userFiles().stream().noneMatch(request.measured())) {
       return Optional.empty();
@@ -123,6 +123,8 @@ public record MeasuredSource(
     // Only C is adapted after an error, and a C++ file takes long to compile.
     if (request.language() == Language.C) {
       sources.check(request.file());
+    } else {
+      sources.followCompiler(request.file(), true);
     }
     List<String> flags = sources.flags().preprocessed();
     MeasuredSource source =

@@ -38,7 +38,7 @@ public record PlainBitcode(Path bitcode, BitcodeSymbols symbols, List<Path> file
   public static PlainBitcode of(Path file, List<String> clangFlags, Path scratch)
       throws IOException {
     Language language = Language.of(file);
-    ClangFlags flags = ClangFlags.of(language, clangFlags);
+    ClangFlags flags = ClangFlags.withToolchain(language, clangFlags);
     Path folder = Files.createTempDirectory(scratch, "callee");
     ClangDriver driver = ClangFrontEnd.driver(language, ClangTools.unpacked().clang(), folder);
     Path bitcode = folder.resolve("plain" + BitcodeFile.SUFFIX);

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.BuildSettings;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.ir.Module;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.Language;
@@ -32,14 +33,14 @@ import org.farkas.source.UnmarkedCode;
  * @param clangFlags the user's flags for the original file, without those that name outputs
  * @param instrumentedFlags the flags for the instrumented text: {@code -include} and the like have
  *     been applied already
- * @param clangExecutable the clang that all builds use
+ * @param toolchain the compilers that build it
  * @param bitcodeFiles bitcode of the instrumented text, then of the companions
  * @param module all of it, linked with the models of library functions
  * @param notes what the user should know about how the files were read
  * @param clangRefusal why only gcc compiles the original files, if that is so
  * @param copies what suites compile in place of the original files
  * @param doubles the stubs and fakes of a C++ file
- * @param unmarked the code of a C++ file that has no targets
+ * @param unmarked the code that has no targets
  * @param mutated the same program with a switch for each of {@link SourceModel#mutants}
  */
 public record Program(
@@ -50,7 +51,7 @@ public record Program(
     List<String> clangFlags,
     List<String> instrumentedFlags,
     NativeText nativeText,
-    Path clangExecutable,
+    BuildToolchain toolchain,
     List<Path> bitcodeFiles,
     Module module,
     List<String> notes,
@@ -102,6 +103,11 @@ public record Program(
     return source.language().has(Language.Trait.GENERATED_ENTRIES)
         ? companions.stream().flatMap(each -> each.functions().stream()).collect(Collectors.toSet())
         : source.otherFunctions();
+  }
+
+  /** The clang that all instrumented builds use. */
+  public Path clangExecutable() {
+    return toolchain.clang();
   }
 
   /** What native builds compile: the instrumented text, or its rest after a precompiled part. */

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.base.Executables;
 import org.farkas.base.ToolRun;
 import org.farkas.exec.library.AtomicLibrary;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 
 /**
  * Links with what the machine has: gcc's start files and the system's linker where clang finds
@@ -15,7 +15,7 @@ import org.farkas.exec.library.AtomicLibrary;
  *
  * @param targetFlags flags that choose the processor or its conventions
  */
-public record LinkCommand(Path clang, List<String> targetFlags) {
+public record LinkCommand(BuildToolchain toolchain, List<String> targetFlags) {
   /** Addresses are fixed, and symbols are bound at the start, before children are forked. */
   private static final List<String> FLAGS = List.of("-no-pie", "-Wl,-z,now", "-Wl,-z,noexecstack");
 
@@ -43,7 +43,9 @@ public record LinkCommand(Path clang, List<String> targetFlags) {
 
   public ToolRun run(List<String> objects, Path executable, Path log) {
     // gcc calls the same linker, and clang takes as long to start as that takes to link.
-    Optional<Path> gcc = targetFlags.isEmpty() ? Executables.find("gcc") : Optional.empty();
+    Path clang = toolchain.clang();
+    Optional<Path> gcc =
+        toolchain.linker().filter(_ -> targetFlags.isEmpty() || !toolchain.clangFlags().isEmpty());
     if (gcc.isPresent()) {
       ToolRun linked = run(gcc.get(), usual(objects, executable), log);
       if (linked.succeeded() || !NativeBuild.undefined(linked.output()).isEmpty()) {
@@ -101,7 +103,7 @@ public record LinkCommand(Path clang, List<String> targetFlags) {
   }
 
   private Path libraryFolder(Path log) {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
+    List<String> command = new ArrayList<>(List.of(toolchain.clang().toString()));
     command.addAll(targetFlags);
     command.add("-print-file-name=crt1.o");
     String answer = ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS).output().strip();

@@ -7,7 +7,8 @@ import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.ClangFrontEnd;
-import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.source.Language;
 
 /** Whether this machine builds and runs programs for 32-bit x86, which most do only on request. */
 public final class NarrowTarget {
@@ -35,7 +36,7 @@ public final class NarrowTarget {
       Path program = work.resolve("probe");
       Path log = work.resolve("output.txt");
       LinkCommand build =
-          new LinkCommand(ClangTools.unpacked().clang(), NativeBuild.targetFlags(flags));
+          new LinkCommand(BuildToolchain.of(Language.C, flags), NativeBuild.targetFlags(flags));
       ToolRun built = build.run(List.of("-m32", file.toString()), program, log);
       if (!built.succeeded()) {
         throw refusal("built", "install the 32-bit C library (Debian: gcc-multilib)");

@@ -329,7 +329,7 @@ public final class NativeBuild {
     if (purpose == Purpose.SANITIZERS) {
       objects.add("-ldl");
     }
-    return new LinkCommand(replaySource.clang(), targetFlags(replaySource.flags()))
+    return new LinkCommand(replaySource.toolchain(), targetFlags(replaySource.flags()))
         .runWithAtomics(objects, folder.resolve(EXECUTABLE), folder.resolve("linker.txt"));
   }
 

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.ir.Function;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.VerifierFunctions;
@@ -18,7 +19,7 @@ import org.farkas.testcase.VerifierFunctions;
  * @param instrumentedFile the instrumented text, see {@link Program}
  * @param companions the texts of the program's other files
  * @param flags the user's flags for these texts
- * @param clang the compiler's executable
+ * @param toolchain what compiles and links them
  * @param stubs functions that the machine treats as stubs, so that the native program must as well,
  *     even where the C library has them; functions that nobody defines are added by the build
  * @param endingStubs those functions without source that never return: calling one ends the run, as
@@ -29,7 +30,7 @@ public record ReplaySource(
     Path instrumentedFile,
     List<Path> companions,
     List<String> flags,
-    Path clang,
+    BuildToolchain toolchain,
     SortedSet<String> stubs,
     SortedSet<String> endingStubs) {
   public ReplaySource {
@@ -39,14 +40,18 @@ public record ReplaySource(
     endingStubs = Collections.unmodifiableSortedSet(new TreeSet<>(endingStubs));
   }
 
+  public Path clang() {
+    return toolchain.clang();
+  }
+
   /** A build all of whose stubs return. */
   public ReplaySource(
       SourceModel source,
       Path instrumentedFile,
       List<String> flags,
-      Path clang,
+      BuildToolchain toolchain,
       SortedSet<String> stubs) {
-    this(source, instrumentedFile, List.of(), flags, clang, stubs, new TreeSet<>());
+    this(source, instrumentedFile, List.of(), flags, toolchain, stubs, new TreeSet<>());
   }
 
   private static boolean isStub(SourceModel source, Function function) {
@@ -79,7 +84,7 @@ public record ReplaySource(
         program.nativeText().file(),
         program.companions().stream().map(Program.Companion::instrumentedFile).toList(),
         program.nativeText().flags(),
-        program.clangExecutable(),
+        program.toolchain(),
         stubs,
         endingStubs);
   }

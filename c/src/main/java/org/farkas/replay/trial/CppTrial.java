@@ -23,6 +23,7 @@ import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record CppTrial(
-    Path clang, Path folder, List<String> flags, List<Other> others, Builds builds) {
+    BuildToolchain toolchain, Path folder, List<String> flags, List<Other> others, Builds builds) {
   /** Lets a program link although it names functions of other files, which no test calls. */
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
@@ -133,9 +134,8 @@ public record CppTrial(
         : GOOGLE_TEST;
   }
 
-  /** The machine's g++, if it has one. */
-  public static Optional<String> gcc() {
-    return TrialSource.compiler(true);
+  public Path clang() {
+    return toolchain.clang();
   }
 
   /** Why a compiler rejects the unchanged source or a linked file, if it does. */
@@ -162,7 +162,7 @@ public record CppTrial(
    * @param ofSource the macros that the user's files define
    */
   public SortedSet<String> hiddenNames(EmittedFile file, Set<String> ofSource) {
-    List<String> command = command(clang.toString());
+    List<String> command = command(clang().toString());
     return builds.hidden.computeIfAbsent(
         new ContentHash().add(folder.toString()).add(command).add(file.content()).toString(),
         _ -> HiddenNames.in(file, command, ofSource::contains, folder, builds.scratch));
@@ -170,13 +170,14 @@ public record CppTrial(
 
   /** The names of the C library that a source uses without including their headers. */
   public SortedSet<String> libraryNames(Path source, EmittedFile suite) {
-    return HiddenNames.ofLibrary(source, suite, command(clang.toString()), folder, builds.scratch);
+    return HiddenNames.ofLibrary(
+        source, suite, command(clang().toString()), folder, builds.scratch);
   }
 
   private List<String> command(String compiler) {
-    List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra"));
+    List<String> command = toolchain.command(compiler, List.of("-Wall", "-Wextra"));
     command.addAll(flags);
-    if (compiler.equals(clang.toString())) {
+    if (compiler.equals(clang().toString())) {
       command.add("-ferror-limit=0");
     }
     command.addAll(List.of("-x", "c++"));
@@ -203,11 +204,11 @@ public record CppTrial(
 
   /** Builds and runs a program with recorder.cpp. */
   public Recording recording(EmittedFile file) {
-    Built built = run(clang.toString(), file, false, RECORDER_FLAGS, RECORDER_LINK_FLAGS);
+    Built built = run(clang().toString(), file, false, RECORDER_FLAGS, RECORDER_LINK_FLAGS);
     String output = built.last().output();
     return built.ran()
         ? new Recording(output, Optional.empty())
-        : new Recording("", Optional.of(TrialFailure.ofBuild(clang.toString(), output)));
+        : new Recording("", Optional.of(TrialFailure.ofBuild(clang().toString(), output)));
   }
 
   /** The run of a program, or the step of its build that has failed. */
@@ -298,11 +299,11 @@ public record CppTrial(
           new ArrayList<>(
               List.of(
                   silenced.orElse(object),
-                  ReplayRuntime.object(container, clang, width, builds.scratch).toString()));
+                  ReplayRuntime.object(container, clang(), width, builds.scratch).toString()));
       objects.addAll(1, linked.stream().map(Compiled::object).toList());
       objects.addAll(libraries);
       objects.add("-lstdc++");
-      LinkCommand linker = new LinkCommand(clang, width);
+      LinkCommand linker = new LinkCommand(toolchain, width);
       built = linker.run(objects, program, log);
       boolean incomplete = !built.succeeded() && !NativeBuild.undefined(built.output()).isEmpty();
       if (incomplete) {
@@ -325,7 +326,7 @@ public record CppTrial(
   private List<Compiled> otherObjects(String compiler, List<String> options) throws IOException {
     List<Compiled> all = new ArrayList<>();
     for (Other each : others) {
-      List<String> command = new ArrayList<>(List.of(compiler, "-w", "-fno-pie", "-c"));
+      List<String> command = toolchain.command(compiler, List.of("-w", "-fno-pie", "-c"));
       command.addAll(options);
       command.addAll(each.arguments());
       List<String> key = Stream.concat(Stream.of(folder.toString()), command.stream()).toList();

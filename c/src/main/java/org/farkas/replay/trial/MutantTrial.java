@@ -21,6 +21,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
 import org.farkas.criteria.MutantRun;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.model.OpenReason;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
@@ -42,15 +43,15 @@ public final class MutantTrial {
   private static final Pattern UNREACHED = Pattern.compile("(?m)^@unreached (\\d+)$");
   private static final Pattern RESULT = Pattern.compile("(?m)^(not )?ok (\\d+) - ");
 
-  private final Path clang;
+  private final BuildToolchain toolchain;
   private final Path work;
   private final Path program;
   private final Path log;
   private final List<String> objects = new ArrayList<>();
 
   /** Prepares a trial in an empty folder. */
-  public MutantTrial(Path clang, Path work) {
-    this.clang = clang;
+  public MutantTrial(BuildToolchain toolchain, Path work) {
+    this.toolchain = toolchain;
     this.work = work;
     this.program = work.resolve("program");
     this.log = work.resolve("output.txt");
@@ -63,8 +64,7 @@ public final class MutantTrial {
    */
   public void compile(Path file, List<String> flags) {
     String object = work.resolve(objects.size() + ".o").toString();
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
+    List<String> command = toolchain.command(toolchain.clang().toString(), flags);
     command.addAll(
         List.of("-w", "-fno-pie", TrialSource.SECONDS, "-c", file.toString(), "-o", object));
     require(ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS));
@@ -81,14 +81,15 @@ public final class MutantTrial {
       throws IOException {
     // The order of the objects is that of their start-up code: the container comes first.
     objects.addFirst(
-        ReplayRuntime.object(ReplayRuntime.TRIAL_FILE, clang, width, scratch).toString());
+        ReplayRuntime.object(ReplayRuntime.TRIAL_FILE, toolchain.clang(), width, scratch)
+            .toString());
     compile(
         Files.writeString(
             work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c")),
         Stream.concat(width.stream(), Stream.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants))
             .toList());
     objects.addAll(libraries);
-    require(new LinkCommand(clang, width).run(objects, program, log));
+    require(new LinkCommand(toolchain, width).run(objects, program, log));
   }
 
   private static void require(ToolRun built) {

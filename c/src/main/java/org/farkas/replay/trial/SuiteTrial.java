@@ -220,6 +220,6 @@ public record SuiteTrial(TrialSource source) {
   private ToolRun link(List<String> objects, List<String> libraries, Path program, Path log) {
     List<String> all = new ArrayList<>(objects);
     all.addAll(libraries);
-    return new LinkCommand(source.clang(), source.widthFlags()).run(all, program, log);
+    return new LinkCommand(source.toolchain(), source.widthFlags()).run(all, program, log);
   }
 }

@@ -14,15 +14,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
-import org.farkas.base.Executables;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 
 /**
@@ -37,7 +38,7 @@ import org.farkas.source.SourceModel;
  * @param flags the user's and the semantics flags, as seen from that folder
  */
 public record TrialSource(
-    Path clang,
+    BuildToolchain toolchain,
     SuiteCompilers suited,
     Path folder,
     Path sourceFile,
@@ -69,28 +70,28 @@ public record TrialSource(
   /** The same source for suites that gcc can't compile. */
   public TrialSource suitedTo(SuiteCompilers compilers) {
     return new TrialSource(
-        clang, compilers, folder, sourceFile, others, onlyInline, flags, scratch);
+        toolchain, compilers, folder, sourceFile, others, onlyInline, flags, scratch);
   }
 
   List<String> compilers() {
     List<String> compilers = new ArrayList<>();
     if (suited.withGcc()) {
-      compiler(false).ifPresent(compilers::add);
+      toolchain.gcc().map(Path::toString).ifPresent(compilers::add);
     }
     if (suited.clangRefusal().isEmpty() || compilers.isEmpty()) {
-      compilers.add(clang.toString());
+      compilers.add(toolchain.clang().toString());
     }
     return compilers;
   }
 
   /** The machine's own compiler of C or C++, if it has one. */
   static Optional<String> compiler(boolean cpp) {
-    return Executables.find(cpp ? "g++" : "gcc").map(Path::toString);
+    return BuildToolchain.usual(cpp ? Language.CPP : Language.C).map(Path::toString);
   }
 
   /** The object file that puts a program into the container. */
   Path container(String mainFile) {
-    return ReplayRuntime.object(mainFile, clang, widthFlags(), scratch);
+    return ReplayRuntime.object(mainFile, toolchain.clang(), widthFlags(), scratch);
   }
 
   List<String> widthFlags() {
@@ -98,7 +99,7 @@ public record TrialSource(
   }
 
   boolean isOurs(String compiler) {
-    return compiler.equals(clang.toString());
+    return compiler.equals(toolchain.clang().toString());
   }
 
   /**
@@ -108,7 +109,7 @@ public record TrialSource(
    * @param more flags beside the source's
    */
   ToolRun compile(String compiler, List<String> more, Path emitted, Path object, Path log) {
-    List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra"));
+    List<String> command = toolchain.command(compiler, List.of("-Wall", "-Wextra"));
     command.addAll(flags);
     command.add(SECONDS);
     command.addAll(more);
@@ -122,8 +123,7 @@ public record TrialSource(
    * @param more flags beside the source's
    */
   public SortedSet<String> hiddenNames(EmittedFile file, SourceModel model, List<String> more) {
-    List<String> command = new ArrayList<>(List.of(compilers().getFirst()));
-    command.addAll(flags);
+    List<String> command = toolchain.command(compilers().getFirst(), flags);
     command.addAll(more);
     command.addAll(List.of("-x", "c"));
     return HiddenNames.in(
@@ -141,7 +141,7 @@ public record TrialSource(
   List<String> otherObjects(String compiler, Path work, Path log) throws IOException {
     List<String> objects = new ArrayList<>();
     for (OtherFile each : others) {
-      List<String> command = new ArrayList<>(List.of(compiler, "-w"));
+      List<String> command = toolchain.command(compiler, List.of("-w"));
       command.addAll(flags);
       command.addAll(each.renamings());
       command.addAll(List.of("-fno-pie", "-c", each.path()));
@@ -221,7 +221,7 @@ public record TrialSource(
   /** Compiles a file by itself: what sections may hold together, and assembler code, comes late. */
   private ToolRun check(String compiler, String file, List<String> warnings, Path log) {
     String object = log.resolveSibling("alone.o").toString();
-    List<String> command = new ArrayList<>(List.of(compiler, "-fno-pie"));
+    List<String> command = toolchain.command(compiler, List.of("-fno-pie"));
     command.addAll(flags);
     command.addAll(warnings);
     command.addAll(List.of("-x", "c", "-c", file, "-o", object));

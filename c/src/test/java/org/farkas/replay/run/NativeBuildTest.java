@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.NativeUnit;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.replay.build.ReplaySource;
+import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +56,11 @@ class NativeBuildTest {
     ReplaySource good = unit("int f(int a) { return a; }").source();
     ReplaySource source =
         new ReplaySource(
-            good.source(), good.instrumentedFile(), List.of(), killed, new TreeSet<>());
+            good.source(),
+            good.instrumentedFile(),
+            List.of(),
+            BuildToolchain.ofClang(Language.C, killed),
+            new TreeSet<>());
     assertDiagnostic(() -> NativeBuild.build(source, scratch), Category.RESOURCES, "tool-killed");
   }
 
@@ -66,7 +72,7 @@ class NativeBuildTest {
             good.source(),
             good.instrumentedFile(),
             List.of(),
-            scratch.resolve("nowhere"),
+            BuildToolchain.ofClang(Language.C, scratch.resolve("nowhere")),
             new TreeSet<>());
     assertDiagnostic(
         () -> NativeBuild.build(source, scratch), Category.RESOURCES, "tool-not-started");

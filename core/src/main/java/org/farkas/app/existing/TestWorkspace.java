@@ -7,7 +7,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.farkas.app.ScratchFolder;
 import org.farkas.base.Budget;
 import org.farkas.base.ChildProcess;
@@ -29,7 +28,6 @@ public final class TestWorkspace implements AutoCloseable {
   /** The output of all commands, from the output folder. */
   public static final String LOG = "existing/tests.log";
 
-  private static final long POLL_MILLIS = 100;
   private static final int NOT_EXECUTABLE = 126;
   private static final int NOT_FOUND = 127;
 
@@ -157,30 +155,15 @@ public final class TestWorkspace implements AutoCloseable {
   }
 
   private int await(Process process, String command) throws IOException {
-    try {
-      while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (whole.cancelled()) {
-          throw interrupted();
-        }
-        if (millisSince(startNanos) > timeoutMillis) {
-          throw DiagnosticException.resources(
-              "test-command-timeout",
-              "'%s' did not end within %s; its output is in %s"
-                  .formatted(Printable.line(command), Style.duration(timeoutMillis), log),
-              "allow more time with --run-timeout");
-        }
-      }
-      return process.exitValue();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw interrupted();
-    } finally {
-      ChildProcess.killGroup(process);
-    }
-  }
-
-  private static DiagnosticException interrupted() {
-    return DiagnosticException.resources("interrupted", "interrupted while the tests ran", "");
+    return CommandWait.exitCode(
+            process, timeoutMillis - millisSince(startNanos), whole, "the tests")
+        .orElseThrow(
+            () ->
+                DiagnosticException.resources(
+                    "test-command-timeout",
+                    "'%s' did not end within %s; its output is in %s"
+                        .formatted(Printable.line(command), Style.duration(timeoutMillis), log),
+                    "allow more time with --run-timeout"));
   }
 
   private static long millisSince(long nanos) {

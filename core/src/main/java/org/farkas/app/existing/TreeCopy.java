@@ -100,7 +100,7 @@ public final class TreeCopy {
     if (entries.size() > MAX_FILES || bytes > MAX_GIBIBYTES << 30) {
       throw DiagnosticException.user(
           "project-too-large",
-          "%s is too large to copy for its tests: the limits are %d files and %d GiB"
+          "%s is too large to copy for its build: the limits are %d files and %d GiB"
               .formatted(root, MAX_FILES, MAX_GIBIBYTES),
           "name the project's own folder, or a fresh checkout");
     }

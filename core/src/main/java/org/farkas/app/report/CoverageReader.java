@@ -20,6 +20,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.Version;
 import org.farkas.model.PreconditionKind;
+import org.farkas.report.BuildReport;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.Omission;
@@ -210,6 +211,9 @@ final class CoverageReader {
       warnings.add("The run was interrupted, so files may be missing.");
     }
     warnings.addAll(ProjectChecks.reviews(project));
+    BuildReport build =
+        RecordJson.read(project.path("build"), BuildReport.class).orElse(BuildReport.NONE);
+
     Set<String> tested =
         files.entrySet().stream()
             .filter(each -> each.getValue().isTested())
@@ -225,6 +229,7 @@ final class CoverageReader {
         List.copyOf(preconditions.values()),
         ProjectChecks.of(project),
         untested,
+        build,
         boards.stream().map(board -> board.result(all)).toList());
   }
 

@@ -112,6 +112,23 @@ public final class Options {
   public static final Option<String> EXCLUDE =
       text("exclude", "GLOB", RUN, LIST, PROJECT, SAME_RESULTS)
           .help("Skip the files and headers that match (repeatable).");
+  public static final Option<String> ALSO =
+      text("also", "GLOB", RUN, LIST, PROJECT, C, SAME_RESULTS)
+          .help("Add tests, examples or vendored files to the scope (repeatable).");
+
+  public static final Option<String> BUILD =
+      text("build", "COMMAND|none", RUN, PROJECT, C, SAME_RESULTS)
+          .help(
+              "Take files and flags from this build: cmake, meson, autotools or a command.",
+              "It runs outside the sandbox, with your rights. With 'none', no build runs.");
+
+  public static final Option<String> PRESET =
+      text("preset", "NAME", RUN, PROJECT, C, SAME_RESULTS).help("Configure this CMake preset.");
+
+  public static final Option<String> CMAKE_ARG =
+      text("cmake-arg", "ARG", RUN, LIST, PROJECT, C, SAME_RESULTS)
+          .help("Give CMake an argument, such as -DWITH_TLS=OFF (repeatable).");
+
   public static final Option<String> CALLEES =
       text("callees", "stub|auto|real", RUN, PROJECT, C, new Default("stub"))
           .help(

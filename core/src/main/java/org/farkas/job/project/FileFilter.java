@@ -4,7 +4,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -21,24 +20,15 @@ public final class FileFilter {
   private final List<PathMatcher> includes;
   private final List<PathMatcher> excludes;
 
-  private final Predicate<Path> tests;
+  private final Predicate<Path> leftOut;
 
   public FileFilter(List<String> includes, List<String> excludes) {
     this(includes, excludes, _ -> false);
   }
 
-  /**
-   * A filter that also excludes test code.
-   *
-   * @param tests a file for which it holds is kept only by an include with the word "test"
-   */
-  public FileFilter(List<String> includes, List<String> excludes, Predicate<Path> tests) {
-    List<PathMatcher> wanted =
-        includes.stream()
-            .filter(glob -> glob.toLowerCase(Locale.ROOT).contains("test"))
-            .flatMap(FileFilter::matchers)
-            .toList();
-    this.tests = tests.and(file -> wanted.stream().noneMatch(each -> each.matches(file)));
+  /** A filter that also excludes the files for which a predicate holds. */
+  public FileFilter(List<String> includes, List<String> excludes, Predicate<Path> leftOut) {
+    this.leftOut = leftOut;
     this.includeGlobs = List.copyOf(includes);
     this.includes = includes.stream().flatMap(FileFilter::matchers).toList();
     this.excludes = excludes.stream().flatMap(FileFilter::matchers).toList();
@@ -61,6 +51,12 @@ public final class FileFilter {
     }
   }
 
+  /** Whether one of some globs matches a file. */
+  public static Predicate<Path> matching(List<String> globs) {
+    List<PathMatcher> all = globs.stream().flatMap(FileFilter::matchers).toList();
+    return file -> all.stream().anyMatch(each -> each.matches(file));
+  }
+
   public boolean takes(Path file) {
     return (includes.isEmpty() || includes.stream().anyMatch(each -> each.matches(file)))
         && !excludes(file);
@@ -74,8 +70,8 @@ public final class FileFilter {
         .toList();
   }
 
-  /** Whether a file is neither tested, nor linked, nor counted as a header of the project. */
+  /** Whether a file is neither tested nor counted as a header of the project. */
   public boolean excludes(Path file) {
-    return tests.test(file) || excludes.stream().anyMatch(each -> each.matches(file));
+    return leftOut.test(file) || excludes.stream().anyMatch(each -> each.matches(file));
   }
 }

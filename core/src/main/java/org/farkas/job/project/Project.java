@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.existing.Measurement;
+import org.farkas.report.BuildReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
@@ -53,6 +54,13 @@ public interface Project {
    */
   default Predicate<String> testsAllInstances(Set<String> failed) {
     return _ -> false;
+  }
+
+  /**
+   * Where its files and flags come from, and what is left out. Call it after the modules have run.
+   */
+  default BuildReport build() {
+    return BuildReport.NONE;
   }
 
   /** What the project's own tests cover, if the options ask for that. */

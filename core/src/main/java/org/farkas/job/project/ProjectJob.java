@@ -98,7 +98,8 @@ public final class ProjectJob {
             options.requirements(),
             whole.cancelled(),
             project.measurement().map(each -> each.run(options.onlyMeasures())),
-            project.orphanedTests());
+            project.orphanedTests(),
+            project.build());
     // A source is open by itself only if its paths are incomplete.
     ExitCauses causes =
         new ExitCauses(report, done.stream().anyMatch(each -> each.status() == ExitStatus.OPEN));

@@ -220,4 +220,9 @@ public final class SearchTime {
     }
     return item != null;
   }
+
+  /** The time of a run without a total budget, if no function is decided early. */
+  public static long defaultMillis(int functions) {
+    return MILLIS_PER_FUNCTION * Math.max(LEAST_FUNCTIONS, functions);
+  }
 }

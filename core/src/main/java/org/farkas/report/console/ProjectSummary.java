@@ -65,6 +65,7 @@ public final class ProjectSummary {
   private String write(long millis) {
     ProjectTable.lines(report, java, hasProofs(), style).forEach(this::line);
     total(millis);
+    out.append(BuildText.of(report.build(), style));
     lists();
     reviews();
     requirements();

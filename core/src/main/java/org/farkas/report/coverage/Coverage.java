@@ -3,6 +3,7 @@ package org.farkas.report.coverage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.farkas.report.BuildReport;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +27,7 @@ public record Coverage(
     List<String> preconditions,
     List<Check> checks,
     List<Omission> untested,
+    BuildReport build,
     List<BoardResult> boards) {
 
   /**
@@ -49,7 +51,7 @@ public record Coverage(
   public Coverage withLikelyFindings() {
     List<FileCoverage> kept = files.stream().map(FileCoverage::withLikelyFindings).toList();
     return new Coverage(
-        toolVersion, root, kept, runs, warnings, preconditions, checks, untested, boards);
+        toolVersion, root, kept, runs, warnings, preconditions, checks, untested, build, boards);
   }
 
   public Counts counts() {

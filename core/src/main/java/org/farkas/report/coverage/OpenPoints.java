@@ -136,6 +136,8 @@ public final class OpenPoints {
         "coverage",
         "Failed requirements and checks",
         coverage.checks().stream().filter(each -> !each.passed()).map(Coverage.Check::name));
+    addNames(
+        "sources", "The flags of these files are guessed", coverage.build().unconfirmed().stream());
     addCount("coverage", "Warnings about the results", coverage.warnings().size());
     addCount(
         "findings",

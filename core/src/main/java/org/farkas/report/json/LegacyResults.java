@@ -68,6 +68,7 @@ public final class LegacyResults {
       state.putIfAbsent("roles", state.objectNode());
     }
     add(root.path("build"), "program", "redirected", (_, _) -> List.of());
+    add(root.path("build"), "program", "compiler", (_, _) -> "");
     return RecordJson.read(root, type);
   }
 

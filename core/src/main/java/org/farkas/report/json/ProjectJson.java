@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.farkas.base.json.JsonText;
 import org.farkas.base.json.RecordJson;
 import org.farkas.report.AppliedJustification;
+import org.farkas.report.BuildReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
@@ -41,6 +42,9 @@ public final class ProjectJson {
     targets(report.totals(), report.justifiedTargets());
     if (report.existing().isPresent()) {
       RecordJson.write(json, "existingTests", report.existing().get());
+    }
+    if (!report.build().equals(BuildReport.NONE)) {
+      RecordJson.write(json, "build", report.build());
     }
     JsonText.objects(json, "requirements", report.requirements(), this::requirement);
     JsonText.objects(json, "files", report.modules(), this::module);

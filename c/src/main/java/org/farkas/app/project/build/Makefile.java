@@ -98,6 +98,7 @@ public final class Makefile {
             .orElse("");
     boolean boards = suites.stream().anyMatch(BoardMakefile::runsOnBoards);
     StringBuilder out = new StringBuilder(HEAD);
+    out.append(compiler(suites, false)).append(compiler(suites, true));
     out.append(boards ? BoardMakefile.SWITCH : "").append(unityLines);
     out.append(suites.stream().anyMatch(Makefile::isOfCpp) ? FILL : "").append("PROGRAMS =");
     suites.forEach(suite -> out.append(' ').append(suite.program()));
@@ -105,6 +106,27 @@ public final class Makefile {
     out.append(copiesRule(suites));
     suites.forEach(suite -> rules(suite, out));
     return out.append(boards ? "endif\n" : "").toString();
+  }
+
+  /** Chooses the build's compiler unless the user names one. Make's own default for C++ is g++. */
+  private static String compiler(List<SuiteBuild> suites, boolean cpp) {
+    List<String> names = new ArrayList<>();
+    suites.stream()
+        .flatMap(each -> each.compilerFor(cpp).stream())
+        .findFirst()
+        .ifPresent(names::add);
+    if (cpp && suites.stream().anyMatch(SuiteBuild::cpp)) {
+      names.add("c++");
+    }
+    String found =
+        names.stream()
+            .filter(name -> name.matches("[\\w./+-]+"))
+            .map("$(shell command -v %s),"::formatted)
+            .collect(Collectors.joining());
+    return found.isEmpty()
+        ? ""
+        : "ifeq ($(origin %1$s),default)\n%1$s := $(or %2$s$(%1$s))\nendif\n"
+            .formatted(cpp ? "CXX" : "CC", found);
   }
 
   /** The files that it needs for boards, with their paths in the tests folder. */

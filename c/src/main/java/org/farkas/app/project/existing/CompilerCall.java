@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.driver.ClangFlags;
@@ -49,7 +50,15 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
     return arguments.stream().anyMatch(each -> text(each).matches(regex));
   }
 
-  private Stream<String> inputs() {
+  /** The file that {@code -o} names. */
+  Optional<String> output() {
+    return arguments.reversed().stream()
+        .filter(each -> each.getFirst().startsWith("-o"))
+        .map(each -> String.join("", each).substring(2))
+        .findFirst();
+  }
+
+  Stream<String> inputs() {
     return arguments.stream().map(List::getFirst).filter(each -> !each.startsWith("-"));
   }
 

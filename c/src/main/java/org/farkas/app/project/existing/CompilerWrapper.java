@@ -1,6 +1,5 @@
 package org.farkas.app.project.existing;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -11,10 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -33,9 +30,7 @@ final class CompilerWrapper implements AutoCloseable {
       Pattern.compile(
           "(x86_64-[\\w-]*linux-gnu-)?(cc|c\\+\\+|gcc|g\\+\\+|clang(\\+\\+)?)(-[\\d.]+)?");
 
-  private final String path = System.getenv().getOrDefault("PATH", "/bin:/usr/bin");
-  private final Map<String, Path> compilers = new HashMap<>();
-  private final Map<String, String> environment = new HashMap<>();
+  private final CompilerNames names;
   private final Function<CompilerCall, List<String>> rewrite;
   private final ServerSocketChannel server;
   private final Path socket;
@@ -54,7 +49,7 @@ final class CompilerWrapper implements AutoCloseable {
     this.socket = ((UnixDomainSocketAddress) server.getLocalAddress()).getPath();
     try {
       Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rwx------"));
-      install(support.wrapper(socket), Files.createDirectories(folder));
+      names = new CompilerNames(support.wrapper(socket), folder, COMPILER.asMatchPredicate());
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -62,33 +57,9 @@ final class CompilerWrapper implements AutoCloseable {
     threads.execute(this::accept);
   }
 
-  private void install(Path program, Path folder) throws IOException {
-    for (String each : path.split(":", -1)) {
-      for (String name : Objects.requireNonNullElse(new File(each).list(), new String[0])) {
-        Path file = Path.of(each, name).toAbsolutePath();
-        if (COMPILER.matcher(name).matches() && Files.isExecutable(file)) {
-          compilers.putIfAbsent(name, file);
-        }
-      }
-    }
-    for (String variable : List.of("CC", "CXX")) {
-      String value = System.getenv().getOrDefault(variable, "");
-      if (value.startsWith("/") && Files.isExecutable(Path.of(value))) {
-        String name = value.substring(value.lastIndexOf('/') + 1);
-        compilers.put(name, Path.of(value));
-        environment.put(variable, folder.resolve(name).toString());
-      }
-    }
-    for (String name : compilers.keySet()) {
-      Files.createLink(folder.resolve(name), program);
-    }
-    environment.put("PATH", folder + ":" + path);
-    environment.put("CCACHE_DISABLE", "1");
-  }
-
   /** What the build needs in its environment to use the wrapper. */
   Map<String, String> environment() {
-    return environment;
+    return names.environment;
   }
 
   private void accept() {
@@ -104,19 +75,11 @@ final class CompilerWrapper implements AutoCloseable {
 
   private void answer(SocketChannel client) {
     try (client) {
-      String request =
-          new String(Channels.newInputStream(client).readAllBytes(), StandardCharsets.UTF_8);
-      List<String> texts = List.of(request.split("\0", -1));
-      String name = texts.get(1).substring(texts.get(1).lastIndexOf('/') + 1);
       List<String> command =
-          rewrite.apply(
-              CompilerCall.of(
-                  Objects.requireNonNull(compilers.get(name)),
-                  Path.of(texts.getFirst()),
-                  texts.subList(2, texts.size() - 1)));
+          rewrite.apply(names.call(Channels.newInputStream(client).readAllBytes()).orElseThrow());
       String words = String.join("\0", command.isEmpty() ? List.of("/bin/true") : command);
       Channels.newOutputStream(client)
-          .write((path + "\0" + words + "\0").getBytes(StandardCharsets.UTF_8));
+          .write((CompilerNames.PATH + "\0" + words + "\0").getBytes(StandardCharsets.UTF_8));
     } catch (IOException | RuntimeException e) {
       DebugLog.failure("cannot answer the compiler wrapper", e); // it tells the build
     }

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.scope.IncludeGraph;
+import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.ProjectFiles;

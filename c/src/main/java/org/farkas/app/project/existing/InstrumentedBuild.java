@@ -136,7 +136,7 @@ final class InstrumentedBuild {
 
   private Optional<Path> compile(CompilerCall call, String source) throws IOException {
     Path file = call.directory().resolve(source);
-    List<String> own = RecordedFlags.ofCommand(call.words(), call.directory());
+    List<String> own = RecordedFlags.ofCommand(call.words(), call.directory(), Language.of(file));
     inProject(file).ifPresent(each -> flags.putIfAbsent(each, own));
     List<String> all = new ArrayList<>(own);
     if (!source.startsWith("/")) {

@@ -3,8 +3,6 @@ package org.farkas.app.project.existing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +13,11 @@ import java.util.function.Predicate;
 import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.existing.TestWorkspace;
 import org.farkas.app.project.sources.RecordedFlags;
-import org.farkas.base.ProjectFiles;
 import org.farkas.criteria.Criterion;
 import org.farkas.job.existing.Measurement;
 import org.farkas.model.Decision;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.report.coverage.Printable;
-import org.farkas.source.FileKind;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;
@@ -91,7 +87,7 @@ public final class NativeMeter implements ExistingTests.Meter {
         new InstrumentedBuild(into.root(), workspace, support, inScope, marks);
     // Before the build, which may write a Makefile.
     String example = TestCommands.example(workspace.copy());
-    outdateObjects(workspace.copy());
+    CompilerLog.outdateObjects(workspace.copy());
     Path programs = Files.createDirectories(scratch.resolve("bin"));
     CtestResults ctest = new CtestResults(workspace.copy(), scratch, programs);
     int exitCode;
@@ -129,16 +125,6 @@ public final class NativeMeter implements ExistingTests.Meter {
     RecordedCallFile.read(records, results, build.units, calls);
     flags.add(build.flags, workspace.copy());
     headers.add(build.definitions);
-  }
-
-  /** Objects that the user has built already must be built again. */
-  private static void outdateObjects(Path copy) throws IOException {
-    FileTime now = FileTime.from(Instant.now());
-    for (Path file : ProjectFiles.below(copy, "")) {
-      if (FileKind.SOURCE.has(file) && !Files.isSymbolicLink(file)) {
-        Files.setLastModifiedTime(file, now);
-      }
-    }
   }
 
   private static void credit(

@@ -1,25 +1,19 @@
 package org.farkas.app.project.existing;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import org.farkas.base.DiagnosticException;
 import org.farkas.base.Resources;
-import org.farkas.base.ToolRun;
-import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.instrument.CallMarks;
 import org.jspecify.annotations.NullMarked;
 
 /** Compiles the C code that a measured build needs: the wrapper and the run time. */
 @NullMarked
 final class SupportCode {
-  private static final long TIMEOUT_MILLIS = 120_000;
   private static final List<String> FILES =
       List.of("wrapper.c", "runtime.c", "recorder.c", "snapshot.h", "system.h");
 
@@ -53,7 +47,8 @@ final class SupportCode {
   }
 
   Path wrapper(Path socket) {
-    return compile("wrapper.c", List.of(define("SOCKET_PATH", socket)), "wrapper");
+    return SupportProgram.compile(
+        folder, "wrapper.c", List.of(SupportProgram.define("SOCKET_PATH", socket)), "wrapper");
   }
 
   /** The object that a call links into its program or library. */
@@ -73,33 +68,10 @@ final class SupportCode {
           case TIMED -> List.of("-DRECORD_CALLS");
           case COUNTED -> List.of("-DRECORD_CALLS", "-DCOUNTED_WORK");
         });
-    flags.add(define("FOLDER", records));
-    flags.add(define("FARKAS_PROCESS", ProcessHandle.current().pid()));
+    flags.add(SupportProgram.define("FOLDER", records));
+    flags.add(SupportProgram.define("FARKAS_PROCESS", ProcessHandle.current().pid()));
     String name = "runtime" + runtimes.size() + ".o";
-    return runtimes.computeIfAbsent(variant, _ -> compile("runtime.c", flags, name));
-  }
-
-  /** A macro for a string, with every byte escaped. */
-  private static String define(String name, Object value) {
-    String bytes =
-        HexFormat.of()
-            .withPrefix("\\x")
-            .formatHex(value.toString().getBytes(StandardCharsets.UTF_8));
-    return "-D%s=\"%s\"".formatted(name, bytes);
-  }
-
-  private Path compile(String source, List<String> flags, String output) {
-    List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
-    command.addAll(flags);
-    command.addAll(List.of("-O1", "-w", source, "-o", output));
-    ToolRun run =
-        ToolRun.run(command, folder, Path.of("/dev/null"), folder.resolve("log"), TIMEOUT_MILLIS);
-    if (!run.succeeded()) {
-      throw DiagnosticException.resources(
-          "tool-not-started",
-          "can't build the compiler wrapper: " + run.output().lines().findFirst().orElse(""),
-          "run 'farkas doctor'");
-    }
-    return folder.resolve(output);
+    return runtimes.computeIfAbsent(
+        variant, _ -> SupportProgram.compile(folder, "runtime.c", flags, name));
   }
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -62,6 +63,21 @@ public record HeaderText(String text) {
   /** Whether it has words of C++, and does not adapt itself to C. */
   public boolean needsCpp() {
     return CPP.matcher(code()).find() && !FOR_BOTH.matcher(text).find();
+  }
+
+  /** About how many functions it defines: bodies of statements and lambdas are not counted. */
+  public int functionCount() {
+    String code = code();
+    Matcher body = BODY.matcher(code);
+    int count = 0;
+    for (int at = 0; body.find(at); count++) {
+      at = body.end();
+      for (int depth = 1; depth > 0 && at < code.length(); at++) {
+        depth += code.charAt(at) == '{' ? 1 : 0;
+        depth -= code.charAt(at) == '}' ? 1 : 0;
+      }
+    }
+    return count;
   }
 
   private String code() {

@@ -9,11 +9,12 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,17 +24,20 @@ import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.CommandWords;
 import org.farkas.source.FileKind;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads a {@code compile_commands.json}, one entry at a time. */
 @NullMarked
-final class CompilationDatabase {
-  static final String FILE_NAME = "compile_commands.json";
+public final class CompilationDatabase {
+  public static final String FILE_NAME = "compile_commands.json";
 
   private final Path database;
-  private final Map<Path, SourceFile> files = new LinkedHashMap<>();
+  private final Function<String, Optional<BuildTarget>> targets;
+  private final List<SourceFile> files = new ArrayList<>();
   private final Set<Path> others = new HashSet<>();
   private final PrecompiledHeaders headers = new PrecompiledHeaders();
 
@@ -42,17 +46,20 @@ final class CompilationDatabase {
 
   private final Map<Path, Path> realFolders = new HashMap<>();
 
-  private CompilationDatabase(Path database) {
+  private CompilationDatabase(Path database, Function<String, Optional<BuildTarget>> targets) {
+    this.targets = targets;
     this.database = database;
   }
 
   /**
-   * The C and C++ files; of a file that is compiled twice, the first entry.
+   * The compilations of C and C++ files.
    *
+   * @param targets gives the target for the path of an object file; empty skips the entry
    * @param notes is told of files in other languages
    */
-  static List<SourceFile> read(Path database, Consumer<String> notes) {
-    CompilationDatabase read = new CompilationDatabase(database);
+  public static List<SourceFile> read(
+      Path database, Function<String, Optional<BuildTarget>> targets, Consumer<String> notes) {
+    CompilationDatabase read = new CompilationDatabase(database, targets);
     read.parse();
     if (!read.others.isEmpty()) {
       notes.accept(
@@ -60,7 +67,7 @@ final class CompilationDatabase {
               .formatted(read.others.size())
               .replace(" 1 files that are", " 1 file that is"));
     }
-    return List.copyOf(read.files.values());
+    return List.copyOf(read.files);
   }
 
   private void parse() {
@@ -94,15 +101,17 @@ final class CompilationDatabase {
           realFolder(database.toAbsolutePath().resolveSibling(entry.path("directory").asText(".")));
       CompileCommand command = new CompileCommand(words(entry, number), directory);
       Path file = directory.resolve(entry.path("file").asText()).normalize();
-      if (headers.add(file, command)) {
+      Optional<BuildTarget> target = targets.apply(command.output().orElse(""));
+      if (headers.add(file, command) || target.isEmpty()) {
         return;
       }
-      List<String> flags = new LazyFlags(() -> flags(command, number));
+      command.compilerFile().ifPresent(BuildToolchain::trust);
+      List<String> flags = new LazyFlags(() -> flags(command, Language.of(file), number));
       for (Path source : GeneratedSources.sourcesOf(file, directory)) {
         Path real =
             realFolder(source.normalize().resolveSibling(".")).resolve(source.getFileName());
         if (FileKind.SOURCE.has(real)) {
-          files.putIfAbsent(real, new SourceFile(real, directory, flags));
+          files.add(new SourceFile(real, directory, flags, target.get()));
         } else {
           others.add(real);
         }
@@ -112,9 +121,9 @@ final class CompilationDatabase {
     }
   }
 
-  private List<String> flags(CompileCommand command, int number) {
+  private List<String> flags(CompileCommand command, Language language, int number) {
     try {
-      return command.flags(headers);
+      return command.flags(headers, language);
     } catch (InvalidPathException _) {
       throw invalidPath(number);
     }

@@ -15,6 +15,7 @@ import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagSpellings;
 import org.farkas.frontend.clang.driver.ResponseFiles;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** A compiler's command line, as a build runs it in a directory. */
@@ -34,7 +35,7 @@ record CompileCommand(List<String> words, Path directory) {
           "-W(?!p,).*|-w|-?-pedantic.*|-g.*|-pipe|-c|-M[A-Z]*|-M[FTQ].+|-o.+|-f(no-)?(color-diag|message-length).*|-f\\w+-prefix-map=.*|--");
 
   /** The flags that say what the source means, with those that the compiler implies. */
-  List<String> flags(PrecompiledHeaders headers) {
+  List<String> flags(PrecompiledHeaders headers, Language language) {
     int start = compilerIndex();
     List<String> given = words.stream().skip(start + 1L).toList();
     List<String> flags = new ArrayList<>();
@@ -52,7 +53,13 @@ record CompileCommand(List<String> words, Path directory) {
         flags.add(word); // other words are the source itself, or other inputs
       }
     }
-    return compiler(start).complete(BuildFlags.reduce(headers.asText(flags, directory), directory));
+    return compiler(start)
+        .complete(BuildFlags.reduce(headers.asText(flags, directory), directory), language);
+  }
+
+  /** The file of its compiler, if Farkas may run it. */
+  Optional<Path> compilerFile() {
+    return compiler(compilerIndex()).asked();
   }
 
   /** The file that {@code -o} names. */

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.base.DiagnosticException;
+import org.farkas.base.DebugLog;
 import org.farkas.job.output.Manifest;
 import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * needs.
  */
 @NullMarked
-final class PlainFolder {
+public final class PlainFolder {
   private static final Pattern INCLUDE =
       Pattern.compile("^[ \\t]*#[ \\t]*include[ \\t]*([<\"])([\\w./+ -]+)[>\"]", Pattern.MULTILINE);
 
@@ -38,32 +38,29 @@ final class PlainFolder {
   private static final Set<String> COMPILER_HEADERS =
       Set.of("stddef.h", "stdbool.h", "stdarg.h", "stdatomic.h", "float.h");
 
-  private final Path root;
+  public static final PlainFolder EMPTY = new PlainFolder(List.of());
+
   private final List<Path> files;
   private final Map<Path, List<Path>> byName;
   private final Map<Path, List<Include>> includes = new HashMap<>();
 
   private record Include(Path name, boolean quoted) {}
 
-  private PlainFolder(Path root, List<Path> files) {
-    this.root = root;
+  private PlainFolder(List<Path> files) {
     this.files = files;
     this.byName = files.stream().collect(Collectors.groupingBy(Path::getFileName));
   }
 
-  /**
-   * The files of a folder and its subfolders, without hidden folders and those of builds and
-   * results.
-   */
-  static List<SourceFile> read(Path folder, Path out) {
-    PlainFolder plain = of(folder, out);
-    return plain.files.stream().filter(FileKind.SOURCE::has).map(plain::source).toList();
+  /** Its files of a kind. */
+  public List<Path> files(FileKind kind) {
+    return files.stream().filter(kind::has).toList();
   }
 
-  static PlainFolder of(Path folder, Path out) {
+  /** Lists a folder and its subfolders, without hidden folders and those of builds and results. */
+  public static PlainFolder of(Path folder, Path out) {
     List<Path> files = new ArrayList<>();
     list(folder, out, files);
-    return new PlainFolder(folder, files);
+    return new PlainFolder(files);
   }
 
   private static void list(Path folder, Path out, List<Path> files) {
@@ -81,20 +78,26 @@ final class PlainFolder {
           list(entry, out, files);
         }
       }
-    } catch (IOException _) {
-      throw DiagnosticException.user("file-unreadable", "can't read the folder " + folder, "");
+    } catch (IOException e) {
+      DebugLog.failure("cannot list " + folder, e); // no compiler can read it either
     }
   }
 
-  private static boolean isOutput(Path folder) {
-    return Stream.of(Manifest.FILE_NAME, "CMakeCache.txt")
-        .map(folder::resolve)
-        .anyMatch(Files::exists);
+  /** Whether a folder holds results or a build, and no project. */
+  public static boolean isOutput(Path folder) {
+    return !Files.exists(folder.resolve("CMakeLists.txt"))
+        && Stream.of(Manifest.FILE_NAME, "CMakeCache.txt", "meson-private")
+            .map(folder::resolve)
+            .anyMatch(Files::exists);
   }
 
-  /** Follows the includes, whatever conditions stand around them. */
-  SourceFile source(Path file) {
-    Set<Path> folders = new LinkedHashSet<>();
+  /**
+   * The {@code -I} flags of a file. It follows includes, whatever conditions stand around them.
+   *
+   * @param known the folders that the compiler searches already
+   */
+  public synchronized List<String> includeFlags(Path file, List<Path> known) {
+    Set<Path> folders = new LinkedHashSet<>(known);
     Set<Path> seen = new HashSet<>(Set.of(file));
     Deque<Path> pending = new ArrayDeque<>(seen);
     while (!pending.isEmpty()) {
@@ -103,7 +106,8 @@ final class PlainFolder {
         find(include, includer, folders).filter(seen::add).ifPresent(pending::add);
       }
     }
-    return new SourceFile(file, root, folders.stream().map(folder -> "-I" + folder).toList());
+    known.forEach(folders::remove);
+    return folders.stream().map(folder -> "-I" + folder).toList();
   }
 
   /** The included file; its folder is added if the compiler would not find it yet. */

@@ -1,6 +1,5 @@
 package org.farkas.app.project.sources;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,9 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.config.ConfigurationFile;
-import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
-import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,19 +29,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ProjectSources(Path root, List<ModuleSource> files) {
   /**
-   * Reads a compilation database, a folder or a single file.
+   * Finds the root, and names the files.
    *
-   * @param filter the user's choice; files that it leaves out do not move the root
-   * @param mayBeEmpty whether a CMake project that compiles nothing is accepted
-   * @param out takes the headers that a build system generates
+   * @param given a compilation database, a folder or a single file
+   * @param files one compilation of each file
+   * @param filter on paths from {@link #home}; files that it leaves out do not move the root
    */
   public static ProjectSources of(
-      Path given, FileFilter filter, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
-    if (!Files.exists(given)) {
-      throw DiagnosticException.user("file-missing", "there is no file " + given, "");
-    }
+      Path given, List<SourceFile> files, FileFilter filter, Consumer<String> notes) {
     Path home = home(given);
-    List<SourceFile> files = read(given, mayBeEmpty, out, notes);
     List<Path> existing = files.stream().map(SourceFile::file).filter(Files::exists).toList();
     List<Path> chosen =
         existing.stream().filter(file -> filter.takes(home.relativize(file))).toList();
@@ -89,16 +81,11 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
         .limit(3)
         .filter(
             each ->
-                Stream.of(ConfigurationFile.NAME, CMakeProject.FILE_NAME, "meson.build", ".git")
+                Stream.of(ConfigurationFile.NAME, "CMakeLists.txt", "meson.build", ".git")
                     .map(each::resolve)
                     .anyMatch(Files::exists))
         .findFirst()
         .orElse(folder.endsWith("build") ? parent(folder) : folder);
-  }
-
-  /** Whether the user's own compilation database gives the flags of the files. */
-  public static boolean statesFlags(Path given) {
-    return isDatabase(given) || (Files.isDirectory(given) && database(given).isPresent());
   }
 
   public static boolean isDatabase(Path given) {
@@ -107,42 +94,6 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
 
   private static Path parent(Path path) {
     return Objects.requireNonNullElse(path.getParent(), path);
-  }
-
-  private static List<SourceFile> read(
-      Path given, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
-    if (isDatabase(given)) {
-      return CompilationDatabase.read(given, notes);
-    }
-    if (!Files.isDirectory(given)) {
-      Path folder = ProjectFiles.real(parent(given.toAbsolutePath().normalize()));
-      return List.of(new SourceFile(folder.resolve(given.getFileName()), folder, List.of()));
-    }
-    Optional<Path> database = database(given);
-    if (database.isPresent()) {
-      notes.accept("using " + database.get().normalize());
-      return CompilationDatabase.read(database.get(), notes);
-    }
-    Path folder = ProjectFiles.real(given);
-    return Files.exists(folder.resolve(CMakeProject.FILE_NAME))
-        ? CMakeProject.read(folder, mayBeEmpty, out, notes)
-        : PlainFolder.read(folder, ProjectFiles.real(out.path()));
-  }
-
-  /** The database in a folder, or in one of its build folders. */
-  private static Optional<Path> database(Path folder) {
-    try (Stream<Path> entries = Files.list(folder)) {
-      Stream<Path> builds =
-          entries
-              .filter(each -> each.getFileName().toString().matches("(?i).*build.*|out"))
-              .sorted();
-      return Stream.concat(Stream.of(folder, folder.resolve("build")), builds)
-          .map(each -> each.resolve(CompilationDatabase.FILE_NAME))
-          .filter(Files::isRegularFile)
-          .findFirst();
-    } catch (IOException _) {
-      throw DiagnosticException.user("file-unreadable", "can't read the folder " + folder, "");
-    }
   }
 
   /** Files of one name are named by their folders too. */
@@ -189,7 +140,7 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
   /** The {@code -I} flags that headers need if no build describes them; all paths are absolute. */
   public Function<Path, List<String>> guessedFlags(Path out) {
     PlainFolder folder = PlainFolder.of(root, out);
-    return file -> folder.source(file).flags();
+    return file -> folder.includeFlags(file, List.of());
   }
 
   /** The files that the user chose. */

@@ -1,15 +1,14 @@
 package org.farkas.app.project.sources;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
-import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,8 +17,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class RecordedFlags {
-  /** The folder of the output that keeps the headers which that build generates. */
-  private static final String GENERATED = "generated/build";
 
   private final Path home;
   private final OutputFolder out;
@@ -32,38 +29,32 @@ public final class RecordedFlags {
   }
 
   /** The flags of a compiler's command line that say what the source means, with absolute paths. */
-  public static List<String> ofCommand(List<String> words, Path directory) {
-    return FlagPaths.beneath(
-        new CompileCommand(words, directory).flags(new PrecompiledHeaders()), directory);
+  public static List<String> ofCommand(List<String> words, Path directory, Language language) {
+    CompileCommand command = new CompileCommand(words, directory);
+    command.compilerFile().ifPresent(BuildToolchain::trust);
+    return FlagPaths.beneath(command.flags(new PrecompiledHeaders(), language), directory);
+  }
+
+  /** A compilation of a file, whose flags are worked out when they are read. */
+  public static SourceFile ofCommand(
+      List<String> words, Path directory, Path file, BuildTarget target) {
+    return new SourceFile(
+        file,
+        directory,
+        new LazyFlags(() -> ofCommand(words, directory, Language.of(file))),
+        target);
   }
 
   /** Takes the flags of files, named from the root of a copy that is about to be deleted. */
   public void add(Map<Path, List<String>> flags, Path copy) {
-    CMakeProject.keepHeaders(copy, file -> !Files.exists(home.resolve(file)), GENERATED, out);
-    Path kept = ProjectFiles.real(out.path()).resolve(GENERATED);
+    GeneratedHeaders headers = GeneratedHeaders.ofCopy(copy, home, out);
     flags.forEach(
-        (file, own) -> {
-          List<String> all = new ArrayList<>();
-          own.forEach(flag -> all.add(moved(flag, copy, kept)));
-          Stream<Path> searched =
-              new ModuleSource("", file, own)
-                  .joinedFlags("-I").stream().map(flag -> Path.of(flag.substring(2)).normalize());
-          Stream.concat(Stream.of(copy.resolve(file).resolveSibling("")), searched)
-              .filter(folder -> folder.startsWith(copy))
-              .map(folder -> kept.resolve(copy.relativize(folder)))
-              .filter(folder -> Files.isDirectory(folder) && !all.contains("-I" + folder))
-              .distinct()
-              .forEach(folder -> all.add("-I" + folder));
-          byFile.putIfAbsent(home.resolve(file), all);
-        });
+        (file, own) -> byFile.putIfAbsent(home.resolve(file), headers.inProject(file, own, home)));
   }
 
-  /** A path into the copy becomes the project's, or the kept one if only the build has made it. */
-  private String moved(String flag, Path copy, Path kept) {
-    int at = flag.indexOf(copy + "/");
-    String path = at < 0 ? "" : flag.substring(at + copy.toString().length() + 1);
-    boolean generated = !Files.exists(home.resolve(path)) && Files.exists(kept.resolve(path));
-    return flag.replace(copy.toString(), (generated ? kept : home).toString());
+  /** Whether the build has compiled a file, which has an absolute path. */
+  public boolean has(Path file) {
+    return byFile.containsKey(file);
   }
 
   /** The flags of a file, with absolute paths; empty if it was not compiled. */

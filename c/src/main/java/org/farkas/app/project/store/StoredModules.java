@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.job.output.EditableFiles;
@@ -26,6 +27,21 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record StoredModules(ProjectLayout layout, Set<String> names, Set<Path> sources) {
+  /** The sources and headers that have tests in an output folder, named from the project's root. */
+  public static List<String> testedFiles(Path out) {
+    return ResultFolders.in(out.resolve(ProjectLayout.MODULES)).stream()
+        .flatMap(folder -> ModuleState.read(folder).stream())
+        .map(ModuleState::report)
+        .filter(report -> !report.suite().isEmpty())
+        .flatMap(
+            report ->
+                Stream.concat(
+                    Stream.of(report.file()),
+                    report.functions().stream().map(ModuleReport.FunctionEntry::file)))
+        .distinct()
+        .toList();
+  }
+
   /** Moves the results of files whose modules have other names now, so that their tests stay. */
   public void followRenamings(Map<Path, String> nameOfFile) {
     others()

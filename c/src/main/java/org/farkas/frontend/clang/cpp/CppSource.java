@@ -41,7 +41,6 @@ import org.farkas.frontend.clang.cpp.text.EntryText;
 import org.farkas.frontend.clang.cpp.text.SharedFunctions;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.driver.ClangFlags;
-import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.flow.FlowGraphReader;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
@@ -112,13 +111,9 @@ public final class CppSource {
       LinkedSymbols linked) {
     CppDeclarations declarations = new CppDeclarations(unit);
     dataModel =
-        DataModel.of(unit.pointerBytes(), flags.original())
-            .standingFor(
-                flags.target().map(CrossTarget::name).orElse(""),
-                flags
-                    .target()
-                    .map(_ -> "C++ types may be laid out differently on the target")
-                    .or(flags::proofObstacle));
+        flags.dataModel(
+            unit.pointerBytes(),
+            flags.target().map(_ -> "C++ types may be laid out differently on the target"));
     PlainTypes types = new PlainTypes(unit, dataModel, entries.cpp());
     ThrownTypes thrown = new ThrownTypes(types);
     finder = CppDefinitions.finder(original, text, onRequest.kinds());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -64,19 +65,27 @@ public record BuildCompiler(String name, Optional<Path> installed, Path folder) 
   }
 
   /** A command's normalized flags, with those that its compiler implies. */
-  public List<String> complete(List<String> flags) {
+  public List<String> complete(List<String> flags, Language language) {
     List<String> all = asItAnswers(flags).orElseGet(() -> asItIsNamed(flags));
     // Only gcc has short enums by default.
     boolean wideEnums =
         name.contains("clang") && CrossTarget.of(all).filter(CrossTarget::shortEnums).isPresent();
-    return NotModelled.marked(wideEnums ? joined(List.of("-fno-short-enums"), all) : all);
+    List<String> implied =
+        asked().map(each -> BuildToolchain.impliedFlags(each, language, all)).orElse(List.of());
+    return joined(
+        NotModelled.marked(wideEnums ? joined(List.of("-fno-short-enums"), all) : all), implied);
+  }
+
+  /** Its file, if Farkas may run it. */
+  public Optional<Path> asked() {
+    return installed.filter(_ -> MAY_BE_ASKED.matcher(name).matches());
   }
 
   private Optional<List<String>> asItAnswers(List<String> flags) {
-    if (installed.isEmpty() || !MAY_BE_ASKED.matcher(name).matches()) {
+    if (asked().isEmpty()) {
       return Optional.empty();
     }
-    CompilerQuery query = new CompilerQuery(installed.get(), folder);
+    CompilerQuery query = new CompilerQuery(asked().get(), folder);
     Optional<String> given = CrossTarget.tripleOf(flags);
     Map<String, String> macros =
         query.macros(joined(given.map("--target="::concat).stream().toList(), ofTarget(flags)));

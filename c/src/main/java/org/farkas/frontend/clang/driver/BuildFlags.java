@@ -81,6 +81,8 @@ public final class BuildFlags {
         withoutDependencies(flag).ifPresent(result::add);
       } else if (WITHOUT_FLOAT_REGISTERS.containsKey(flag)) {
         result.addAll(WITHOUT_FLOAT_REGISTERS.get(flag));
+      } else if (flag.equals("-stdlib=libc++")) {
+        result.add(NotModelled.flag(flag)); // Farkas models only libstdc++
       } else if (OPTIMISATION.matcher(flag).matches()) {
         result.add("-O0"); // not dropped, because it cancels an earlier -Ofast
       } else if (!TuningFlags.includes(flag)

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
+import org.farkas.base.ToolRun;
 
 /**
  * Runs clang as a child process, in the caller's working directory so that relative flags mean what
@@ -97,6 +98,25 @@ public final class ClangDriver {
     }
     command.addAll(List.of("-o", output.toString(), "-x", language, argument(file)));
     run(command);
+  }
+
+  /**
+   * Preprocesses with a compiler that has gcc's command line. All directives but the conditionals
+   * stay.
+   *
+   * @return its output with one byte a char, as far as it got
+   */
+  public ToolRun directives(Path compiler, Path file, List<String> flags) throws IOException {
+    List<String> command = new ArrayList<>(List.of(compiler.toString()));
+    command.addAll(flags);
+    command.addAll(List.of("-w", "-E", "-dD", "-dI", "-x", language, argument(file)));
+    Path output = Files.createTempFile(scratch, "directives", ".txt");
+    try {
+      int status = status(command, Redirect.to(output.toFile()), Redirect.DISCARD);
+      return new ToolRun(status, Files.readString(output, StandardCharsets.ISO_8859_1));
+    } finally {
+      Files.deleteIfExists(output);
+    }
   }
 
   /** Preprocesses to a text without includes and macros. */

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.driver;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.source.DataModel;
 import org.farkas.source.Language;
 
 /**
@@ -22,13 +24,16 @@ import org.farkas.source.Language;
  *     that flag, so neither list has it
  * @param target what the user compiles for, if not this machine; the lists are for this machine
  * @param proofObstacle why proofs would not hold, if the build has an unknown compiler or flag
+ * @param guessed whether the project has a build that has not confirmed the flags
  */
 public record ClangFlags(
     List<String> original,
     List<String> preprocessed,
     Optional<String> inputCharset,
     Optional<CrossTarget> target,
-    Optional<String> proofObstacle) {
+    Optional<String> proofObstacle,
+    boolean guessed,
+    BuildToolchain toolchain) {
   private static final String INPUT_CHARSET = "-finput-charset=";
 
   private static final Set<String> INCLUDES = Set.of("-include", "-imacros", "-include-pch");
@@ -131,7 +136,13 @@ public record ClangFlags(
       preprocessed.addAll(SSE_FLOATS);
     }
     return new ClangFlags(
-        original, preprocessed, charset, CrossTarget.of(given), NotModelled.proofObstacle(given));
+        original,
+        preprocessed,
+        charset,
+        CrossTarget.of(given),
+        NotModelled.proofObstacle(given),
+        given.contains(NotModelled.GUESSED),
+        BuildToolchain.ofClang(Language.C, Path.of("clang")));
   }
 
   /** Sorts the flags of a file in either language. */
@@ -140,6 +151,35 @@ public record ClangFlags(
       case C -> of(given);
       case CPP -> ofCpp(given);
     };
+  }
+
+  /** The same for a file that is about to be read, with what its compiler says about itself. */
+  public static ClangFlags withToolchain(Language language, List<String> given) {
+    ClangFlags sorted = of(language, given);
+    BuildToolchain toolchain = BuildToolchain.of(language, given);
+    return sorted.with(toolchain.clangFlags()).with(toolchain, sorted.proofObstacle);
+  }
+
+  /** The same with another toolchain and obstacle. */
+  public ClangFlags with(BuildToolchain other, Optional<String> obstacle) {
+    return new ClangFlags(original, preprocessed, inputCharset, target, obstacle, guessed, other);
+  }
+
+  /** The same with other lists. */
+  ClangFlags withLists(List<String> forOriginal, List<String> forPreprocessed) {
+    return new ClangFlags(
+        forOriginal, forPreprocessed, inputCharset, target, proofObstacle, guessed, toolchain);
+  }
+
+  /**
+   * The model of a file as this machine compiles it.
+   *
+   * @param obstacle another reason why proofs would not hold
+   */
+  public DataModel dataModel(int pointerBytes, Optional<String> obstacle) {
+    return DataModel.of(pointerBytes, original)
+        .standingFor(
+            target.map(CrossTarget::name).orElse(""), obstacle.or(() -> proofObstacle), guessed);
   }
 
   /** Whether clang never gets a flag. */
@@ -168,27 +208,22 @@ public record ClangFlags(
 
   /** Adds flags to both lists. */
   public ClangFlags with(List<String> more) {
-    return new ClangFlags(
+    return withLists(
         Stream.concat(original.stream(), more.stream()).toList(),
-        Stream.concat(preprocessed.stream(), more.stream()).toList(),
-        inputCharset,
-        target,
-        proofObstacle);
+        Stream.concat(preprocessed.stream(), more.stream()).toList());
   }
 
   /** Adds flags before the user's in both lists, and others after them for the original file. */
   public ClangFlags around(List<String> before, List<String> after) {
-    return new ClangFlags(
+    return withLists(
         Stream.of(before, original, after).flatMap(List::stream).toList(),
-        Stream.concat(before.stream(), preprocessed.stream()).toList(),
-        inputCharset,
-        target,
-        proofObstacle);
+        Stream.concat(before.stream(), preprocessed.stream()).toList());
   }
 
   /** The flags with which a suite includes the original file. */
   public List<String> forSuites() {
     return Stream.concat(original.stream(), inputCharset.map(INPUT_CHARSET::concat).stream())
+        .filter(flag -> !toolchain.clangFlags().contains(flag))
         .toList();
   }
 

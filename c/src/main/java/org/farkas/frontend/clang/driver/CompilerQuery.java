@@ -9,11 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,8 +24,10 @@ import org.jspecify.annotations.NullMarked;
 record CompilerQuery(Path program, Path folder) {
   private static final long TIMEOUT_MILLIS = 30_000;
   private static final int MAX_BYTES = 1 << 20;
-  private static final Pattern DEFINITION = Pattern.compile("(?m)^#define (\\w+) (.*)$");
+
   private static final Map<List<String>, Optional<String>> ANSWERS = new ConcurrentHashMap<>();
+
+  private static final Map<String, CompilerFacts> FACTS = new ConcurrentHashMap<>();
 
   static CompilerQuery ofBuiltInClang() {
     return new CompilerQuery(ClangTools.unpacked().clang(), Path.of(""));
@@ -34,12 +35,14 @@ record CompilerQuery(Path program, Path folder) {
 
   /** The predefined macros without parameters, by name; none if the compiler fails. */
   Map<String, String> macros(List<String> flags) {
-    Map<String, String> macros = new TreeMap<>();
-    DEFINITION
-        .matcher(answer(flags, "-dM", "-E", "-x", "c", "/dev/null").orElse(""))
-        .results()
-        .forEach(each -> macros.put(each.group(1), each.group(2).strip()));
-    return macros;
+    return facts(Language.C, flags).map(CompilerFacts::macros).orElse(Map.of());
+  }
+
+  /** Empty if the compiler fails. */
+  Optional<CompilerFacts> facts(Language language, List<String> flags) {
+    return answer(flags, "-dM", "-E", "-v", "-x", language.label(), "/dev/null")
+        .map(output -> FACTS.computeIfAbsent(output, CompilerFacts::of))
+        .filter(facts -> !facts.macros().isEmpty());
   }
 
   /** The triple of its default target. */
@@ -84,7 +87,9 @@ record CompilerQuery(Path program, Path folder) {
         ChildProcess.builder(command)
             .directory(Files.isDirectory(folder) ? folder.toAbsolutePath().toFile() : null)
             .redirectOutput(output.toFile())
-            .redirectError(Redirect.DISCARD);
+            .redirectError(Redirect.DISCARD)
+            .redirectErrorStream(command.contains("-v"));
+    builder.environment().put("LC_ALL", "C");
     if (ChildProcess.run(builder, TIMEOUT_MILLIS).filter(it -> it.exitValue() == 0).isEmpty()) {
       return Optional.empty();
     }

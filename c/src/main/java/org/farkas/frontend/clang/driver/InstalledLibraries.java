@@ -33,7 +33,6 @@ public final class InstalledLibraries {
         all.addAll(List.of("-isystem", folder));
       }
     }
-    return new ClangFlags(
-        all, flags.preprocessed(), flags.inputCharset(), flags.target(), flags.proofObstacle());
+    return flags.withLists(all, flags.preprocessed());
   }
 }

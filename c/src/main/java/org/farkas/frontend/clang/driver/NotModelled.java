@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,6 +16,10 @@ import org.jspecify.annotations.NullMarked;
 public final class NotModelled {
   private static final String COMPILER = "--unknown-compiler=";
   private static final String FLAG = "--unknown-flag=";
+  private static final String CONFIGURATION = "--other-configuration";
+
+  /** Marks flags that no build has confirmed. Proofs are still made, and name this. */
+  public static final String GUESSED = "--guessed-flags";
 
   /** What later steps read themselves, and report if it is wrong. */
   private static final Pattern KNOWN =
@@ -27,7 +32,17 @@ public final class NotModelled {
   }
 
   static boolean isMark(String flag) {
-    return flag.startsWith(COMPILER) || flag.startsWith(FLAG);
+    return Stream.of(COMPILER, FLAG, CONFIGURATION, GUESSED, BuildToolchain.MARK)
+        .anyMatch(flag::startsWith);
+  }
+
+  static String flag(String flag) {
+    return FLAG + flag;
+  }
+
+  /** The flags of a file that the build also compiles to other code. */
+  public static List<String> withOtherConfiguration(List<String> flags) {
+    return Stream.concat(flags.stream(), Stream.of(CONFIGURATION)).toList();
   }
 
   /** The flags of a real build, with marks in place of those that clang lacks. */
@@ -60,6 +75,9 @@ public final class NotModelled {
 
   /** Why the marks allow no proofs. */
   static Optional<String> proofObstacle(List<String> flags) {
+    if (flags.contains(CONFIGURATION)) {
+      return Optional.of("the build also compiles the file to other code");
+    }
     Optional<String> flag = flags.stream().filter(each -> each.startsWith(FLAG)).findFirst();
     return unknownCompiler(flags)
         .map("the target of the compiler '%s' is unknown"::formatted)

@@ -1,5 +1,9 @@
-/* Stands in for a compiler. It sends its folder and arguments to Farkas, and runs the command
- * that it gets back. All texts end with a NUL. The first text of the answer is the PATH. */
+/* Stands in for a compiler. It reports its folder and arguments, each with a NUL at the end.
+ *
+ * With SOCKET_PATH it sends them to Farkas, and runs the command that it gets back. The first text
+ * of the answer is the PATH. With LOG_FOLDER it writes them to a new file there, and runs the
+ * compiler that the link of its name in that folder points to. This needs no socket. */
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,14 +16,34 @@ static int fail(const char *what) {
   return 1;
 }
 
+static int report(int file, char **arguments) {
+  char *folder = getcwd(NULL, 0);
+  if (file < 0 || !folder) return -1;
+  dprintf(file, "%s%c", folder, 0);
+  while (*arguments) dprintf(file, "%s%c", *arguments++, 0);
+  return 0;
+}
+
+#ifdef LOG_FOLDER
+int main(int count, char **arguments) {
+  static char log[] = LOG_FOLDER "/calls/XXXXXX", link[PATH_MAX], compiler[PATH_MAX];
+  int file = mkstemp(log);
+  if (report(file, arguments) != 0 || close(file) != 0) return fail(log);
+  char *name = strrchr(arguments[0], '/');
+  snprintf(link, sizeof link, "%s/real/%s", LOG_FOLDER, name ? name + 1 : arguments[0]);
+  if (readlink(link, compiler, sizeof compiler - 1) < 0) return fail(link);
+  setenv("PATH", REAL_PATH, 1);
+  arguments[0] = compiler;
+  execv(compiler, arguments);
+  return fail(compiler);
+}
+#else
 int main(int count, char **arguments) {
   struct sockaddr_un address = {AF_UNIX, SOCKET_PATH};
   int server = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  char *folder = getcwd(NULL, 0);
-  if (server < 0 || !folder || connect(server, (struct sockaddr *)&address, sizeof address) != 0)
+  if (server < 0 || connect(server, (struct sockaddr *)&address, sizeof address) != 0 ||
+      report(server, arguments) != 0)
     return fail("the compiler wrapper cannot reach Farkas");
-  dprintf(server, "%s%c", folder, 0);
-  for (int i = 0; i < count; i++) dprintf(server, "%s%c", arguments[i], 0);
   shutdown(server, SHUT_WR);
 
   FILE *answer = fdopen(server, "r");
@@ -38,3 +62,4 @@ int main(int count, char **arguments) {
   execv(texts[1], texts + 1);
   return fail(texts[1]);
 }
+#endif

@@ -37,7 +37,8 @@ class CompileCommandTest {
 
   private List<String> flags(String command) {
     return FlagPaths.beneath(
-        new CompileCommand(CommandWords.ofShell(command), folder).flags(new PrecompiledHeaders()),
+        new CompileCommand(CommandWords.ofShell(command), folder)
+            .flags(new PrecompiledHeaders(), Language.C),
         folder);
   }
 

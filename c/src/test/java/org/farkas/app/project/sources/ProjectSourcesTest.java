@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.job.output.OutputFolder;
+import java.util.Optional;
 import org.farkas.job.project.FileFilter;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -40,11 +40,11 @@ class ProjectSourcesTest {
   }
 
   private ProjectSources read(Path given, String... excludes) {
+    Path database = Files.isDirectory(given) ? given.resolve(CompilationDatabase.FILE_NAME) : given;
     return ProjectSources.of(
         given,
+        CompilationDatabase.read(database, _ -> Optional.of(BuildTarget.UNKNOWN), notes::add),
         new FileFilter(List.of(), List.of(excludes)),
-        false,
-        new OutputFolder(folder.resolve("out"), "", true),
         notes::add);
   }
 

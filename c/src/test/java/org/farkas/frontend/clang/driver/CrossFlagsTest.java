@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.source.Language;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class CrossFlagsTest {
     List<String> words = List.of(command.split(" ", -1));
     return new BuildCompiler(
             Path.of(words.getFirst()).getFileName().toString(), Optional.empty(), Path.of(""))
-        .complete(BuildFlags.reduce(words.subList(1, words.size()), Path.of("")));
+        .complete(BuildFlags.reduce(words.subList(1, words.size()), Path.of("")), Language.C);
   }
 
   private static String host(String command) {

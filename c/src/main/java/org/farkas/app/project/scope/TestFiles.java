@@ -1,4 +1,4 @@
-package org.farkas.app.project.existing;
+package org.farkas.app.project.scope;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -27,8 +27,12 @@ public final class TestFiles {
     return isInTestFolder(file) || FILE.matcher(name).matches();
   }
 
-  public static boolean isInTestFolder(Path file) {
+  static boolean isTestFolder(String name) {
+    return FOLDER.matcher(name).matches();
+  }
+
+  private static boolean isInTestFolder(Path file) {
     return IntStream.range(0, file.getNameCount() - 1)
-        .anyMatch(i -> FOLDER.matcher(file.getName(i).toString()).matches());
+        .anyMatch(i -> isTestFolder(file.getName(i).toString()));
   }
 }

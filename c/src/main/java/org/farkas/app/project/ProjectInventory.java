@@ -1,0 +1,303 @@
+package org.farkas.app.project;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.app.FlagPaths;
+import org.farkas.app.project.buildsystem.BuildDescription;
+import org.farkas.app.project.buildsystem.BuildDescription.Origin;
+import org.farkas.app.project.buildsystem.BuildInspector;
+import org.farkas.app.project.scope.HeaderText;
+import org.farkas.app.project.scope.LeftOutFiles;
+import org.farkas.app.project.scope.OtherConfigurations;
+import org.farkas.app.project.scope.SourceScope;
+import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.project.sources.PlainFolder;
+import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.app.project.sources.RecordedFlags;
+import org.farkas.app.project.sources.SourceFile;
+import org.farkas.app.project.store.StoredModules;
+import org.farkas.base.Budget;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.NotModelled;
+import org.farkas.job.UserInterface;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.job.project.FileFilter;
+import org.farkas.report.BuildReport;
+import org.farkas.report.BuildReport.Reason;
+import org.farkas.report.Untested;
+import org.farkas.source.FileKind;
+import org.farkas.source.Language;
+import org.jspecify.annotations.NullMarked;
+
+/** The files of a project as its build sees them, and which of them a run tests. It parses none. */
+@NullMarked
+final class ProjectInventory {
+  final ProjectSources sources;
+
+  /** For paths from the root. */
+  final FileFilter filter;
+
+  /** The headers that a run tests if the project has only headers. */
+  final List<Path> headerLibrary;
+
+  private final Path home;
+  private final SourceScope scope;
+  private final PlainFolder tree;
+  private final Map<Path, List<SourceFile>> compiled = new LinkedHashMap<>();
+
+  /** The files that are in {@link #sources} only because the project's tests may compile them. */
+  private final Set<Path> tentative = new HashSet<>();
+
+  private final Set<Path> guessed = new HashSet<>();
+  private final CProject.Selection selection;
+  private final Function<Path, List<String>> typed;
+  private BuildDescription build;
+
+  /**
+   * Asks the build.
+   *
+   * @param results the output folder of earlier runs
+   * @param out takes generated files
+   * @param typed gives the user's flags for a file, with paths from the working folder
+   * @param measures whether the project's own tests will be measured
+   */
+  ProjectInventory(
+      CProject.Selection selection,
+      Path results,
+      OutputFolder out,
+      Function<Path, List<String>> typed,
+      boolean measures,
+      UserInterface user,
+      Budget whole) {
+    Path given = selection.path();
+    if (!Files.exists(given)) {
+      throw DiagnosticException.user("file-missing", "there is no file " + given, "");
+    }
+    this.selection = selection;
+    this.typed = typed;
+    this.home = ProjectSources.home(given);
+    this.scope =
+        new SourceScope(
+            home,
+            new SourceScope.Globs(
+                selection.includes(), selection.excludes(), selection.also(), measures));
+    this.tree =
+        selection.isSourceFile()
+            ? PlainFolder.EMPTY
+            : PlainFolder.of(home, ProjectFiles.real(results));
+    this.build = describe(new BuildInspector(selection.build(), out, user, whole));
+    scope.learn(build.compilations());
+    build
+        .compilations()
+        .forEach(it -> compiled.computeIfAbsent(it.file(), _ -> new ArrayList<>()).add(it));
+    compiled.replaceAll((_, all) -> OtherConfigurations.preferred(all));
+    List<String> stored = StoredModules.testedFiles(results);
+    scope.keep(stored.stream().map(each -> home.resolve(each).normalize()).toList());
+    if (selection.isSourceFile()) {
+      scope.keep(compiled.keySet());
+    }
+    keepSomething(measures);
+    this.sources = ProjectSources.of(given, files(measures), scope.filter(home), user::note);
+    Path root = sources.root();
+    scope.keep(stored.stream().map(each -> root.resolve(each).normalize()).toList());
+    this.filter = scope.filter(root);
+    List<ModuleSource> chosen = sources.chosen(filter);
+    chosen.forEach(each -> scope.open(root.resolve(each.file())));
+    this.headerLibrary =
+        !measures && chosen.isEmpty() && !selection.isSourceFile()
+            ? HeaderLibrary.headers(sources, filter, new OutputFolder(results, "", true))
+            : List.of();
+  }
+
+  private BuildDescription describe(BuildInspector inspector) {
+    Path given = selection.path();
+    if (Files.isDirectory(given)) {
+      return inspector.ofFolder(
+          given, tree.files(FileKind.SOURCE).stream().filter(scope::isOwn).toList());
+    }
+    if (selection.build().namesBuild()) {
+      throw DiagnosticException.user(
+          "bad-option",
+          "--build, --preset and --cmake-arg need the project's folder, not " + given,
+          "name the folder, and choose files with --include");
+    }
+    return ProjectSources.isDatabase(given)
+        ? inspector.ofDatabase(given, home)
+        : BuildInspector.ofFile(given);
+  }
+
+  /** Finds something to test if the build compiles none of the project's own sources. */
+  private void keepSomething(boolean measures) {
+    FileFilter chosen = scope.filter(home);
+    Predicate<Path> wanted = file -> chosen.takes(home.relativize(file));
+    if (compiled.keySet().stream().anyMatch(wanted)) {
+      return;
+    }
+    List<Path> own = tree.files(FileKind.SOURCE).stream().filter(wanted).toList();
+    List<Path> headers =
+        tree.files(FileKind.HEADER).stream()
+            .filter(file -> wanted.test(file) && HeaderText.of(file).hasFunctionBody())
+            .toList();
+    if (own.isEmpty() && headers.isEmpty() && selection.includes().isEmpty() && !measures) {
+      // The project consists of what others would leave out, such as examples.
+      scope.keep(compiled.isEmpty() ? tree.files(FileKind.SOURCE) : compiled.keySet());
+    } else if (build.isComplete()
+        && build.origin() != Origin.DATABASE
+        && compiled.keySet().stream().noneMatch(scope::isOwn)
+        && bytes(own) > bytes(headers)) {
+      build =
+          build.failing(
+              "'%s' compiles none of the project's own sources".formatted(build.taken()),
+              "Give a command that does with --build. To use only your own flags, pass --build none"
+                  + " and put them after --.");
+    }
+  }
+
+  private static long bytes(List<Path> files) {
+    return files.stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  /** One compilation of each file, with guessed ones for those that the build does not name. */
+  private List<SourceFile> files(boolean measures) {
+    List<SourceFile> files = new ArrayList<>();
+    compiled.values().forEach(each -> files.add(each.getFirst()));
+    // With CMake or a database, an include chooses only among the files of the build.
+    boolean open = build.origin() != Origin.CMAKE && build.origin() != Origin.DATABASE;
+    for (Path file : tree.files(FileKind.SOURCE)) {
+      boolean asked = scope.isAdded(file, home) || (open && scope.isIncluded(file, home));
+      boolean needed = asked || !build.isComplete();
+      if (!compiled.containsKey(file) && (needed || (open && measures))) {
+        guessed.add(file);
+        files.add(
+            new SourceFile(file, home, List.of(), BuildTarget.UNKNOWN).with(_ -> guess(file)));
+        if (!needed || (!asked && build.origin() == Origin.COMPONENT)) {
+          tentative.add(file);
+        }
+      }
+    }
+    return files;
+  }
+
+  /** The flags of the nearest compiled file, and the folders that the file's includes need. */
+  private List<String> guess(Path file) {
+    Language language = Language.of(file);
+    List<String> flags = new ArrayList<>();
+    compiled.values().stream()
+        .map(List::getFirst)
+        .filter(each -> Language.of(each.file()) == language)
+        .min(Comparator.comparingInt(each -> file.relativize(each.file()).getNameCount()))
+        .map(each -> FlagPaths.beneath(each.flags(), each.directory()))
+        .ifPresentOrElse(
+            flags::addAll,
+            () -> flags.addAll(BuildToolchain.impliedFlags(language, typed.apply(file))));
+    includeFlags(file).stream().filter(flag -> !flags.contains(flag)).forEach(flags::add);
+    if (build.origin() != Origin.NO_BUILD) {
+      flags.add(NotModelled.GUESSED);
+    }
+    return flags;
+  }
+
+  private List<String> includeFlags(Path file) {
+    List<Path> known =
+        new ModuleSource("", file, typed.apply(file))
+            .joinedFlags("-I").stream()
+                .map(flag -> ProjectFiles.real(Path.of(flag.substring(2))))
+                .toList();
+    return tree.includeFlags(file, known);
+  }
+
+  /** The sources with the flags that the build of the project's tests has used. */
+  ProjectSources after(RecordedFlags recorded) {
+    if (build.origin() == Origin.DATABASE) {
+      return sources;
+    }
+    boolean any = guessed.removeIf(recorded::has) || !compiled.isEmpty();
+    Predicate<Path> unused = file -> any && tentative.contains(file) && !recorded.has(file);
+    Path root = sources.root();
+    return recorded.appliedTo(
+        new ProjectSources(
+            root,
+            sources.files().stream().filter(it -> !unused.test(root.resolve(it.file()))).toList()));
+  }
+
+  /** Whether modules may be linked with a file. */
+  boolean isLinkable(ModuleSource source) {
+    return scope.isLinkable(sources.root().resolve(source.file()), sources.root());
+  }
+
+  /** The configurations of a module that are not tested. */
+  List<Untested> otherConfigurations(ModuleSource source) {
+    Path root = sources.root();
+    Path file = root.resolve(source.file());
+    List<SourceFile> all = compiled.getOrDefault(file, List.of());
+    return all.size() < 2
+        ? List.of()
+        : OtherConfigurations.of(
+            all, root, flags -> ModuleRequest.joined(flags, typed.apply(file), file, root));
+  }
+
+  /**
+   * What reports say about the build and the scope.
+   *
+   * @param read the files that the modules were compiled from, named from the root
+   */
+  BuildReport report(List<ModuleSource> modules, Set<Path> read) {
+    Path root = sources.root();
+    List<Path> unknown =
+        modules.stream().map(each -> root.resolve(each.file())).filter(guessed::contains).toList();
+    List<String> flags =
+        unknown.stream()
+            .flatMap(file -> ProjectSources.portable(includeFlags(file), root, root).stream())
+            .distinct()
+            .toList();
+    boolean counts = build.origin() == Origin.NO_BUILD || build.origin() == Origin.TURNED_OFF;
+    return new BuildReport(
+        build.taken(),
+        build.others(),
+        build.problem().map(BuildDescription.Problem::cause).orElse(""),
+        build.problem().map(BuildDescription.Problem::advice).orElse(""),
+        flags,
+        counts
+            ? List.of()
+            : unknown.stream().map(file -> root.relativize(file).toString()).toList(),
+        leftOut(modules, read));
+  }
+
+  private List<BuildReport.LeftOut> leftOut(List<ModuleSource> modules, Set<Path> read) {
+    Path root = sources.root();
+    SortedMap<Path, Optional<Reason>> files = new TreeMap<>();
+    for (Path file :
+        Stream.concat(tree.files(FileKind.SOURCE).stream(), compiled.keySet().stream()).toList()) {
+      Path name = root.relativize(file);
+      Reason other = filter.takes(name) ? Reason.NOT_COMPILED : Reason.NOT_CHOSEN;
+      files.put(name, scope.reason(file, root).or(() -> Optional.of(other)));
+    }
+    for (Path name : read) {
+      Path file = root.resolve(name);
+      Optional<Reason> reason = scope.reason(file, root);
+      if (reason.isEmpty() && !compiled.containsKey(file) && !filter.excludes(name)) {
+        files.put(name, reason);
+      } else if (reason.isPresent() && HeaderText.of(file).hasFunctionBody()) {
+        files.put(name, reason);
+      }
+    }
+    modules.forEach(each -> files.put(each.file(), Optional.empty()));
+    return LeftOutFiles.of(files);
+  }
+}

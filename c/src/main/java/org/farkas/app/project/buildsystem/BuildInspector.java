@@ -1,0 +1,226 @@
+package org.farkas.app.project.buildsystem;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.farkas.app.project.buildsystem.BuildDescription.Origin;
+import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.sources.CompilationDatabase;
+import org.farkas.app.project.sources.SourceFile;
+import org.farkas.base.Budget;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.Executables;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.Shell;
+import org.farkas.job.UserInterface;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.replay.build.NativeBuild;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses one of a project's builds, and gets its description. */
+@NullMarked
+public final class BuildInspector {
+  private static final String BY_HAND =
+      "To use only your own flags, pass --build none and put them after --.";
+
+  private final BuildRequest request;
+  private final OutputFolder out;
+  private final UserInterface user;
+  private final Budget whole;
+  private final StringBuilder failedOutput = new StringBuilder();
+
+  /**
+   * Runs nothing yet.
+   *
+   * @param out takes generated headers, and the output of builds that fail
+   */
+  public BuildInspector(BuildRequest request, OutputFolder out, UserInterface user, Budget whole) {
+    this.request = request;
+    this.out = out;
+    this.user = user;
+    this.whole = whole;
+  }
+
+  /** Reads a compilation database. */
+  public BuildDescription ofDatabase(Path database, Path home) {
+    return BuildDescription.of(
+        Origin.DATABASE,
+        home.relativize(ProjectFiles.real(database)).toString(),
+        CompilationDatabase.read(
+            database, object -> Optional.of(BuildTarget.ofObject(object)), user::note));
+  }
+
+  /** The description of a file that is named by itself. */
+  public static BuildDescription ofFile(Path file) {
+    Path folder = ProjectFiles.real(file.toAbsolutePath().normalize().resolveSibling(""));
+    SourceFile source =
+        new SourceFile(folder.resolve(file.getFileName()), folder, List.of(), BuildTarget.UNKNOWN);
+    return BuildDescription.of(Origin.NO_BUILD, "", List.of(source));
+  }
+
+  /**
+   * Describes the project in a folder.
+   *
+   * @param sources its own source files, with absolute paths
+   * @throws DiagnosticException if the user names CMake or Meson, and it cannot run
+   */
+  public BuildDescription ofFolder(Path given, List<Path> sources) {
+    Path home = ProjectFiles.real(given);
+    Path folder = BuildChoices.folder(home, sources);
+    List<Path> databases = BuildChoices.databases(given);
+    List<String> presets = CMakeBuild.presets(home.resolve(folder));
+    List<BuildSystem> systems =
+        BuildChoices.systems(home, folder, BuildChoices.usualPreset(presets));
+    if (request.namesBuild()) {
+      return ofSystems(home, List.of(named(home, folder)), List.of());
+    }
+    if (!databases.isEmpty()) {
+      user.note("using " + databases.getFirst());
+      List<String> others = new ArrayList<>();
+      databases.stream()
+          .skip(1)
+          .forEach(each -> others.add(home.relativize(ProjectFiles.real(each)).toString()));
+      presets.stream()
+          .filter(each -> !databases.getFirst().resolveSibling("").endsWith(each))
+          .forEach(each -> others.add("--preset " + Shell.word(each)));
+      return ofDatabase(databases.getFirst(), home).besides(others);
+    }
+    boolean component = CMakeBuild.isComponent(home);
+    if (systems.isEmpty() && !component) {
+      return BuildDescription.of(Origin.NO_BUILD, "", List.of());
+    }
+    if (request.build().equals("none")) {
+      return BuildDescription.of(Origin.TURNED_OFF, "", List.of());
+    }
+    if (systems.isEmpty()) {
+      return BuildDescription.of(Origin.COMPONENT, "", List.of())
+          .failing(
+              "CMakeLists.txt describes a component of an SDK, and no stand-alone CMake project",
+              "Give the compile_commands.json of a project that uses it. " + BY_HAND);
+    }
+    List<String> options = new ArrayList<>();
+    systems.forEach(each -> options.add(each.option()));
+    presets.forEach(each -> options.add("--preset " + Shell.word(each)));
+
+    return ofSystems(home, systems, options);
+  }
+
+  private BuildSystem named(Path home, Path folder) {
+    if (request.namesCmake()) {
+      require(home.resolve(folder).resolve(CMakeBuild.FILE_NAME));
+      return new CMakeBuild(folder, request.preset(), request.cmakeArguments());
+    }
+    if (request.build().equals("meson")) {
+      require(home.resolve(folder).resolve(MesonBuild.FILE_NAME));
+      return new MesonBuild(folder);
+    }
+    if (request.build().equals("autotools")) {
+      return RecordedBuild.find(home, folder)
+          .orElseThrow(() -> missing(home.resolve(folder).resolve("configure.ac")));
+    }
+    return RecordedBuild.ofCommand(request.build());
+  }
+
+  private static void require(Path file) {
+    if (!Files.exists(file)) {
+      throw missing(file);
+    }
+  }
+
+  private static DiagnosticException missing(Path file) {
+    return DiagnosticException.user(
+        "file-missing",
+        "there is no file " + file,
+        "name the folder that has it, or another build");
+  }
+
+  /**
+   * Takes the first build that works and compiles something, or else the one that gets furthest.
+   */
+  private BuildDescription ofSystems(Path home, List<BuildSystem> systems, List<String> options) {
+    List<BuildDescription> tried = new ArrayList<>();
+    for (BuildSystem system : systems) {
+      BuildDescription description = run(system, home);
+      tried.add(description);
+      if (description.problem().isEmpty() && !description.compilations().isEmpty()) {
+        break;
+      }
+      description.problem().ifPresent(each -> user.note(each.cause()));
+    }
+    int best =
+        IntStream.range(0, tried.size())
+            .boxed()
+            .max(
+                Comparator.comparing((Integer each) -> !tried.get(each).compilations().isEmpty())
+                    .thenComparing(each -> tried.get(each).problem().isEmpty()))
+            .orElseThrow();
+    String taken = systems.get(best).option();
+    storeLog();
+    return tried
+        .get(best)
+        .besides(options.stream().distinct().filter(it -> !it.equals(taken)).toList());
+  }
+
+  private void storeLog() {
+    Path log = out.path().resolve(BuildWorkspace.LOG);
+    if (!failedOutput.isEmpty()) {
+      out.store(OutputFile.text(BuildWorkspace.LOG, failedOutput.toString(), false));
+      user.note("the output of the build is in " + log);
+      return;
+    }
+    try {
+      Files.deleteIfExists(log);
+    } catch (IOException e) {
+      throw out.notWritable(e);
+    }
+  }
+
+  private BuildDescription run(BuildSystem system, Path home) {
+    boolean confined = !request.namesBuild() && !request.trusted();
+    String outside =
+        "To run it with network and your own rights, pass %s. ".formatted(system.option());
+    BuildDescription nothing = BuildDescription.of(Origin.RECORDED, "", List.of());
+    try (BuildWorkspace workspace = new BuildWorkspace(home, out, confined, user, whole)) {
+      if (!workspace.prepare()) {
+        return nothing.failing("this system cannot run the build in a sandbox", outside + BY_HAND);
+      }
+      BuildDescription description = system.describe(workspace);
+      if (description.problem().isEmpty()) {
+        return description;
+      }
+      failedOutput.append(workspace.log());
+      BuildDescription.Problem problem = description.problem().get();
+      if (request.namesCmake()) {
+        storeLog();
+        throw cmakeFailure(problem);
+      }
+      return description.failing(
+          problem.cause(), problem.advice() + " " + (confined ? outside : "") + BY_HAND);
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(Path.of(System.getProperty("java.io.tmpdir")), e);
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().code().equals("project-too-large")) {
+        return nothing.failing("the project is too large to copy", "Give a compile_commands.json.");
+      }
+      throw e;
+    }
+  }
+
+  /** Guessed flags are of no use to someone who has chosen a configuration. */
+  private static DiagnosticException cmakeFailure(BuildDescription.Problem problem) {
+    return Executables.find("cmake").isEmpty()
+        ? DiagnosticException.resources(
+            "cmake-missing", problem.cause(), "install it, or give a compile_commands.json")
+        : DiagnosticException.user(
+            "cmake-failed",
+            problem.cause(),
+            "check --preset and --cmake-arg, or configure it yourself with"
+                + " -DCMAKE_EXPORT_COMPILE_COMMANDS=ON");
+  }
+}

@@ -1,0 +1,112 @@
+package org.farkas.app.project.existing;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.sources.RecordedFlags;
+import org.farkas.app.project.sources.SourceFile;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.BuildCompiler;
+import org.farkas.source.FileKind;
+import org.jspecify.annotations.NullMarked;
+
+/** Records which files a build compiles, and changes none of its commands. */
+@NullMarked
+public final class CompilerLog {
+  private final Path calls;
+  private final CompilerNames names;
+
+  /** Installs the wrapper in a new folder, also for cross-compilers. */
+  public CompilerLog(Path folder) throws IOException {
+    this.calls = Files.createDirectories(folder.resolve("calls"));
+    List<String> flags =
+        List.of(
+            SupportProgram.define("LOG_FOLDER", folder),
+            SupportProgram.define("REAL_PATH", CompilerNames.PATH));
+    Path wrapper = SupportProgram.build(CompilerLog.class, "wrapper", flags, folder);
+    this.names = new CompilerNames(wrapper, folder.resolve("bin"), BuildCompiler::isUsualName);
+    Path real = Files.createDirectory(folder.resolve("real"));
+    for (Map.Entry<String, Path> each : names.compilers.entrySet()) {
+      Files.createSymbolicLink(real.resolve(each.getKey()), each.getValue());
+    }
+  }
+
+  /** What the build needs in its environment. */
+  public Map<String, String> environment() {
+    return names.environment;
+  }
+
+  /** Makes a build compile the files of a copy again, even if the user has built them. */
+  public static void outdateObjects(Path copy) throws IOException {
+    FileTime now = FileTime.from(Instant.now());
+    for (Path file : ProjectFiles.below(copy, "")) {
+      if (FileKind.SOURCE.has(file) && !Files.isSymbolicLink(file)) {
+        Files.setLastModifiedTime(file, now);
+      }
+    }
+  }
+
+  /** Returns the compilations since the last call, in an order that does not depend on timing. */
+  public List<SourceFile> take() throws IOException {
+    List<CompilerCall> all = new ArrayList<>();
+    for (Path file : ProjectFiles.below(calls, "")) {
+      try {
+        names.call(Files.readAllBytes(file)).ifPresent(all::add);
+      } catch (DiagnosticException e) {
+        DebugLog.failure("the build has deleted a response file", e);
+      }
+      Files.delete(file);
+    }
+    all.sort(Comparator.comparing(call -> call.directory() + " " + call.words()));
+    Map<Path, BuildTarget> linked = new HashMap<>();
+    for (CompilerCall call : all) {
+      if (call.links()) {
+        call.inputs()
+            .forEach(
+                input ->
+                    linked.merge(
+                        resolved(call, input),
+                        target(call),
+                        (one, other) -> one.isProduct() ? one : other));
+      }
+    }
+    List<SourceFile> files = new ArrayList<>();
+    for (CompilerCall call : all) {
+      for (String source : call.sources()) {
+        Path file = ProjectFiles.real(call.directory().resolve(source));
+        String object =
+            call.output().orElse(new File(source).getName().replaceFirst("[^.]*$", "o"));
+        // An object that no command links goes into an archive.
+        BuildTarget target =
+            call.links()
+                ? target(call)
+                : linked.getOrDefault(
+                    resolved(call, object), new BuildTarget("", BuildTarget.Kind.LIBRARY));
+        files.add(RecordedFlags.ofCommand(call.words(), call.directory(), file, target));
+      }
+    }
+    return files;
+  }
+
+  private static Path resolved(CompilerCall call, String path) {
+    return call.directory().resolve(path).normalize();
+  }
+
+  private static BuildTarget target(CompilerCall link) {
+    String name = new File(link.output().orElse("a.out")).getName();
+    return link.has("-?-shared")
+        ? new BuildTarget(name, BuildTarget.Kind.LIBRARY)
+        : BuildTarget.ofProgram(name);
+  }
+}

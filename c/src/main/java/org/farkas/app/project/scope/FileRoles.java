@@ -1,0 +1,131 @@
+package org.farkas.app.project.scope;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.sources.BuildTarget.Kind;
+import org.farkas.app.project.sources.PlainFolder;
+import org.farkas.report.BuildReport.Reason;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells the project's own code from its tests, examples and dependencies, without parsing it. */
+@NullMarked
+public final class FileRoles {
+  private static final Pattern EXAMPLE_FOLDER =
+      Pattern.compile("(?i)(.*[-_])?(examples?|benchmarks?|fuzz(ers?|ing)?|ossfuzz|tutorials?)");
+
+  private static final Pattern VENDORED_FOLDER =
+      Pattern.compile("(?i)(third|3rd)[-_]?party|vendored|node_modules|managed_components");
+
+  /** Deeper in a project these names may be its own, such as USB's vendor class. */
+  private static final Pattern OUTER_EXAMPLE_FOLDER =
+      Pattern.compile("(?i)samples|demos?|bench|docs?|documentation");
+
+  private static final Pattern OUTER_VENDORED_FOLDER =
+      Pattern.compile("(?i)vendors?|extern(als?)?|deps|dependencies|subprojects|contrib");
+
+  private static final int OUTER_LEVELS = 2;
+
+  private static final Pattern EXAMPLE_FILE =
+      Pattern.compile("(?i)(.*[-_])?(examples?|benchmarks?|fuzz(er)?)([-_\\d].*)?\\.\\w+");
+
+  private static final Pattern ENTRY = Pattern.compile("\\b(main|TEST(_[FP]|_CASE)?)\\s*\\(");
+  private static final Pattern SUBMODULE = Pattern.compile("(?m)^\\s*path\\s*=\\s*(.*\\S)");
+
+  private final Path home;
+  private final Set<String> submodules;
+  private final Map<Path, Boolean> buildFolders = new ConcurrentHashMap<>();
+
+  /**
+   * Why a file is left out.
+   *
+   * @param cause the folder or file whose role it has; absolute
+   */
+  public record Role(Reason reason, Path cause) {}
+
+  public FileRoles(Path home) {
+    this.home = home;
+    this.submodules =
+        SUBMODULE
+            .matcher(HeaderText.of(home.resolve(".gitmodules")).text())
+            .results()
+            .map(each -> each.group(1))
+            .collect(Collectors.toSet());
+  }
+
+  /**
+   * The role of a file with an absolute path; empty for the project's own code.
+   *
+   * @param targets those for which the build compiles it
+   */
+  public Optional<Role> of(Path file, List<BuildTarget> targets) {
+    Path path = home.relativize(file);
+    for (int level = 1; level < path.getNameCount(); level++) {
+      Path folder = path.subpath(0, level);
+      Optional<Reason> reason = ofFolder(folder);
+      if (reason.isPresent()) {
+        return Optional.of(new Role(reason.get(), home.resolve(folder).normalize()));
+      }
+    }
+    return ofFile(file, targets).map(reason -> new Role(reason, file));
+  }
+
+  private Optional<Reason> ofFolder(Path folder) {
+    String name = String.valueOf(folder.getFileName());
+    boolean outer = folder.getNameCount() <= OUTER_LEVELS;
+    if (name.equals("_deps")
+        || (!name.equals("..")
+            && buildFolders.computeIfAbsent(home.resolve(folder), PlainFolder::isOutput))) {
+      return Optional.of(Reason.FETCHED);
+    }
+    if (TestFiles.isTestFolder(name)) {
+      return Optional.of(Reason.TESTS);
+    }
+    if (matches(EXAMPLE_FOLDER, name) || (outer && matches(OUTER_EXAMPLE_FOLDER, name))) {
+      return Optional.of(Reason.EXAMPLES);
+    }
+    return matches(VENDORED_FOLDER, name)
+            || (outer && matches(OUTER_VENDORED_FOLDER, name))
+            || submodules.contains(folder.toString())
+        ? Optional.of(Reason.VENDORED)
+        : Optional.empty();
+  }
+
+  /** A library may have a {@code self_test.c}, and a test program may compile the code it tests. */
+  private static Optional<Reason> ofFile(Path file, List<BuildTarget> targets) {
+    Set<Kind> kinds = targets.stream().map(BuildTarget::kind).collect(Collectors.toSet());
+    if (kinds.contains(Kind.LIBRARY)) {
+      return Optional.empty();
+    }
+    if (kinds.equals(Set.of(Kind.DEPENDENCY))) {
+      return Optional.of(Reason.VENDORED);
+    }
+    if (TestFiles.isTest(file.getFileName())) {
+      return Optional.of(Reason.TESTS);
+    }
+    if (matches(EXAMPLE_FILE, String.valueOf(file.getFileName()))) {
+      return Optional.of(Reason.EXAMPLES);
+    }
+    if (targets.isEmpty() || targets.stream().anyMatch(BuildTarget::isProduct) || !isEntry(file)) {
+      return Optional.empty();
+    }
+    return Optional.of(kinds.contains(Kind.TEST) ? Reason.TESTS : Reason.EXAMPLES);
+  }
+
+  /** A module with a header may hold its own test, which a macro switches on. */
+  private static boolean isEntry(Path file) {
+    return !Files.exists(Path.of(file.toString().replaceFirst("[^.]*$", "h")))
+        && ENTRY.matcher(HeaderText.of(file).text()).find();
+  }
+
+  private static boolean matches(Pattern pattern, String name) {
+    return pattern.matcher(name).matches();
+  }
+}

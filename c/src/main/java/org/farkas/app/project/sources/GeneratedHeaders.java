@@ -1,0 +1,85 @@
+package org.farkas.app.project.sources;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.source.FileKind;
+import org.jspecify.annotations.NullMarked;
+
+/** Keeps the headers of a build that is about to be deleted, because suites need them. */
+@NullMarked
+public final class GeneratedHeaders {
+  private final Path build;
+  private final Path kept;
+
+  private GeneratedHeaders(Path build, Path kept) {
+    this.build = build;
+    this.kept = kept;
+  }
+
+  /**
+   * Copies headers of a build into a folder of the output.
+   *
+   * @param wanted chooses them by their paths in the build
+   */
+  public static GeneratedHeaders keep(
+      Path build, Predicate<String> wanted, String folder, OutputFolder out) {
+    try (Stream<Path> all = Files.walk(build)) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        String path = build.relativize(file).toString();
+        if (FileKind.isIncluded(path) && !path.contains("CMakeFiles/") && wanted.test(path)) {
+          out.store(new OutputFile(folder + "/" + path, Files.readAllBytes(file), false));
+        }
+      }
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(build, e);
+    }
+    return new GeneratedHeaders(build, ProjectFiles.real(out.path()).resolve(folder));
+  }
+
+  /** The same for a copy of the project in which a build has run. */
+  public static GeneratedHeaders ofCopy(Path copy, Path home, OutputFolder out) {
+    return keep(copy, file -> !Files.exists(home.resolve(file)), "generated/build", out);
+  }
+
+  /** Flags with absolute paths, with the kept folder in place of the build's. */
+  public List<String> inKept(List<String> flags) {
+    return flags.stream().map(flag -> flag.replace(build.toString(), kept.toString())).toList();
+  }
+
+  /**
+   * Flags with absolute paths into a copy, as they read for the project.
+   *
+   * @param file from the root
+   */
+  public List<String> inProject(Path file, List<String> flags, Path home) {
+    List<String> all = new ArrayList<>();
+    flags.forEach(flag -> all.add(moved(flag, home)));
+    Stream<Path> searched =
+        new ModuleSource("", file, flags)
+            .joinedFlags("-I").stream().map(flag -> Path.of(flag.substring(2)).normalize());
+    Stream.concat(Stream.of(build.resolve(file).resolveSibling("")), searched)
+        .filter(folder -> folder.startsWith(build))
+        .map(folder -> kept.resolve(build.relativize(folder)))
+        .filter(folder -> Files.isDirectory(folder) && !all.contains("-I" + folder))
+        .distinct()
+        .forEach(folder -> all.add("-I" + folder));
+    return all;
+  }
+
+  /** A path into the copy becomes the project's, or the kept one if only the build has made it. */
+  private String moved(String flag, Path home) {
+    int at = flag.indexOf(build + "/");
+    String path = at < 0 ? "" : flag.substring(at + build.toString().length() + 1);
+    boolean generated = !Files.exists(home.resolve(path)) && Files.exists(kept.resolve(path));
+    return flag.replace(build.toString(), (generated ? kept : home).toString());
+  }
+}

@@ -1,0 +1,206 @@
+package org.farkas.frontend.clang.driver;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.base.Executables;
+import org.farkas.source.Language;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The compiler that builds a file, and how Farkas's own clang follows it.
+ *
+ * <p>A file's flags name its compiler with a mark, unless it is the {@linkplain #usual usual} one.
+ * So stored results need no further member, and they work on a machine with another compiler.
+ *
+ * @param clang Farkas's own
+ * @param compiler empty if this machine lacks it
+ * @param named how the mark names it; empty without a mark, and for a cross-compiler
+ * @param macros its predefined macros
+ * @param clangFlags what Farkas's clang needs to read the same headers and lines
+ */
+@NullMarked
+public record BuildToolchain(
+    Language language,
+    Path clang,
+    Optional<Path> compiler,
+    boolean cross,
+    String named,
+    Map<String, String> macros,
+    List<String> clangFlags) {
+  public static final String MARK = "--compiler=";
+
+  /** The flags that change which system headers a compiler reads. */
+  private static final Pattern OF_HEADERS =
+      Pattern.compile("-m(32|64)|--sysroot=.*|-nostd(lib)?inc(\\+\\+)?");
+
+  /** The compilers that builds have named in this process. Stored results can add none. */
+  private static final Set<Path> TRUSTED = ConcurrentHashMap.newKeySet();
+
+  /** A toolchain of which only a clang is known. */
+  public static BuildToolchain ofClang(Language language, Path clang) {
+    return new BuildToolchain(language, clang, Optional.empty(), false, "", Map.of(), List.of());
+  }
+
+  /** The toolchain of a file with these flags. */
+  public static BuildToolchain of(Language language, List<String> flags) {
+    String name =
+        flags.reversed().stream()
+            .filter(flag -> flag.startsWith(MARK))
+            .map(flag -> flag.substring(MARK.length()))
+            .findFirst()
+            .orElse("");
+    boolean cross = CrossTarget.of(flags).isPresent();
+    Optional<Path> compiler = find(name).or(() -> usual(language, flags));
+    Optional<CompilerFacts> facts = compiler.flatMap(each -> facts(each, language, flags));
+    if (facts.isEmpty()) {
+      return ofClang(language, ClangTools.unpacked().clang());
+    }
+    return new BuildToolchain(
+        language,
+        ClangTools.unpacked().clang(),
+        compiler,
+        cross,
+        cross ? "" : name,
+        facts.get().macros(),
+        cross ? List.of() : headerFlags(facts.get(), language, flags));
+  }
+
+  /** The compiler that {@code make} and CMake take if nothing names one. */
+  public static Optional<Path> usual(Language language) {
+    Stream<String> names =
+        language == Language.C
+            ? Stream.of("cc", "gcc", "clang")
+            : Stream.of("c++", "g++", "clang++");
+    return names.flatMap(name -> Executables.find(name).stream()).findFirst();
+  }
+
+  private static Optional<Path> usual(Language language, List<String> flags) {
+    return CrossTarget.of(flags).isEmpty()
+        ? usual(language)
+        : CrossTarget.tripleOf(flags)
+            .flatMap(triple -> find(triple + "-" + language.gnuCompiler()));
+  }
+
+  /** Allows marks to name a compiler by its path. */
+  public static void trust(Path compiler) {
+    TRUSTED.add(compiler);
+  }
+
+  /** The compiler of a name or path. A path that no build has named only gives its file name. */
+  public static Optional<Path> find(String name) {
+    String file = name.substring(name.lastIndexOf('/') + 1);
+    return TRUSTED.stream()
+        .filter(each -> each.toString().equals(name))
+        .findAny()
+        .or(() -> BuildCompiler.isUsualName(file) ? Executables.find(file) : Optional.empty());
+  }
+
+  /** The flag for the default standard of the usual compiler, for a file without a build. */
+  public static List<String> impliedFlags(Language language, List<String> flags) {
+    return usual(language, flags).stream()
+        .flatMap(compiler -> impliedFlags(compiler, language, flags).stream())
+        .toList();
+  }
+
+  /** The flags that a build's compiler implies: its default standard, and its mark. */
+  static List<String> impliedFlags(Path compiler, Language language, List<String> flags) {
+    Optional<CompilerFacts> facts = facts(compiler, language, flags);
+    if (facts.isEmpty()) {
+      return List.of();
+    }
+    List<String> implied = new ArrayList<>();
+    if (flags.stream().noneMatch(it -> it.matches("-?-std=.*|-ansi") && language.takesFlag(it))) {
+      facts.get().standardFlag().ifPresent(implied::add);
+    }
+    boolean isUsual =
+        usual(language, flags)
+            .flatMap(each -> facts(each, language, flags))
+            .filter(each -> each.version().equals(facts.get().version()))
+            .filter(each -> each.headerFolders().equals(facts.get().headerFolders()))
+            .isPresent();
+    if (!isUsual) {
+      String name = String.valueOf(compiler.getFileName());
+      implied.add(MARK + (find(name).filter(compiler::equals).isPresent() ? name : compiler));
+    }
+    return implied;
+  }
+
+  private static Optional<CompilerFacts> facts(
+      Path compiler, Language language, List<String> flags) {
+    return new CompilerQuery(compiler, Path.of(""))
+        .facts(language, flags.stream().filter(OF_HEADERS.asMatchPredicate()).toList());
+  }
+
+  /** Replaces clang's folders of system headers by the compiler's, if they differ. */
+  private static List<String> headerFlags(
+      CompilerFacts facts, Language language, List<String> flags) {
+    List<Path> wanted = facts.libraryFolders();
+    boolean ofSystem =
+        language == Language.C
+            && wanted.stream().allMatch(each -> each.toString().matches("/usr(/local)?/include.*"));
+    // These flags choose clang's headers, and the user's choice stands.
+    boolean chosen =
+        flags.stream().anyMatch(it -> it.matches("-stdlib=.*|--gcc-.*|--sysroot|-isysroot.*"));
+    if (ofSystem
+        || chosen
+        || facts(ClangTools.unpacked().clang(), language, flags)
+            .filter(own -> !Set.copyOf(own.libraryFolders()).equals(Set.copyOf(wanted)))
+            .isEmpty()) {
+      return List.of();
+    }
+    List<String> result = new ArrayList<>(List.of("-nostdlibinc"));
+    String flag = language == Language.C ? "-isystem" : "-cxx-isystem";
+    for (Path folder : facts.headerFolders()) {
+      if (CompilerFacts.isInternal(folder)) {
+        flag = "-idirafter"; // clang's own headers take this place
+      } else {
+        result.add(flag + folder);
+      }
+    }
+    return result;
+  }
+
+  /** The same with more flags for Farkas's clang. */
+  public BuildToolchain with(List<String> more) {
+    List<String> all = Stream.concat(clangFlags.stream(), more.stream()).toList();
+    return new BuildToolchain(language, clang, compiler, cross, named, macros, all);
+  }
+
+  public boolean isGcc() {
+    return new CompilerFacts(macros, List.of()).isGcc();
+  }
+
+  /** Changes if another compiler, or another version, builds the file. */
+  public String identity() {
+    return macros.getOrDefault("__VERSION__", "") + clangFlags;
+  }
+
+  /** The gcc with which suites are tried: that of the build, or else the machine's. */
+  public Optional<Path> gcc() {
+    return compiler
+        .filter(_ -> !cross && isGcc())
+        .or(() -> Executables.find(language.gnuCompiler()));
+  }
+
+  /** The start of a command for one of the compilers with which suites are tried. */
+  public List<String> command(String program, List<String> flags) {
+    List<String> command = new ArrayList<>(List.of(program));
+    command.addAll(flags);
+    if (program.equals(clang().toString())) {
+      command.addAll(clangFlags);
+    }
+    return command;
+  }
+
+  /** The compiler that links programs, because it knows where its libraries are. */
+  public Optional<Path> linker() {
+    return cross || clangFlags.isEmpty() ? gcc() : compiler;
+  }
+}
