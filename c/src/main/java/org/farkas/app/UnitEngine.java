@@ -63,11 +63,9 @@ public interface UnitEngine extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** A note on {@link #missingProtection}, if any is missing. */
+  /** A note on the protections that native runs lack, once the native program is built. */
   default Optional<String> uncontainedNote() {
-    return missingProtection()
-        .filter(missing -> !missing.isEmpty())
-        .map(missing -> "the code under test runs without " + String.join(", ", missing));
+    return Optional.empty();
   }
 
   /**

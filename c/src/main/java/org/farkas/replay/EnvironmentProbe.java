@@ -33,6 +33,9 @@ import org.farkas.testcase.NativeRun;
  * function. Nothing is concluded from versions where it can be tried.
  */
 public final class EnvironmentProbe {
+  /** The name of the check that only Java needs to pass. */
+  public static final String LANDLOCK = "Landlock";
+
   private static final long TIMEOUT_MILLIS = 30_000;
 
   /** Versions that distributions put into names of compilers. */
@@ -164,12 +167,16 @@ public final class EnvironmentProbe {
     String advice = "the code under test runs without a sandbox only with --allow-uncontained";
     checks.add(
         container.landlock()
-            ? EnvironmentCheck.ok("Landlock", "version " + container.landlockVersion())
-            : EnvironmentCheck.missing("Landlock", "not in this kernel, or not allowed", advice));
+            ? EnvironmentCheck.ok(LANDLOCK, "version " + container.landlockVersion())
+            : EnvironmentCheck.optional(
+                LANDLOCK,
+                "not in this kernel, or not allowed",
+                "C and C++ need only seccomp and resource limits; Java runs only with"
+                    + " --allow-uncontained"));
     checks.add(
         container.seccomp()
             ? EnvironmentCheck.ok("seccomp", "filters work")
-            : EnvironmentCheck.missing("seccomp", "filters are refused", advice));
+            : EnvironmentCheck.missing("seccomp", "filters are refused or ignored", advice));
     checks.add(
         container.limits()
             ? EnvironmentCheck.ok("resource limits", "can be set")

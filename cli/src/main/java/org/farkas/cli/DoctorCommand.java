@@ -67,7 +67,9 @@ final class DoctorCommand implements Callable<ExitStatus> {
       }
     }
     boolean healthy = DoctorJob.healthy(checks);
-    text.append(healthy ? "Farkas works here.\n" : "Farkas does not work here yet.\n");
+    String languages = DoctorJob.containsJava(checks) ? "" : " for C and C++";
+    text.append(
+        healthy ? "Farkas works here" + languages + ".\n" : "Farkas does not work here yet.\n");
     session.console().print(text.toString());
     return healthy ? ExitStatus.DECIDED : ExitStatus.RESOURCES;
   }

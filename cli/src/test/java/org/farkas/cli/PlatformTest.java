@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.farkas.frontend.clang.NativeBuild;
+import org.farkas.replay.LimitedHost;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -57,49 +59,71 @@ class PlatformTest extends CommandLineFixture {
     assertThat(result("f").get("missingProtection")).hasToString("[]");
   }
 
-  /** The parent's filter answers as a kernel without Landlock does, and children inherit it. */
   @Test
   @InTier(Tier.ALL)
   void aKernelWithoutLandlockIsRecorded() throws Exception {
-    Path wrapper =
-        Files.writeString(
-            folder.resolve("old_kernel.c"),
-            """
-            #include <errno.h>
-            #include <linux/filter.h>
-            #include <linux/seccomp.h>
-            #include <sys/prctl.h>
-            #include <unistd.h>
-            int main(int argc, char **argv) {
-              struct sock_filter code[] = {
-                BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0),
-                BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, 444 /* landlock_create_ruleset */, 0, 1),
-                BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
-                BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
-              struct sock_fprog filter = {4, code};
-              prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-              prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter);
-              return execv(argv[1], argv + 1);
-            }
-            """);
     NativeBuild.Outcome outcome =
-        NativeBuild.run(
+        generateOn(
+            LimitedHost.NO_LANDLOCK,
+            source("int f(int x) { return x; }"),
+            "--all",
+            "--allow-uncontained");
+    assertThat(outcome.output()).contains("the code under test runs without Landlock");
+    assertThat(result("f").get("missingProtection")).hasToString("[\"Landlock\"]");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void withoutLandlockCGoesOnWithANoteAsTheDoctorSays() throws Exception {
+    Path file = source("#include <stdlib.h>\nint f(int x) { if (x == 3) abort(); return x; }");
+    NativeBuild.Outcome outcome = generateOn(LimitedHost.NO_LANDLOCK, file, "--all");
+    assertThat(outcome.status()).as(outcome.output()).isZero();
+    assertThat(outcome.output()).containsOnlyOnce("without Landlock; seccomp denies");
+    assertThat(notInSuite(result("f"))).isEmpty();
+
+    NativeBuild.Outcome doctor = farkasOn(LimitedHost.NO_LANDLOCK, List.of("doctor"));
+    assertThat(doctor.status()).isZero();
+    assertThat(doctor.output())
+        .contains("Java runs only with --allow-uncontained", "Farkas works here for C and C++.");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void javaNeedsLandlockButNotAllItsFeatures() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("Sign.java"),
+            "public class Sign { public static int of(int a) { return a < 0 ? -1 : 1; } }");
+    NativeBuild.Outcome refused = generateOn(LimitedHost.NO_LANDLOCK, file);
+    assertThat(refused.status()).as(refused.output()).isEqualTo(5);
+    assertThat(refused.output()).contains("container-missing");
+
+    NativeBuild.Outcome outcome = generateOn(LimitedHost.NO_SCOPES, file);
+    assertThat(outcome.status()).as(outcome.output()).isZero();
+    assertThat(outcome.output()).doesNotContain("Landlock");
+  }
+
+  private NativeBuild.Outcome generateOn(LimitedHost host, Path file, String... options)
+      throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("generate", file.toString(), "--deterministic", "--out=" + results()));
+    arguments.addAll(List.of(options));
+    return farkasOn(host, arguments);
+  }
+
+  private NativeBuild.Outcome farkasOn(LimitedHost host, List<String> arguments)
+      throws IOException {
+    List<String> command =
+        new ArrayList<>(
             List.of(
-                NativeBuild.executable(folder, "old_kernel", "gcc", List.of(wrapper.toString()))
-                    .toString(),
+                host.launcher(folder).toString(),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "generate",
-                source("int f(int x) { return x; }").toString(),
-                "--all",
-                "--deterministic",
-                "--allow-uncontained",
-                "--out=" + results()),
-            Map.of());
-    assertThat(outcome.output()).contains("the code under test runs without Landlock");
-    assertThat(result("f").get("missingProtection")).hasToString("[\"Landlock\"]");
+                Main.class.getName()));
+    command.addAll(arguments);
+    return NativeBuild.run(command, Map.of());
   }
 }

@@ -65,6 +65,7 @@ import org.farkas.replay.build.NarrowTarget;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.replay.build.ReplaySource;
+import org.farkas.replay.run.ContainerReport;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.store.StoredSuite;
@@ -116,7 +117,7 @@ public final class ClangEngine implements UnitEngine {
   private Optional<NativeProgram> builtForSearches;
   private NativeProgram built;
   private String othersHash;
-  private List<String> missingProtection;
+  private ContainerReport container;
 
   private ClangEngine(
       SourceRequest request, SolverFactory solvers, ScratchFolder scratch, LoadedProgram loaded) {
@@ -248,13 +249,22 @@ public final class ClangEngine implements UnitEngine {
   }
 
   @Override
-  public synchronized Optional<List<String>> missingProtection() {
-    if (missingProtection == null && request.allowUncontained()) {
+  public Optional<List<String>> missingProtection() {
+    return request.allowUncontained() ? Optional.of(container().missing()) : Optional.empty();
+  }
+
+  @Override
+  public synchronized Optional<String> uncontainedNote() {
+    return built == null ? Optional.empty() : container().note();
+  }
+
+  private synchronized ContainerReport container() {
+    if (container == null) {
       try (NativeReplay replay = runner()) {
-        missingProtection = List.copyOf(replay.container().missing());
+        container = replay.container();
       }
     }
-    return Optional.ofNullable(missingProtection);
+    return container;
   }
 
   @Override

@@ -46,6 +46,13 @@ public final class DoctorJob {
     return checks.stream().noneMatch(check -> check.status() == Status.MISSING);
   }
 
+  /** Whether Java code can be sandboxed as well, given that the checks are healthy. */
+  public static boolean containsJava(List<EnvironmentCheck> checks) {
+    return checks.stream()
+        .anyMatch(
+            check -> check.name().equals(EnvironmentProbe.LANDLOCK) && check.status() == Status.OK);
+  }
+
   private static EnvironmentCheck memory() {
     long heapMebibytes = Runtime.getRuntime().maxMemory() / MEBIBYTE;
     return new EnvironmentCheck(

@@ -141,7 +141,6 @@ public final class CSubject implements Subject, AutoCloseable {
   @Override
   public UnitOutcome search(Unit unit) {
     user.status(unit.function(), unit.function() + ": building the native program");
-    engine.uncontainedNote().ifPresent(note -> user.note(unit.function() + ": " + note));
     GenerateOptions asked = options(unit.function());
     GenerateOptions own = asked.withWork(unit.allowed(asked.work()));
     if (own.paths().isPresent()) {
@@ -152,6 +151,7 @@ public final class CSubject implements Subject, AutoCloseable {
       return enumerate(own, unit);
     }
     engine.prepare(); // before the budget starts
+    engine.uncontainedNote().ifPresent(user::note);
     return TargetsUnit.search(own, engine, user, unit);
   }
 
@@ -165,6 +165,7 @@ public final class CSubject implements Subject, AutoCloseable {
     SourceRequest source = own.source().withMarks(marks);
     UnitEngine used = marked ? withoutEntries(source) : engine;
     used.prepare(); // before the budget starts, and before an earlier enumeration is overwritten
+    used.uncontainedNote().ifPresent(user::note);
     return PathsUnit.search(own.withSource(source), used, user, unit);
   }
 

@@ -101,7 +101,6 @@ public final class ReplayJob {
     UnitEngine engine = engines.open(request);
     UnitSelection.select(engine.source(), List.of(suite.function()));
     requirePreparations(suite, engine.source());
-    engine.uncontainedNote().ifPresent(user::note);
     String others = suite.settings().get(InputsFile.OTHERS_HASH);
     boolean othersChanged = others != null && !others.equals(engine.othersHash());
     if (othersChanged) {
@@ -219,6 +218,7 @@ public final class ReplayJob {
     List<ReplayResult.Deviation> deviations = new ArrayList<>();
     int number = 0;
     try (NativeRunner runner = engine.runner()) {
+      engine.uncontainedNote().ifPresent(user::note);
       for (StoredTest test : suite.tests()) {
         if (budget.exhausted()) {
           break;

@@ -72,12 +72,13 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
    * @throws DiagnosticException if the kernel can't contain runs and that was not allowed
    */
   static void requireContainer(ContainerReport container, ReplayOptions options) {
-    if (!container.complete() && !options.allowUncontained()) {
+    if (!container.sufficient() && !options.allowUncontained()) {
       throw DiagnosticException.resources(
           "container-missing",
           "this kernel can't sandbox the code under test: no "
               + String.join(", no ", container.missing()),
-          "run on Linux 5.13 or newer with Landlock, or allow it with --allow-uncontained");
+          "run on a kernel that allows seccomp filters and resource limits, or allow it with"
+              + " --allow-uncontained");
     }
   }
 

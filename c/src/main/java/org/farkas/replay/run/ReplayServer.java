@@ -55,7 +55,7 @@ final class ReplayServer implements AutoCloseable {
     this.answers = new DataInputStream(new BufferedInputStream(process.getInputStream(), 1 << 16));
     MessageWriter setup = new MessageWriter();
     setup.number(PROTOCOL_VERSION);
-    setup.number(options.allowUncontained() ? 0 : ContainerReport.ALL_BITS);
+    setup.number(options.allowUncontained() ? 0 : ContainerReport.REQUIRED_BITS);
     setup.number(options.addressSpaceBytes());
     setup.number(options.traceWords());
     setup.number(program.stubs().size());

@@ -1,15 +1,17 @@
 /*
  * The container of a child: no files, no network, no other processes, bounded memory and time.
  *
- * Landlock takes away every file (an empty rule set), TCP, and signals to processes outside.
- * seccomp lets through what a computing process needs and answers everything else with EPERM.
+ * seccomp lets through what a computing process needs and answers everything else with EPERM. Some
+ * kernels have no Landlock, so the filter alone must deny files, sockets and signals to others.
+ * Landlock is a second barrier: it takes away every file (an empty rule set), TCP from version 4,
+ * and signals to processes outside from version 6.
  * Nothing is writable, so no test leaves anything behind for the next.
  */
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 
 static int farkas_landlock_rules = -1; /* descriptor of the rule set */
-static long farkas_landlock_version;
+static long farkas_landlock_version;   /* whose features the rule set has; 0 for none */
 
 /* As the kernel's landlock.h; older headers lack the later members. */
 struct farkas_landlock_attributes {
@@ -18,14 +20,9 @@ struct farkas_landlock_attributes {
   uint64_t scoped;
 };
 
-static void farkas_landlock_prepare(void) {
+static int farkas_landlock_create(long version) {
   struct farkas_landlock_attributes attributes = {0, 0, 0};
   uint64_t size = sizeof attributes.handled_files;
-  long version = farkas_call3(444 /* landlock_create_ruleset */, 0, 0, 1 /* ask the version */);
-  if (version < 1) {
-    return;
-  }
-  farkas_landlock_version = version;
   attributes.handled_files = 0x1fff | (version >= 2 ? 1u << 13 : 0) | (version >= 3 ? 1u << 14 : 0)
       | (version >= 5 ? 1u << 15 : 0);
   if (version >= 4) {
@@ -36,7 +33,18 @@ static void farkas_landlock_prepare(void) {
     attributes.scoped = 3; /* abstract sockets and signals */
     size = 24;
   }
-  farkas_landlock_rules = (int)farkas_call3(444, &attributes, size, 0);
+  return (int)farkas_call3(444 /* landlock_create_ruleset */, &attributes, size, 0);
+}
+
+/* A kernel with backports may reject features of the version that it claims. */
+static void farkas_landlock_prepare(void) {
+  for (long version = farkas_call3(444, 0, 0, 1 /* ask the version */); version >= 1; version--) {
+    farkas_landlock_rules = farkas_landlock_create(version);
+    if (farkas_landlock_rules >= 0) {
+      farkas_landlock_version = version;
+      return;
+    }
+  }
 }
 
 static int farkas_landlock_enter(void) {
@@ -76,7 +84,7 @@ static uint32_t farkas_allowed_calls[] = {
 #ifdef FARKAS_CONTAINER_FOR_TRIALS
     __NR_clone,         __NR_wait4,           __NR_waitid,        __NR_dup,
     __NR_dup3,          __NR_set_robust_list, __NR_pipe2,
-    __NR_tgkill, /* abort() in a child of the test program: the filter knows only its parent */
+    __NR_timer_create,  __NR_timer_settime,   __NR_timer_gettime, __NR_timer_delete,
 #ifdef __NR_fork
     __NR_fork,          __NR_vfork,           __NR_dup2,          __NR_alarm,
 #endif
@@ -85,8 +93,7 @@ static uint32_t farkas_allowed_calls[] = {
 #endif
 #endif
 #ifdef FARKAS_CONTAINER_FOR_FRAMEWORKS
-    __NR_fcntl,         __NR_setpgid,         __NR_getpgid,
-    __NR_timer_create,  __NR_timer_settime,   __NR_timer_delete,  __NR_memfd_create,
+    __NR_fcntl,         __NR_setpgid,         __NR_getpgid,       __NR_memfd_create,
     __NR_ftruncate,     __NR_getcwd,
 #ifdef __NR_fcntl64
     __NR_fcntl64,
@@ -98,17 +105,12 @@ static uint32_t farkas_allowed_calls[] = {
 };
 
 /* Signals may be sent to oneself; the first argument is the process (or thread, the same here). */
-static const uint32_t farkas_self_calls[] = {
-    __NR_kill, __NR_tkill,
-#ifndef FARKAS_CONTAINER_FOR_TRIALS
-    __NR_tgkill,
-#endif
-};
+static const uint32_t farkas_self_calls[] = {__NR_kill, __NR_tkill, __NR_tgkill};
 
 enum {
   farkas_allowed_count = sizeof farkas_allowed_calls / sizeof *farkas_allowed_calls,
   farkas_self_count = sizeof farkas_self_calls / sizeof *farkas_self_calls,
-  farkas_filter_capacity = 16 + farkas_allowed_count * 4 + farkas_self_count * 7
+  farkas_filter_capacity = 48 + farkas_allowed_count * 4 + farkas_self_count * 7
 };
 
 static struct sock_filter farkas_filter[farkas_filter_capacity];
@@ -152,6 +154,39 @@ static void farkas_filter_search(unsigned from, unsigned to) {
   farkas_filter_search(middle, to);
 }
 
+/* Gives the answer to a call if its int argument has a value. Otherwise the filter goes on. */
+static void farkas_filter_case(uint32_t call, unsigned argument, uint32_t value, uint32_t answer) {
+  farkas_filter_add(farkas_equal, call, 0, 4);
+  farkas_filter_add(farkas_load, offsetof(struct seccomp_data, args) + 8 * argument, 0, 0);
+  farkas_filter_add(farkas_equal, value, 0, 1);
+  farkas_filter_add(farkas_give, answer, 0, 0);
+  farkas_filter_add(farkas_load, offsetof(struct seccomp_data, nr), 0, 0);
+}
+
+/* The owner of a descriptor gets its SIGIO, and may be any process. */
+static void farkas_filter_refuse_owners(uint32_t fcntl_call) {
+  farkas_filter_case(fcntl_call, 1, 8 /* F_SETOWN */, farkas_refuse);
+  farkas_filter_case(fcntl_call, 1, 15 /* F_SETOWN_EX */, farkas_refuse);
+}
+
+#ifdef FARKAS_CONTAINER_FOR_TRIALS
+static void farkas_handle_tgkill(void);
+
+/*
+ * abort() and raise() call tgkill, also in children of the test program, whose numbers the filter
+ * does not know. The call is allowed if Landlock keeps signals inside the container. Otherwise it
+ * traps, and the handler of trial.c, which the program can't replace, stands in for it.
+ */
+static void farkas_filter_signals_of_children(int scoped) {
+  if (!scoped) {
+    farkas_handle_tgkill();
+    farkas_filter_case(__NR_rt_sigaction, 0, SIGSYS, SECCOMP_RET_ERRNO | 0);
+  }
+  farkas_filter_add(farkas_equal, __NR_tgkill, 0, 1);
+  farkas_filter_add(farkas_give, scoped ? SECCOMP_RET_ALLOW : SECCOMP_RET_TRAP, 0, 0);
+}
+#endif
+
 static void farkas_filter_build(void) {
   for (unsigned i = 1; i < farkas_allowed_count; i++) {
     for (unsigned k = i; k > 0 && farkas_allowed_calls[k] < farkas_allowed_calls[k - 1]; k--) {
@@ -170,6 +205,13 @@ static void farkas_filter_build(void) {
      device registers. A brk that returns 0 makes malloc use mmap, which stays clear of them. */
   farkas_filter_add(farkas_equal, __NR_brk, 0, 1);
   farkas_filter_add(farkas_give, SECCOMP_RET_ERRNO | 0, 0, 0);
+  farkas_filter_signals_of_children(farkas_landlock_version >= 6);
+#endif
+#ifdef FARKAS_CONTAINER_FOR_FRAMEWORKS
+  farkas_filter_refuse_owners(__NR_fcntl);
+#ifdef __NR_fcntl64
+  farkas_filter_refuse_owners(__NR_fcntl64);
+#endif
 #endif
   for (unsigned i = 0; i < farkas_self_count; i++) {
     farkas_filter_add(farkas_equal, farkas_self_calls[i], 0, 6);
@@ -221,6 +263,12 @@ static int farkas_container_enter(uint64_t cpu_seconds) {
   }
   if (farkas_call5(__NR_prctl, 38 /* no new privileges */, 1, 0, 0, 0) == 0) {
     stands |= farkas_landlock_enter() ? farkas_container_landlock : 0;
+#ifdef FARKAS_CONTAINER_FOR_TRIALS
+    if ((stands & farkas_container_landlock) == 0) {
+      farkas_landlock_version = 0;
+    }
+    farkas_filter_build(); /* only now, because it depends on what Landlock denies */
+#endif
     stands |= farkas_seccomp_enter() ? farkas_container_seccomp : 0;
   }
   return stands;

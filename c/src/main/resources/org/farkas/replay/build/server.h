@@ -86,11 +86,23 @@ static void farkas_child_signals(void) {
   farkas_call4(__NR_rt_sigprocmask, 2 /* set */, &none, 0, sizeof none);
 }
 
+/* Whether the filter is in force: an emulated kernel may accept a filter and ignore it. */
+static int farkas_filter_denies(void) {
+#ifdef FARKAS_SANITIZE
+  return 1; /* a refused call would end the process, and the plain build has tried them */
+#else
+  return farkas_call3(__NR_openat, -100, ".", 0 /* read */) == -1 /* EPERM */
+      && farkas_call3(__NR_socket, 1 /* local */, 1 /* stream */, 0) == -1
+      && farkas_call2(__NR_kill, farkas_call0(__NR_getppid), 0 /* no signal */) == -1;
+#endif
+}
+
 static void farkas_self_test(uint64_t *container) {
   int status = 0;
   long child = farkas_fork();
   if (child == 0) {
-    farkas_exit(farkas_container_enter(10));
+    int stands = farkas_container_enter(10);
+    farkas_exit(farkas_filter_denies() ? stands : stands & ~farkas_container_seccomp);
   }
   while (child > 0 && farkas_call4(__NR_wait4, child, &status, 0, 0) == -farkas_eintr) {
   }

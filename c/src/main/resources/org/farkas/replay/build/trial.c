@@ -4,6 +4,10 @@
  * per test, waits for it, sets an alarm and duplicates its output; nothing else is added.
  */
 #define FARKAS_CONTAINER_FOR_TRIALS 1
+#define _GNU_SOURCE 1
+
+#include <signal.h>
+#include <ucontext.h>
 
 #include "kernel.h"
 
@@ -13,9 +17,58 @@ static uint64_t farkas_address_space = UINT64_C(2) << 30;
 
 #include "container.h"
 
+extern int __sigaction(int, const struct sigaction *, struct sigaction *); /* sigaction may be a stub */
+
+/* Sends a signal to a thread with a timer, which can reach no other process. */
+static long farkas_signal_thread(int thread, int signal) {
+  struct sigevent event;
+  farkas_fill(&event, 0, sizeof event); /* an initialiser may call the program's own memset */
+  event.sigev_signo = signal;
+  event.sigev_notify = SIGEV_THREAD_ID;
+  event._sigev_un._tid = thread;
+  int timer;
+  long status = farkas_call3(__NR_timer_create, 1 /* monotonic */, &event, &timer);
+  if (status < 0) {
+    return status;
+  }
+  long times[4] = {0, 0, 0, 1}; /* no interval; one nanosecond left */
+  status = farkas_call4(__NR_timer_settime, timer, 0, times, 0);
+  while (status == 0 && (times[2] | times[3]) != 0) {
+    status = farkas_call2(__NR_timer_gettime, timer, times);
+  }
+  /* Deleting the timer would discard its signal if that is still pending. */
+  uint64_t blocked = 0;
+  farkas_call4(__NR_rt_sigprocmask, SIG_BLOCK, 0, &blocked, sizeof blocked);
+  if ((blocked >> (signal - 1) & 1) == 0) {
+    farkas_call1(__NR_timer_delete, timer);
+  }
+  return status;
+}
+
+/* Stands in for tgkill where the filter traps it; see farkas_filter_signals_of_children. */
+static void farkas_on_tgkill(int signal, siginfo_t *call, void *context) {
+  greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
+#ifdef __x86_64__
+  enum { result = REG_RAX, process = REG_RDI, thread = REG_RSI, sent = REG_RDX };
+#else
+  enum { result = REG_EAX, process = REG_EBX, thread = REG_ECX, sent = REG_EDX };
+#endif
+  if (call->si_code != 1 /* SYS_SECCOMP */) {
+    farkas_exit(128 + signal); /* the program has raised SIGSYS itself */
+  }
+  registers[result] = (int)registers[process] == farkas_call0(__NR_getpid)
+      ? farkas_signal_thread((int)registers[thread], (int)registers[sent])
+      : -1 /* EPERM */;
+}
+
+static void farkas_handle_tgkill(void) {
+  static const struct sigaction action = {
+      .sa_sigaction = farkas_on_tgkill, .sa_flags = SA_SIGINFO | SA_NODEFER};
+  __sigaction(SIGSYS, &action, 0);
+}
+
 static void farkas_enter(void) {
   farkas_landlock_prepare();
-  farkas_filter_build();
   if ((farkas_container_enter(60) & farkas_container_seccomp) == 0) {
     static const char message[] = "farkas: no container\n";
     farkas_call3(__NR_write, 2, message, sizeof message - 1);

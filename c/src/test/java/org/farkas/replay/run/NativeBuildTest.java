@@ -126,6 +126,6 @@ class NativeBuildTest {
         .hasMessageContaining("seccomp");
     NativeReplay.requireContainer(poor, ReplayOptions.DEFAULT.withAllowUncontained(true));
     NativeReplay.requireContainer(
-        ContainerReport.of(ContainerReport.ALL_BITS, 1), ReplayOptions.DEFAULT);
+        ContainerReport.of(ContainerReport.REQUIRED_BITS, 0), ReplayOptions.DEFAULT);
   }
 }

@@ -113,12 +113,17 @@ public final class Container {
 
   private boolean landlock(List<String> readable, String scratch) {
     long version = call(CREATE_RULESET, 0, 0, 1 /* ask for the version */);
-    if (version < 1) {
+    long rules = -1;
+    long files = 0;
+    // A kernel with backports may reject features of the version that it claims.
+    for (long tried = version; tried >= 1 && rules < 0; tried--) {
+      files = tried >= 5 ? 0xffff : tried >= 3 ? 0x7fff : tried >= 2 ? 0x3fff : 0x1fff;
+      long size = tried >= 6 ? 24 : tried >= 4 ? 16 : 8;
+      rules = call(CREATE_RULESET, words(files, 3 /* TCP */, 3 /* signals, sockets */), size, 0);
+    }
+    if (rules < 0) {
       return false;
     }
-    long files = version >= 5 ? 0xffff : version >= 3 ? 0x7fff : version >= 2 ? 0x3fff : 0x1fff;
-    long size = version >= 6 ? 24 : version >= 4 ? 16 : 8;
-    long rules = call(CREATE_RULESET, words(files, 3 /* TCP */, 3 /* signals, sockets */), size, 0);
     List<String> paths = new ArrayList<>(SYSTEM);
     paths.addAll(readable);
     for (String path : paths) {
