@@ -79,7 +79,7 @@ public final class NativeLibraries {
 
   /**
    * The folder for what Farkas unpacks or computes once: {@code FARKAS_CACHE}, or {@code farkas}
-   * under {@code XDG_CACHE_HOME}, or {@code ~/.cache/farkas}. It need not exist.
+   * under {@code XDG_CACHE_HOME}, or {@code .cache/farkas} under {@code HOME}. It need not exist.
    */
   public static Path cacheDirectory() {
     return cacheDirectory(System.getenv(), System.getProperty("user.home")).normalize();
@@ -96,14 +96,17 @@ public final class NativeLibraries {
       if (!shared.isEmpty() && Path.of(shared).isAbsolute()) {
         return Path.of(shared, "farkas");
       }
-      return Path.of(home, ".cache", "farkas").toAbsolutePath();
+      // Java takes its home from the user database, which is often wrong in containers.
+      Path named = Path.of(environment.getOrDefault("HOME", ""));
+      Path user = named.isAbsolute() && Files.isDirectory(named) ? named : Path.of(home);
+      return user.resolve(".cache", "farkas").toAbsolutePath();
     } catch (InvalidPathException e) {
       throw new DiagnosticException(
           Diagnostic.of(
               Category.USER,
               "cache-not-a-folder",
               "the name of the cache folder is not a valid path: " + e.getMessage(),
-              "correct FARKAS_CACHE or XDG_CACHE_HOME"),
+              "correct FARKAS_CACHE, XDG_CACHE_HOME or HOME"),
           e);
     }
   }

@@ -113,6 +113,16 @@ class NativeLibrariesTest {
         .isEqualTo(Path.of("/own"));
   }
 
+  @Test
+  void theCacheFollowsHomeIfThatIsAFolder() {
+    assertThat(cacheDirectory(Map.of("HOME", folder.toString())))
+        .isEqualTo(folder.resolve(".cache/farkas"));
+    assertThat(cacheDirectory(Map.of("HOME", folder.toString(), "XDG_CACHE_HOME", "/x")))
+        .isEqualTo(Path.of("/x/farkas"));
+    assertThat(cacheDirectory(Map.of("HOME", folder + "/none")))
+        .isEqualTo(Path.of("/home/me/.cache/farkas"));
+  }
+
   private static Path cacheDirectory(Map<String, String> environment) {
     return NativeLibraries.cacheDirectory(environment, "/home/me");
   }
