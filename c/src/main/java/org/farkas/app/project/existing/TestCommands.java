@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -54,6 +55,10 @@ record TestCommands(List<String> build, String test) {
 
   /** The usual commands of the build system that a folder has files for. */
   static TestCommands usual(Path folder) {
+    return usual(folder, System.getenv());
+  }
+
+  static TestCommands usual(Path folder, Map<String, String> environment) {
     Predicate<String> has = name -> Files.isRegularFile(folder.resolve(name));
     int jobs = Runtime.getRuntime().availableProcessors();
     Optional<String> makefile =
@@ -63,7 +68,10 @@ record TestCommands(List<String> build, String test) {
     if (has.test("CMakeLists.txt") && (!others || usesCtest(folder))) {
       return new TestCommands(
           List.of(
-              "cmake -S . -B " + FOLDER + testOptions(text(folder.resolve("CMakeLists.txt"))),
+              "cmake -S . -B "
+                  + FOLDER
+                  + generator(environment)
+                  + testOptions(text(folder.resolve("CMakeLists.txt"))),
               "cmake --build %s -j %d".formatted(FOLDER, jobs)),
           "cd %s && ctest --output-on-failure".formatted(FOLDER));
     }
@@ -91,6 +99,14 @@ record TestCommands(List<String> build, String test) {
     } catch (DiagnosticException _) {
       return "cc -o run_tests *.c tests/*.c && ./run_tests"; // there is no build system
     }
+  }
+
+  /**
+   * Only one configuration is measured. With a generator for several, CTest finds no program unless
+   * {@code -C} names the one that was built, and each project has its own names.
+   */
+  private static String generator(Map<String, String> environment) {
+    return "Ninja Multi-Config".equals(environment.get("CMAKE_GENERATOR")) ? " -G Ninja" : "";
   }
 
   /** Many projects have CMake only for their users, and test with another build system. */

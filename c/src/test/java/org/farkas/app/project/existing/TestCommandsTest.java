@@ -5,11 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TestCommandsTest {
   @TempDir Path folder;
+
+  @Test
+  void oneConfigurationIsBuiltIfTheDefaultGeneratorHasSeveral() throws IOException {
+    Files.writeString(folder.resolve("CMakeLists.txt"), "enable_testing()");
+
+    assertThat(TestCommands.usual(folder, Map.of("CMAKE_GENERATOR", "Ninja Multi-Config")).build())
+        .startsWith("cmake -S . -B farkas-build -G Ninja -DBUILD_TESTING=ON");
+    assertThat(TestCommands.usual(folder, Map.of("CMAKE_GENERATOR", "Unix Makefiles")).build())
+        .startsWith("cmake -S . -B farkas-build -DBUILD_TESTING=ON");
+  }
 
   @Test
   void switchesWithoutAnOptionAreTurnedOnUnlessTheFileComputesThem() throws IOException {
