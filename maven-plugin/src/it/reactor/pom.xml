@@ -11,6 +11,8 @@
   </modules>
   <properties>
     <sources>src/main/java</sources>
+    <!-- Has no effect in a POM. -->
+    <farkas.allowUncontained>true</farkas.allowUncontained>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

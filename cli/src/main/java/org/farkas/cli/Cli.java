@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.Platform;
 import org.farkas.cli.strategy.StrategyHelp;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.job.ExitStatus;

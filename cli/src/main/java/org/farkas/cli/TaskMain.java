@@ -14,6 +14,7 @@ import org.farkas.app.jvm.JavaOptions;
 import org.farkas.app.jvm.JavaSettings;
 import org.farkas.app.project.LinkTask;
 import org.farkas.app.project.ModuleTask;
+import org.farkas.base.Platform;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;

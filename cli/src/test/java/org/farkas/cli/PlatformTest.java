@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.farkas.base.Platform;
 import org.farkas.frontend.clang.NativeBuild;
 import org.farkas.replay.LimitedHost;
 import org.farkas.testing.InTier;

@@ -1,5 +1,6 @@
 package org.farkas.maven;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -7,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
+import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoFailureException;
@@ -26,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 abstract class FarkasMojo extends AbstractMojo {
   private static final String SUREFIRE = "org.apache.maven.plugins:maven-surefire-plugin";
+  private static final String ALLOW_UNCONTAINED = "farkas.allowUncontained";
+
+  @Parameter(defaultValue = "${session}", readonly = true)
+  @Nullable MavenSession session;
 
   @Parameter(defaultValue = "${reactorProjects}", readonly = true)
   List<MavenProject> projects = List.of();
@@ -99,6 +106,7 @@ abstract class FarkasMojo extends AbstractMojo {
       getLog().info("Farkas is skipped.");
       return;
     }
+    requirePlatform();
     try {
       int status = run(request());
       if (status != 0) {
@@ -116,8 +124,47 @@ abstract class FarkasMojo extends AbstractMojo {
     }
   }
 
+  /** Comes before the search for a JDK, whose advice would not help. Farkas checks the rest. */
+  private static void requirePlatform() throws MojoFailureException {
+    String system = System.getProperty("os.name", "");
+    String processor = System.getProperty("os.arch", "");
+    if (!system.equals("Linux") || !List.of("amd64", "x86_64").contains(processor)) {
+      throw new MojoFailureException(
+          String.format(
+              "%s on %s is not supported: Farkas needs Linux on x86-64 with glibc"
+                  + " [unsupported-platform]",
+              system, processor));
+    }
+  }
+
+  /**
+   * Only whoever starts Maven may give up the sandbox. So this is no parameter, as a POM sets
+   * those.
+   */
+  private boolean allowsUncontained() throws IOException, MojoFailureException {
+    if (session == null
+        || !Boolean.parseBoolean(session.getUserProperties().getProperty(ALLOW_UNCONTAINED))) {
+      return false;
+    }
+    // Maven treats the words of this file as part of the command line.
+    File config =
+        new File(session.getRequest().getMultiModuleProjectDirectory(), ".mvn/maven.config");
+    if (config.isFile()
+        && Files.readAllLines(config.toPath(), ISO_8859_1).stream()
+            .anyMatch(line -> !line.startsWith("#") && line.contains(ALLOW_UNCONTAINED))) {
+      throw new MojoFailureException(
+          "-D"
+              + ALLOW_UNCONTAINED
+              + " is allowed only on the command line. Remove it from "
+              + config
+              + ".");
+    }
+    return true;
+  }
+
   /** The form that {@code org.farkas.app.plugin.PluginRequest} reads. */
-  private Properties request() throws DependencyResolutionRequiredException {
+  private Properties request()
+      throws DependencyResolutionRequiredException, IOException, MojoFailureException {
     Properties request = new Properties();
     ownOptions().forEach((flag, value) -> put(request, flag, List.of(value)));
     put(request, "--include", include);
@@ -130,6 +177,7 @@ abstract class FarkasMojo extends AbstractMojo {
     putIfSet(request, "--budget", budget);
     putIfSet(request, "--total-budget", totalBudget);
     putIfSet(request, "--out", out);
+    putIfSet(request, "--allow-uncontained", allowsUncontained() ? "true" : null);
     putIfSet(request, "jdk", System.getProperty("java.home"));
     putIfSet(request, "partial", projects.size() < allProjects.size() ? "true" : null);
     int count = 0;

@@ -46,7 +46,9 @@ final class BuildLog implements UserInterface {
   @Override
   public ExitStatus failed(String unit, Throwable failure) {
     Diagnostic problem = CrashReport.of(failure, List.of("mvn"));
-    note((unit.isEmpty() ? "" : unit + ": ") + problem.printed("error"));
+    String text =
+        problem.printed("error").replace("--allow-uncontained", "-Dfarkas.allowUncontained");
+    note((unit.isEmpty() ? "" : unit + ": ") + text);
     return ExitStatus.of(problem.category());
   }
 

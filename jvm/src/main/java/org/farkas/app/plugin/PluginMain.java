@@ -12,6 +12,7 @@ import org.farkas.app.jvm.JavaResult;
 import org.farkas.app.jvm.JavaSettings;
 import org.farkas.app.report.FormatArguments;
 import org.farkas.base.Budget;
+import org.farkas.base.Platform;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
@@ -36,6 +37,7 @@ public final class PluginMain {
     try {
       Properties request = new Properties();
       request.load(System.in);
+      Platform.current().requireSupported();
       status = run(new PluginRequest(request), Path.of("").toAbsolutePath(), log);
     } catch (IOException | RuntimeException | VirtualMachineError | LinkageError e) {
       status = log.failed("", e);

@@ -1,11 +1,10 @@
-package org.farkas.cli;
+package org.farkas.base;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,8 +13,8 @@ import org.jspecify.annotations.NullMarked;
  * @param musl whether the C library is musl, as on Alpine
  */
 @NullMarked
-record Platform(String system, String processor, boolean musl) {
-  static Platform current() {
+public record Platform(String system, String processor, boolean musl) {
+  public static Platform current() {
     return new Platform(
         System.getProperty("os.name", ""), System.getProperty("os.arch", ""), runsOnMusl());
   }
@@ -25,7 +24,7 @@ record Platform(String system, String processor, boolean musl) {
    *
    * @throws DiagnosticException if it cannot
    */
-  void requireSupported() {
+  public void requireSupported() {
     if (!system.equals("Linux") || !Set.of("amd64", "x86_64").contains(processor) || musl) {
       throw DiagnosticException.resources(
           "unsupported-platform",
