@@ -29,7 +29,9 @@ final class CertifyCommand implements Callable<ExitStatus> {
 
   @Parameters(
       paramLabel = "FOLDER",
-      description = "The output folder (farkas-out), or the folder of one function or class in it.")
+      defaultValue = "farkas-out",
+      description =
+          "The output folder (default: farkas-out), or the folder of one function or class in it.")
   String folder;
 
   @Option(

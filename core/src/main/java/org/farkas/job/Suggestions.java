@@ -3,11 +3,10 @@ package org.farkas.job;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import org.farkas.base.ShortList;
 
 /** Advice for a name that does not exist. */
 public final class Suggestions {
-  private static final int MAX_LISTED = 12;
 
   private Suggestions() {}
 
@@ -33,9 +32,7 @@ public final class Suggestions {
 
   /** The first few names. */
   public static String listing(List<String> names) {
-    String shown = names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
-    int rest = names.size() - MAX_LISTED;
-    return rest > 0 ? shown + " and " + rest + " more" : shown;
+    return ShortList.of(names);
   }
 
   /** Levenshtein's distance. */

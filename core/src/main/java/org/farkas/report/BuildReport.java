@@ -1,7 +1,7 @@
 package org.farkas.report;
 
 import java.util.List;
-import org.farkas.job.Suggestions;
+import org.farkas.base.ShortList;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -58,7 +58,7 @@ public record BuildReport(
 
   /** The sentences about guessed flags; empty if there is nothing to say. */
   public String aboutGuesses() {
-    String flags = guessedFlags.isEmpty() ? "" : " (" + Suggestions.listing(guessedFlags) + ")";
+    String flags = guessedFlags.isEmpty() ? "" : " (" + ShortList.of(guessedFlags) + ")";
     if (unconfirmed.isEmpty()) {
       return guessedFlags.isEmpty()
           ? ""

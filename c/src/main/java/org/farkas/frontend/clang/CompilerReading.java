@@ -232,7 +232,7 @@ final class CompilerReading {
         if (own.containsKey(group)
             || taken == in(current, path).anyMatch(group::isIn)
             || !isEvaluated(group, path, wanted)
-            || !isEvaluated(group, path, current)) {
+            || !(isEvaluated(group, path, current) || isInsideTaken(group, own))) {
           continue;
         }
         // A file that is included several times may need another outcome each time.
@@ -249,6 +249,12 @@ final class CompilerReading {
       }
     }
     return changed;
+  }
+
+  /** A group that is taken may still show no line, if all its lines are in groups that are not. */
+  private static boolean isInsideTaken(
+      ConditionalGroups.Group group, Map<ConditionalGroups.Group, Boolean> outcomes) {
+    return group.parent().map(parent -> outcomes.getOrDefault(parent, false)).orElse(false);
   }
 
   private static boolean isEvaluated(ConditionalGroups.Group group, Path path, UserLines lines) {

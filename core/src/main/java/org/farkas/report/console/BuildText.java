@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.farkas.job.Suggestions;
+import org.farkas.base.ShortList;
 import org.farkas.report.BuildReport;
 import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
@@ -21,8 +21,7 @@ public final class BuildText {
       String text =
           "Build: %s. Other builds: %s."
               .formatted(
-                  build.taken().isEmpty() ? "none" : build.taken(),
-                  Suggestions.listing(build.others()));
+                  build.taken().isEmpty() ? "none" : build.taken(), ShortList.of(build.others()));
       out.append('\n').append(style.wrap(Printable.line(text), "", "  "));
     }
     String guesses = build.aboutGuesses();
@@ -44,9 +43,7 @@ public final class BuildText {
           (reason, names) ->
               out.append(
                   style.wrap(
-                      Printable.line(reason.text() + ": " + Suggestions.listing(names)),
-                      "  ",
-                      "      ")));
+                      Printable.line(reason.text() + ": " + ShortList.of(names)), "  ", "      ")));
     }
     return out.toString();
   }

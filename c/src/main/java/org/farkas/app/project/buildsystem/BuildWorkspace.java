@@ -151,9 +151,8 @@ final class BuildWorkspace implements AutoCloseable {
     return confined ? CONFINED_MILLIS : ASKED_MILLIS;
   }
 
-  /** The output of the last command. */
-  String output() {
-    return last.output();
+  boolean timedOut() {
+    return last.exitCode() == TIMEOUT;
   }
 
   /** The output of all commands. */
@@ -163,7 +162,7 @@ final class BuildWorkspace implements AutoCloseable {
 
   /** The first error of the last command, without the paths of this run. */
   String error() {
-    if (last.exitCode() == TIMEOUT) {
+    if (timedOut()) {
       return "it did not end within " + Style.duration(timeoutMillis());
     }
     List<String> lines =

@@ -69,12 +69,8 @@ record RecordedBuild(String option, Path folder, List<String> preparation, Strin
       }
     }
     var _ = log.take();
-    // Not every Makefile can run in parallel.
-    String whole =
-        command.equals(MAKE)
-            ? "{ make -k %s || make -k; }".formatted(ConfiguredBuild.jobs())
-            : command;
-    boolean succeeded = run(start + whole, workspace, log);
+    boolean succeeded =
+        command.equals(MAKE) ? make(start, workspace, log) : run(start + command, workspace, log);
     BuildDescription description =
         BuildDescription.of(Origin.RECORDED, shown, workspace.inProject(log.take()));
     Optional<Path> changed = workspace.changedFile();
@@ -85,6 +81,16 @@ record RecordedBuild(String option, Path folder, List<String> preparation, Strin
               "Run %s yourself first.".formatted(Shell.word(shown)));
     }
     return succeeded ? description : failed(description, command, workspace);
+  }
+
+  /** Tries a quick build first. Not every project builds in parallel, or without optimisation. */
+  private static boolean make(String start, BuildWorkspace workspace, CompilerLog log)
+      throws IOException {
+    if (run(start + CompilerLog.QUICK + "make -k " + ConfiguredBuild.jobs(), workspace, log)) {
+      return true;
+    }
+    CompilerLog.outdateObjects(workspace.sources());
+    return !workspace.timedOut() && run(start + "make -k", workspace, log);
   }
 
   private static boolean run(String command, BuildWorkspace workspace, CompilerLog log)

@@ -21,9 +21,12 @@ import org.farkas.frontend.clang.driver.BuildCompiler;
 import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
 
-/** Records which files a build compiles, and changes none of its commands. */
+/** Records which files a build compiles. */
 @NullMarked
 public final class CompilerLog {
+  /** Stands before a shell command whose objects need no optimisation. */
+  public static final String QUICK = "FARKAS_QUICK_BUILD=1 ";
+
   private final Path calls;
   private final CompilerNames names;
 

@@ -17,7 +17,7 @@ public record BuildTarget(String name, Kind kind) {
 
   private static final Pattern TEST_NAME =
       Pattern.compile(
-          "(?i)(.*[-_.])?(unit|self|run)?(test|check|spec|smoke)(s|er)?([-_.\\d].*)?|(?-i:.*Tests?)");
+          "(?i).*(?<!la|at|con|pro|fas)test.*|(.*[-_.])?(check|spec|smoke)s?([-_.\\d].*)?");
 
   private static final Pattern EXAMPLE_NAME =
       Pattern.compile("(?i)(.*[-_.])?(example|sample|demo|bench(mark)?|fuzz(er)?)s?([-_.\\d].*)?");

@@ -119,13 +119,7 @@ public record BuildToolchain(
     if (flags.stream().noneMatch(it -> it.matches("-?-std=.*|-ansi") && language.takesFlag(it))) {
       facts.get().standardFlag().ifPresent(implied::add);
     }
-    boolean isUsual =
-        usual(language, flags)
-            .flatMap(each -> facts(each, language, flags))
-            .filter(each -> each.version().equals(facts.get().version()))
-            .filter(each -> each.headerFolders().equals(facts.get().headerFolders()))
-            .isPresent();
-    if (!isUsual) {
+    if (!facts.equals(usual(language, flags).flatMap(each -> facts(each, language, flags)))) {
       String name = String.valueOf(compiler.getFileName());
       implied.add(MARK + (find(name).filter(compiler::equals).isPresent() ? name : compiler));
     }

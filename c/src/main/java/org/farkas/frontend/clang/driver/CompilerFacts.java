@@ -55,10 +55,6 @@ record CompilerFacts(Map<String, String> macros, List<Path> headerFolders) {
     return macros.containsKey("__GNUC__") && !macros.containsKey("__clang__");
   }
 
-  String version() {
-    return macros.getOrDefault("__VERSION__", "");
-  }
-
   /** The flag for its default standard; empty if Farkas has the same default. */
   Optional<String> standardFlag() {
     String standard =

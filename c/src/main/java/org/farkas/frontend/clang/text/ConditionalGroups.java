@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -75,6 +76,11 @@ public final class ConditionalGroups {
     /** Whether a preprocessor that has kept these lines has evaluated its conditional. */
     public boolean isReachedIn(NavigableMap<Integer, String> lines) {
       return parent == null || parent.isIn(lines);
+    }
+
+    /** The group around it. */
+    public Optional<Group> parent() {
+      return Optional.ofNullable(parent);
     }
 
     /** The groups of its conditional that precede it. */

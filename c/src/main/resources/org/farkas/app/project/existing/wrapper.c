@@ -33,8 +33,19 @@ int main(int count, char **arguments) {
   snprintf(link, sizeof link, "%s/real/%s", LOG_FOLDER, name ? name + 1 : arguments[0]);
   if (readlink(link, compiler, sizeof compiler - 1) < 0) return fail(link);
   setenv("PATH", REAL_PATH, 1);
-  arguments[0] = compiler;
-  execv(compiler, arguments);
+  char **command = calloc(count + 4, sizeof *command);
+  if (!command) return fail("the compiler wrapper");
+  memcpy(command, arguments, count * sizeof *command);
+  command[0] = compiler;
+  /* Nobody needs the objects of such a build, and optimising them takes most of its time. */
+  int compiles = 0;
+  for (int i = 1; i < count; i++) compiles |= strcmp(arguments[i], "-c") == 0;
+  if (compiles && getenv("FARKAS_QUICK_BUILD")) {
+    command[count] = "-O0";
+    command[count + 1] = "-g0";
+    command[count + 2] = "-w";
+  }
+  execv(compiler, command);
   return fail(compiler);
 }
 #else

@@ -1,0 +1,126 @@
+package org.farkas.frontend.clang;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.farkas.model.Condition;
+import org.farkas.source.UnmarkedCode;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clang reads the lines of the user's files that gcc compiles. */
+@InTier(Tier.GATE)
+class CompilerReadingTest {
+  @TempDir Path folder;
+
+  private Program load(String text) throws IOException {
+    Path file = Files.writeString(folder.resolve("unit.c"), text);
+    return ClangFrontEnd.load(
+        file, List.of("--compiler=gcc"), Files.createDirectory(folder.resolve("scratch")));
+  }
+
+  private static List<String> conditions(Program program) {
+    return program.source().conditions().stream().map(Condition::text).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n"})
+  void conditionalsHaveTheOutcomesOfGcc(String lineEnd) throws IOException {
+    Files.writeString(
+        folder.resolve("gnu.h"), "#ifndef GNU_H\n#define GNU_H\n#define LIMIT 9\n#endif\n");
+    Program program =
+        load(
+            """
+            \uFEFF#ifdef __clang__
+            #define LIMIT 0
+            #elif __GNUC__ /* a comment
+                over two lines */ >= \\
+                5
+            #include "gnu.h"
+            #include "gnu.h"
+            #endif
+            int f(int a) {
+            #if LIMIT
+            #  ifndef __clang__
+              if (a > LIMIT) return 1;
+            #  endif
+            #else
+              if (a < 0) return 2;
+            #endif
+              return 0;
+            }
+            """
+                .replace("\n", lineEnd));
+
+    assertThat(conditions(program)).containsExactly("a > LIMIT");
+    assertThat(program.source().conditions().getFirst().where().line()).isEqualTo(12);
+    assertThat(program.clangRefusal()).isPresent();
+    assertThat(program.source().dataModel().proofObstacle()).isEmpty();
+  }
+
+  @Test
+  void theVersionInAMacroIsThatOfGcc() throws IOException {
+    Program program =
+        load("#define MODERN (__GNUC__ >= 7)\nint f(int a) { return MODERN && a > 1; }\n");
+
+    assertThat(program.source().conditions().getFirst().constant()).contains(true);
+  }
+
+  @Test
+  void aCheckForAnOldGccPasses() throws IOException {
+    Program program =
+        load("#if __GNUC__ < 5\n#error too old\n#endif\nint f(int a) { return a > 1 ? 2 : 3; }\n");
+
+    assertThat(conditions(program)).containsExactly("a > 1");
+  }
+
+  @Test
+  void attributesAndWarningsAloneChangeNothing() throws IOException {
+    Program program =
+        load(
+            """
+            #include <stdlib.h>
+            #ifdef __clang__
+            #pragma clang diagnostic ignored "-Wpadded"
+            #define FRESH
+            #else
+            #define FRESH __attribute__((malloc(free)))
+            #endif
+            #ifndef __has_feature
+            #define __has_feature(x) 0
+            #endif
+            FRESH void *f(int a) { return a > 1 ? malloc(1) : NULL; }
+            """);
+
+    assertThat(program.clangRefusal()).isEmpty();
+    assertThat(program.unmarked()).isEmpty();
+    assertThat(program.source().dataModel().proofObstacle()).isEmpty();
+  }
+
+  @Test
+  void codeThatClangCannotReadIsUntestedAndPreventsProofs() throws IOException {
+    Program program =
+        load(
+            """
+            int plain(int a) { return a > 1 ? 2 : 3; }
+            int nesting(int a) {
+            #ifdef __clang__
+              return 0;
+            #else
+              int twice(int b) { return 2 * b; }
+              return twice(a);
+            #endif
+            }
+            """);
+
+    assertThat(program.unmarked()).extracting(UnmarkedCode::owner).containsExactly("nesting");
+    assertThat(program.source().dataModel().proofObstacle()).isPresent();
+  }
+}

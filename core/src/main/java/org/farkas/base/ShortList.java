@@ -1,0 +1,20 @@
+package org.farkas.base;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Names in a message. */
+@NullMarked
+public final class ShortList {
+  private static final int MAX_LISTED = 12;
+
+  private ShortList() {}
+
+  /** The first few names, and how many follow. */
+  public static String of(List<String> names) {
+    String shown = names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
+    int rest = names.size() - MAX_LISTED;
+    return rest > 0 ? shown + " and " + rest + " more" : shown;
+  }
+}
