@@ -100,7 +100,7 @@ record CompileCommand(List<String> words, Path directory) {
   private Optional<Path> installed(String word, int at) {
     try {
       if (word.contains("/")) {
-        return Optional.of(directory.resolve(word))
+        return Optional.of(directory.resolve(word).normalize())
             .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
       }
       return words.stream()

@@ -1,5 +1,6 @@
 package org.farkas.app.project.sources;
 
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,7 +132,7 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     return FlagPaths.within(FlagPaths.rebased(flags, directory, root), root).stream()
         .map(
             flag ->
-                flag.startsWith("-D") && root.getNameCount() > 0
+                (flag.startsWith("-D") || flag.startsWith(BuildToolchain.MARK)) && root.getNameCount() > 0
                     ? flag.replaceAll(Pattern.quote(root.toString()) + "(?![\\w.-])", ".")
                     : flag)
         .toList();

@@ -67,9 +67,14 @@ public record BuildToolchain(
         ClangTools.unpacked().clang(),
         compiler,
         cross,
-        cross ? "" : name,
+        cross ? "" : located(name, compiler.orElseThrow()),
         facts.get().macros(),
         cross ? List.of() : headerFlags(facts.get(), language, flags));
+  }
+
+  /** Suites are built in another folder than the project's root. */
+  private static String located(String name, Path compiler) {
+    return name.startsWith("./") ? compiler.toString() : name;
   }
 
   /** The compiler that {@code make} and CMake take if nothing names one. */
@@ -93,11 +98,11 @@ public record BuildToolchain(
     TRUSTED.add(compiler);
   }
 
-  /** The compiler of a name or path. A path that no build has named only gives its file name. */
+  /** The compiler of a name, or of a path that may start at the project's root. A path that no build has named only gives its file name. */
   public static Optional<Path> find(String name) {
     String file = name.substring(name.lastIndexOf('/') + 1);
     return TRUSTED.stream()
-        .filter(each -> each.toString().equals(name))
+        .filter(each -> name.startsWith("./") ? each.toString().endsWith(name.substring(1)) : each.toString().equals(name))
         .findAny()
         .or(() -> BuildCompiler.isUsualName(file) ? Executables.find(file) : Optional.empty());
   }
