@@ -22,7 +22,7 @@ public record ClassFiles(Map<String, byte[]> bytes) {
     return bytes.keySet().stream().sorted().toList();
   }
 
-  List<String> topLevelNames() {
+  public List<String> topLevelNames() {
     return names().stream()
         .filter(name -> names().stream().noneMatch(outer -> name.startsWith(outer + "$")))
         .toList();
@@ -36,11 +36,11 @@ public record ClassFiles(Map<String, byte[]> bytes) {
         .reduce(8, Math::max);
   }
 
-  long branchCount() throws IOException {
+  public long branchCount() throws IOException {
     return branches(new ExecutionDataStore()).whole();
   }
 
-  Share branches(ExecutionDataStore probes) throws IOException {
+  public Share branches(ExecutionDataStore probes) throws IOException {
     CoverageBuilder coverage = new CoverageBuilder();
     for (Map.Entry<String, byte[]> each : bytes.entrySet()) {
       new Analyzer(probes, coverage).analyzeClass(each.getValue(), each.getKey());

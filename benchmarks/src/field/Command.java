@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Command(int status, String output, double seconds) {
-  static final int TIMED_OUT = -1;
+  public static final int TIMED_OUT = -1;
 
   private static final String SANDBOX =
       "bwrap --unshare-all --die-with-parent --new-session --cap-drop ALL"
@@ -78,6 +78,12 @@ public record Command(int status, String output, double seconds) {
     all.addAll(List.of("--bind", folder.toString(), folder.toString()));
     all.addAll(words);
     return all;
+  }
+
+  /** Checks the sandbox. One that does not work would look like suites that fail. */
+  public static void requireSandbox(Path folder) throws IOException {
+    run(folder, Duration.ofMinutes(1), contained(folder, List.of(), List.of("true")))
+        .require("starting bubblewrap");
   }
 
   public boolean passed() {

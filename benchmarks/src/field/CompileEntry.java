@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 public record CompileEntry(Path directory, Path file, List<String> arguments) {
   private static final Set<String> OUTPUT_FLAGS = Set.of("-o", "-MF", "-MT");
 
-  static List<CompileEntry> read(Path project) throws IOException {
+  public static List<CompileEntry> read(Path project) throws IOException {
     Path database = project.resolve("compile_commands.json");
     List<CompileEntry> entries = new ArrayList<>();
     for (JsonNode entry : new ObjectMapper().readTree(database.toFile())) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import field.existing.ExistingMeasure;
+import field.whole.WholeField;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
     name = "benchmarks/field",
     description = "Measures Farkas with default options; see docs/internals/benchmarks.md.",
+    footer = "--whole measures whole code bases; --whole --help lists its options.",
     sortOptions = false,
     showDefaultValues = true)
 public final class Field implements Callable<Integer> {
@@ -80,15 +82,18 @@ public final class Field implements Callable<Integer> {
   @Option(names = "--keep", description = "a folder in which the suites and logs stay")
   @Nullable Path keep;
 
-  @Option(names = "--choose", description = "write the files of entries that have none; no run")
+  @Option(
+      names = "--choose",
+      description = "with --only: write the files of entries that have none; no run")
   boolean choose;
 
   @Option(names = "--help", usageHelp = true)
   boolean help;
 
   public static void main(String[] arguments) {
+    boolean whole = List.of(arguments).contains("--whole");
     System.exit(
-        new CommandLine(new Field())
+        new CommandLine(whole ? new WholeField() : new Field())
             .setExecutionExceptionHandler(
                 (failure, _, _) -> {
                   if (!(failure instanceof IOException)) {
@@ -109,8 +114,9 @@ public final class Field implements Callable<Integer> {
       throw new IOException(
           manifest + " has no such code base; check --language, --set and --only");
     }
+    // A missing code base stops the run, because totals without it would not be comparable.
     for (CodeBase base : selected) {
-      check(base);
+      base.workingCopy(folder);
     }
     if (fixes && (!language.equals("c") || blind() || choose)) {
       throw new IOException("--fixes needs the work set of C, without --choose");
@@ -149,12 +155,7 @@ public final class Field implements Callable<Integer> {
           write(all);
         }
       } else {
-        // A sandbox that does not work would look like suites that fail.
-        Command.run(
-                scratch,
-                Duration.ofMinutes(1),
-                Command.contained(scratch, List.of(), List.of("true")))
-            .require("starting bubblewrap");
+        Command.requireSandbox(scratch);
         if (existing) {
           return measureExisting(selected, generator, results) ? 0 : 1;
         }
@@ -225,28 +226,13 @@ public final class Field implements Callable<Integer> {
   private boolean selects(CodeBase base) {
     return base.language().equals(language)
         && base.set().equals(set)
+        && (!base.files().isEmpty() || (choose && !only.isEmpty()))
         && (board == null || base.embedded())
         && (only.isEmpty() || only.stream().anyMatch(base.repository()::contains));
   }
 
   private boolean blind() {
     return set.equals("blind");
-  }
-
-  /** A missing code base stops the run, because totals without it would not be comparable. */
-  private void check(CodeBase base) throws IOException {
-    Path project = folder.resolve(base.repository());
-    if (!Files.isDirectory(project)) {
-      throw new IOException(
-          project + " is missing; prepare it as docs/internals/benchmarks.md describes");
-    }
-    List<String> diff = List.of("git", "diff", "--quiet", "--diff-filter=AM", base.commit(), "--");
-    if (!Command.run(project, Duration.ofMinutes(1), diff).passed()) {
-      throw new IOException(project + " differs from commit " + base.commit() + "; check it out");
-    }
-    if (base.files().isEmpty() && !choose) {
-      throw new IOException(base.repository() + " has no files in the manifest; run with --choose");
-    }
   }
 
   private Path project(CodeBase base) throws IOException {

@@ -18,7 +18,7 @@ public final class Generator {
   private final List<String> options;
 
   /** The options are added to the measured run. */
-  Generator(Path launcher, List<String> options) {
+  public Generator(Path launcher, List<String> options) {
     this.launcher = launcher.toAbsolutePath();
     this.options = options;
   }
@@ -27,6 +27,14 @@ public final class Generator {
   public Command generate(Path folder, Duration limit, List<String> arguments, Path out)
       throws IOException {
     return run("generate", folder, limit, arguments, options, out, "generate.txt");
+  }
+
+  /** Runs {@code farkas generate} with just these arguments, as a user types it in the folder. */
+  public Command asTyped(Path folder, Duration limit, List<String> arguments, Path log)
+      throws IOException {
+    List<String> words = new ArrayList<>(List.of(launcher + "", "generate"));
+    words.addAll(arguments);
+    return logged(folder, limit, words, log);
   }
 
   public static boolean finished(Command run) {

@@ -41,7 +41,7 @@ record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
           totals.path("covered").asLong()
               - totals.path("notInSuite").asLong()
               + totals.path("infeasible").asLong();
-      suites.addAll(suites(name));
+      suites.addAll(JavaSuite.sources(out, name));
     }
 
     JavaSuite suite = new JavaSuite(tools, classes, classPath, scratch.resolve("suite"));
@@ -74,14 +74,6 @@ record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
         testLines == 0 ? Share.NONE : new Share(testLines, SourceText.read(source).nonBlankLines()),
         0,
         remarks.stream().map(each -> source.getFileName() + ": " + each).toList());
-  }
-
-  /** Returns the test sources of a class, without its findings tests. */
-  private List<Path> suites(String name) throws IOException {
-    return JavaProject.files(out.resolve(name).resolve("tests")).stream()
-        .filter(each -> each.toString().endsWith(".java"))
-        .filter(each -> !each.endsWith(name.replace('.', '/') + "FindingsTest.java"))
-        .toList();
   }
 
   private JavaSuite.Mutants untestedMutants(ClassFiles classes, Path scratch) throws IOException {

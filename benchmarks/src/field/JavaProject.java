@@ -20,13 +20,13 @@ import org.objectweb.asm.tree.ClassNode;
 
 /** A compiled working copy, as its {@code field.properties} describes it. */
 @NullMarked
-record JavaProject(Path root, List<Path> classFolders, List<Path> libraries) {
+public record JavaProject(Path root, List<Path> classFolders, List<Path> libraries) {
   private static final Pattern JUNIT_ENTRY =
       Pattern.compile(
           "org/junit/(jupiter|platform|vintage)/.*|META-INF/services/org\\.junit\\..*"
               + "|junit-platform\\.properties");
 
-  static JavaProject read(Path root) throws IOException {
+  public static JavaProject read(Path root) throws IOException {
     Path file = root.resolve("field.properties");
     if (!Files.exists(file)) {
       throw new IOException(file + " is missing; compile the project and describe it there");
@@ -58,7 +58,8 @@ record JavaProject(Path root, List<Path> classFolders, List<Path> libraries) {
   }
 
   /** Returns the classes of each source file in some source roots, by its path from the root. */
-  SortedMap<String, ClassFiles> compiledSources(List<String> sourceRoots) throws IOException {
+  public SortedMap<String, ClassFiles> compiledSources(List<String> sourceRoots)
+      throws IOException {
     SortedMap<String, ClassFiles> sources = new TreeMap<>();
     for (Map.Entry<Path, Path> each : contents().entrySet()) {
       if (!each.getKey().toString().endsWith(".class")) {
@@ -100,7 +101,7 @@ record JavaProject(Path root, List<Path> classFolders, List<Path> libraries) {
    * Returns the class path for tests. It leaves out the project's JUnit and the jars that plug into
    * it, which may not work with the benchmark's JUnit.
    */
-  List<Path> testClassPath() throws IOException {
+  public List<Path> testClassPath() throws IOException {
     List<Path> classPath = new ArrayList<>(classFolders);
     for (Path each : libraries) {
       if (Files.isDirectory(each) || !belongsToJunit(each)) {

@@ -38,6 +38,19 @@ public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> librarie
     return paths.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
+  /** Returns the test sources that Farkas delivered for a class, without its findings tests. */
+  public static List<Path> sources(Path out, String name) throws IOException {
+    return JavaProject.files(out.resolve(name).resolve("tests")).stream()
+        .filter(each -> each.toString().endsWith(".java"))
+        .filter(each -> !each.endsWith(name.replace('.', '/') + "FindingsTest.java"))
+        .toList();
+  }
+
+  /** Returns the file in which {@link #test} leaves the probes of JaCoCo's agent. */
+  public Path probes() {
+    return folder.resolve("jacoco.exec");
+  }
+
   /** Compiles and runs some test sources. Each of the two steps has the time limit. */
   public Outcome test(List<Path> sources, Duration limit) throws IOException {
     if (sources.isEmpty()) {
@@ -57,7 +70,7 @@ public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> librarie
     if (!compiled.passed()) {
       return failed(compiled, "the suite does not compile", 0);
     }
-    Path probes = folder.resolve("jacoco.exec");
+    Path probes = probes();
     String agent =
         "-javaagent:%s=append=false,destfile=%s,includes=%s"
             .formatted(tools.agent(), probes.getFileName(), String.join(":", subject.names()));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What llvm-cov says about the functions of an object file or a program. */
 @NullMarked
-final class LlvmCoverage {
+public final class LlvmCoverage {
   static final List<String> FLAGS = List.of("-fprofile-instr-generate", "-fcoverage-mapping");
 
   /** A range of offsets in a file. {@code code} is false for what the preprocessor skips. */
@@ -51,7 +51,7 @@ final class LlvmCoverage {
   private final Map<Path, List<JsonNode>> functions = new TreeMap<>();
 
   /** Returns the functions of a file as the project compiles it, with no branch covered. */
-  static LlvmCoverage ofSource(CompileEntry entry, boolean headers, Path scratch)
+  public static LlvmCoverage ofSource(CompileEntry entry, boolean headers, Path scratch)
       throws IOException {
     Path folder = Files.createTempDirectory(scratch, "source");
     Path object = folder.resolve("source.o");
@@ -66,7 +66,7 @@ final class LlvmCoverage {
   }
 
   /** Reads the profiles in the folder of the binary. */
-  static LlvmCoverage of(Path binary) throws IOException {
+  public static LlvmCoverage of(Path binary) throws IOException {
     Path folder = binary.resolveSibling("");
     String export =
         "llvm-profdata-19 merge -o all.profdata *.profraw && llvm-cov-19 export -skip-expansions"
@@ -86,8 +86,13 @@ final class LlvmCoverage {
   }
 
   /** Returns the files that define a function. */
-  Set<Path> files() {
+  public Set<Path> files() {
     return functions.keySet();
+  }
+
+  /** Returns the functions and template instances of a file, as llvm-cov exports them. */
+  public List<JsonNode> exported(Path file) {
+    return functions.getOrDefault(file, List.of());
   }
 
   /** Returns the name of the C function whose body holds the line. */

@@ -34,6 +34,17 @@ public record NativeResults(Path project, Path out, JsonNode summary) {
         .findFirst();
   }
 
+  /** Returns all delivered suites. */
+  public List<Suite> suites() {
+    return summary
+        .path("files")
+        .valueStream()
+        .filter(module -> module.hasNonNull("suite"))
+        .map(module -> new Suite(out.resolve(module.path("suite").asText())))
+        .distinct()
+        .toList();
+  }
+
   /** Returns the suites that test functions of a file. A header can have several. */
   public List<Suite> suitesFor(Path file) {
     return summary

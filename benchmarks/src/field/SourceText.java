@@ -68,7 +68,7 @@ public final class SourceText {
         .toList();
   }
 
-  long nonBlankLines() {
+  public long nonBlankLines() {
     return text.lines().filter(line -> !line.isBlank()).count();
   }
 }

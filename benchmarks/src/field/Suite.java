@@ -16,6 +16,10 @@ import org.jspecify.annotations.NullMarked;
 public record Suite(Path file) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final List<String> CLANG = List.of("CC=clang-19", "CXX=clang++-19");
+
+  /** Counters are kept in the profile's file, so that a test may end its process in any way. */
+  public static final Map<String, String> PROFILE = Map.of("LLVM_PROFILE_FILE", "%p%c.profraw");
+
   private static final Map<String, String> ORIGINAL = Map.of(MutantSchema.VARIABLE, "0");
 
   /** A program, with the outcome of its run, or that of its build if the build failed. */
@@ -23,6 +27,11 @@ public record Suite(Path file) {
     Optional<Path> ifPassed() {
       return outcome.passed() ? Optional.of(program) : Optional.empty();
     }
+  }
+
+  /** Returns the Makefile's target for this suite. */
+  public String programName() {
+    return file.getFileName().toString().replaceFirst("\\.\\w+$", "");
   }
 
   public boolean passes() throws IOException {
@@ -35,13 +44,15 @@ public record Suite(Path file) {
         .outcome();
   }
 
-  /** Counters are kept in the profile's file, so that a test may end its process in any way. */
-  Optional<LlvmCoverage> coverage() throws IOException {
+  /** Returns the arguments of make for a program that runs with {@link #PROFILE}. */
+  public static List<String> coverageSettings() {
     List<String> flags = new ArrayList<>(LlvmCoverage.FLAGS);
     flags.addAll(List.of("-w", "-mllvm", "-runtime-counter-relocation"));
-    Optional<Path> program =
-        buildAndRun("coverage", clang(flags), Map.of("LLVM_PROFILE_FILE", "%p%c.profraw"))
-            .ifPassed();
+    return clang(flags);
+  }
+
+  Optional<LlvmCoverage> coverage() throws IOException {
+    Optional<Path> program = buildAndRun("coverage", coverageSettings(), PROFILE).ifPassed();
     return program.isPresent() ? Optional.of(LlvmCoverage.of(program.get())) : Optional.empty();
   }
 
@@ -81,7 +92,7 @@ public record Suite(Path file) {
   private Trial buildAndRun(String purpose, List<String> settings, Map<String, String> variables)
       throws IOException {
     Path delivered = file.resolveSibling("");
-    String name = file.getFileName().toString().replaceFirst("\\.\\w+$", "");
+    String name = programName();
     Path folder = Files.createTempDirectory(delivered.resolveSibling(""), purpose + "-" + name);
     Command.run(folder, LIMIT, List.of("cp", "-R", delivered + "/.", ".")).require("cp");
     List<String> make = new ArrayList<>(List.of("make", "CLANG=clang-19", name));
@@ -92,7 +103,8 @@ public record Suite(Path file) {
     return new Trial(folder.resolve(name), last);
   }
 
-  private static Command run(Path program, Duration limit, Map<String, String> variables)
+  /** Runs a program in the sandbox, in its own folder. */
+  public static Command run(Path program, Duration limit, Map<String, String> variables)
       throws IOException {
     Path folder = program.resolveSibling("");
     List<String> words = Command.contained(folder, List.of(), List.of(program.toString()));

@@ -11,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** Runs tasks in the order of their start, one on each processor. Closing waits for all. */
 @NullMarked
-final class Workers implements AutoCloseable {
+public final class Workers implements AutoCloseable {
   /** The result of a task. Another task may wait for it only if that task was started later. */
-  record Pending<T>(Future<T> future) {
-    T get() throws IOException {
+  public record Pending<T>(Future<T> future) {
+    public T get() throws IOException {
       try {
         return future.get();
       } catch (ExecutionException e) {
@@ -31,7 +31,7 @@ final class Workers implements AutoCloseable {
   private final ExecutorService pool =
       Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
 
-  <T> Pending<T> start(Callable<T> task) {
+  public <T> Pending<T> start(Callable<T> task) {
     return new Pending<>(pool.submit(task));
   }
 

@@ -1,0 +1,74 @@
+package field.whole;
+
+import field.JavaSuite;
+import field.JavaTools;
+import field.Share;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jacoco.core.tools.ExecFileLoader;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the delivered Java suites against the prepared classes. They run together, as in a build. A
+ * group that fails is halved, until each failing suite is alone.
+ */
+@NullMarked
+final class JavaSuites {
+  private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
+
+  private record Delivered(String className, List<Path> files) {}
+
+  private final JavaSources sources;
+  private final JavaTools tools;
+  private final List<Path> classPath;
+  private final Path scratch;
+  private final ExecFileLoader probes = new ExecFileLoader();
+  private final List<String> remarks = new ArrayList<>();
+
+  private JavaSuites(JavaSources sources, JavaTools tools, Path scratch) throws IOException {
+    this.sources = sources;
+    this.tools = tools;
+    this.classPath = sources.project().testClassPath();
+    this.scratch = scratch;
+  }
+
+  static SuiteCoverage check(JavaSources sources, JavaTools tools, Path out, Path scratch)
+      throws IOException {
+    List<Delivered> suites = new ArrayList<>();
+    for (String name : sources.classes().topLevelNames()) {
+      List<Path> files = JavaSuite.sources(out, name);
+      if (!files.isEmpty()) {
+        suites.add(new Delivered(name, files));
+      }
+    }
+    JavaSuites run = new JavaSuites(sources, tools, scratch);
+    if (!suites.isEmpty()) {
+      run.test(suites);
+    }
+    return new SuiteCoverage(
+        sources.classes().branches(run.probes.getExecutionDataStore()),
+        new Share(suites.size() - run.remarks.size(), suites.size()),
+        run.remarks);
+  }
+
+  /** Keeps only the probes of runs that pass. */
+  private void test(List<Delivered> group) throws IOException {
+    Path folder = Files.createTempDirectory(scratch, "check");
+    JavaSuite suite = new JavaSuite(tools, sources.classes(), classPath, folder);
+    List<Path> files = group.stream().flatMap(each -> each.files().stream()).toList();
+    Optional<String> failure = suite.test(files, STEP_LIMIT).failure();
+    if (failure.isEmpty()) {
+      probes.load(suite.probes().toFile());
+    } else if (group.size() == 1) {
+      remarks.add(group.getFirst().className() + ": " + failure.get());
+    } else {
+      test(group.subList(0, group.size() / 2));
+      test(group.subList(group.size() / 2, group.size()));
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package field.whole;
+
+import com.fasterxml.jackson.core.JacksonException;
+import field.Command;
+import field.LlvmCoverage;
+import field.NativeResults;
+import field.Share;
+import field.Suite;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the delivered C or C++ suites: as their Makefile builds them, and then with llvm-cov. Each
+ * build makes all programs at once, because they can share object files.
+ */
+@NullMarked
+final class NativeSuites {
+  private static final Duration BUILD_LIMIT = Duration.ofMinutes(15);
+  private static final Duration RUN_LIMIT = Duration.ofMinutes(2);
+  private static final Pattern UNKNOWN_FLAG =
+      Pattern.compile("error: unknown argument:? '(\\S+?)'");
+
+  private NativeSuites() {}
+
+  static SuiteCoverage check(NativeSources sources, Path clone, Path out) throws IOException {
+    List<String> programs = programs(clone, out);
+    List<String> remarks = new ArrayList<>();
+    Path plain = build(out, "plain", programs, List.of());
+    List<String> passing = new ArrayList<>();
+    for (String name : programs) {
+      if (passes(plain.resolve(name), Map.of())) {
+        passing.add(name);
+      } else {
+        remarks.add(name + (Files.exists(plain.resolve(name)) ? " fails" : " does not build"));
+      }
+    }
+    Path measured = build(out, "coverage", passing, Suite.coverageSettings());
+    BranchOutcomes outcomes = new BranchOutcomes();
+    for (String name : passing) {
+      if (passes(measured.resolve(name), Suite.PROFILE)) {
+        LlvmCoverage coverage = LlvmCoverage.of(measured.resolve(name));
+        coverage.files().stream()
+            .filter(file -> file.startsWith(clone))
+            .forEach(file -> outcomes.add(coverage, clone, file));
+      } else {
+        remarks.add(name + " fails only in the build for llvm-cov");
+      }
+      deleteProfiles(measured);
+    }
+    long covered = outcomes.taken().stream().filter(sources.outcomes()::contains).count();
+    return new SuiteCoverage(
+        new Share(covered, sources.branches()),
+        new Share(programs.size() - remarks.size(), programs.size()),
+        remarks);
+  }
+
+  private static List<String> programs(Path clone, Path out) throws IOException {
+    try {
+      return NativeResults.read(clone, out).suites().stream().map(Suite::programName).toList();
+    } catch (JacksonException _) {
+      return List.of(); // a crash has left the summary incomplete
+    }
+  }
+
+  /** Builds in a copy beside the delivered folder, from which its relative paths still hold. */
+  private static Path build(Path out, String purpose, List<String> programs, List<String> settings)
+      throws IOException {
+    Path folder = out.resolve("tests-" + purpose);
+    if (!programs.isEmpty() && Files.isDirectory(out.resolve("tests"))) {
+      Command.run(out, RUN_LIMIT, List.of("cp", "-R", "tests", folder.toString())).require("cp");
+      String jobs = "-j" + Runtime.getRuntime().availableProcessors();
+      List<String> make = new ArrayList<>(List.of("make", "-k", jobs, "CLANG=clang-19"));
+      make.addAll(settings);
+      make.addAll(programs);
+      Command built = Command.run(folder, BUILD_LIMIT, make);
+      String deletions = unknownFlagDeletions(built.output());
+      if (!settings.isEmpty() && !deletions.isEmpty()) {
+        built = Command.run(folder, BUILD_LIMIT, Map.of("CCC_OVERRIDE_OPTIONS", deletions), make);
+      }
+      Files.writeString(folder.resolve("make.txt"), built.output());
+    }
+    return folder;
+  }
+
+  /** Returns the edits with which clang's driver drops the flags that only gcc knows. */
+  private static String unknownFlagDeletions(String output) {
+    return UNKNOWN_FLAG
+        .matcher(output)
+        .results()
+        .map(each -> "x" + each.group(1))
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  private static boolean passes(Path program, Map<String, String> variables) throws IOException {
+    if (!Files.isExecutable(program)) {
+      return false;
+    }
+    Command run = Suite.run(program, RUN_LIMIT, variables);
+    Files.writeString(Path.of(program + ".txt"), run.output());
+    return run.passed();
+  }
+
+  private static void deleteProfiles(Path folder) throws IOException {
+    try (DirectoryStream<Path> profiles = Files.newDirectoryStream(folder, "*.profraw")) {
+      for (Path each : profiles) {
+        Files.delete(each);
+      }
+    }
+  }
+}

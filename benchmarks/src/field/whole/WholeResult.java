@@ -1,0 +1,22 @@
+package field.whole;
+
+import field.Command;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The stored result of one code base.
+ *
+ * @param commit the code base's commit, as in the manifest
+ * @param sources its main sources, as in the manifest
+ * @param status the exit code of Farkas, or {@link Command#TIMED_OUT}
+ * @param seconds the wall time of Farkas
+ */
+@NullMarked
+record WholeResult(
+    String commit, List<String> sources, int status, double seconds, SuiteCoverage coverage) {
+
+  String exitCode() {
+    return status == Command.TIMED_OUT ? "cut" : Integer.toString(status);
+  }
+}

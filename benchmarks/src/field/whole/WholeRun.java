@@ -1,0 +1,64 @@
+package field.whole;
+
+import field.CodeBase;
+import field.Command;
+import field.Generator;
+import field.JavaTools;
+import field.Share;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the README's command in a fresh clone, and stores what the suites cover. */
+@NullMarked
+record WholeRun(Path checkout, Generator generator, RunStore store) {
+  private static final Duration SET_UP_LIMIT = Duration.ofMinutes(10);
+
+  /** Starts the launcher once, so that no run includes the time to build Farkas. */
+  static WholeRun prepare(Path checkout, Path launcher, RunStore store) throws IOException {
+    Command.run(store.folder(), SET_UP_LIMIT, List.of(launcher.toAbsolutePath() + "", "--version"))
+        .require("starting " + launcher);
+    return new WholeRun(checkout, new Generator(launcher, List.of()), store);
+  }
+
+  /** Throws only if the working copy is not prepared. A failure of Farkas is a low score. */
+  void measure(CodeBase base, Path project) throws IOException {
+    MainSources sources = MainSources.of(base, project);
+    Path folder = store.emptyFolder(base);
+    Path clone = folder.resolve(project.getFileName());
+    git(folder, "clone", "--quiet", "--no-checkout", project.toString(), clone.toString());
+    git(clone, "checkout", "--quiet", "--detach", base.commit());
+
+    List<String> arguments =
+        new ArrayList<>(List.of(".", "--total-budget", store.budget().toSeconds() + "s"));
+    if (sources instanceof JavaSources) {
+      arguments.add("--install");
+    }
+    Command run =
+        generator.asTyped(clone, store.limit(), arguments, folder.resolve("generate.txt"));
+    SuiteCoverage coverage =
+        run.status() == Command.TIMED_OUT
+            ? new SuiteCoverage(new Share(0, sources.branches()), Share.NONE, List.of())
+            : check(sources, clone, folder);
+    store.write(
+        base,
+        new WholeResult(base.commit(), base.sources(), run.status(), run.seconds(), coverage));
+  }
+
+  private SuiteCoverage check(MainSources sources, Path clone, Path folder) throws IOException {
+    Path out = clone.resolve("farkas-out");
+    return switch (sources) {
+      case NativeSources each -> NativeSuites.check(each, clone, out);
+      case JavaSources each -> JavaSuites.check(each, JavaTools.fetch(checkout), out, folder);
+    };
+  }
+
+  private static void git(Path folder, String... arguments) throws IOException {
+    List<String> words = new ArrayList<>(List.of("git"));
+    words.addAll(List.of(arguments));
+    Command.run(folder, SET_UP_LIMIT, words).require(String.join(" ", words));
+  }
+}
