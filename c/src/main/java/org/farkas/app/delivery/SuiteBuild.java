@@ -17,6 +17,7 @@ import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -106,7 +107,7 @@ public record SuiteBuild(
         .filter(name -> Executables.find(name).isPresent() || Files.isExecutable(Path.of(name)))
         .or(
             () ->
-                BuildToolchain.usual(language)
+                InstalledCompilers.usual(language)
                     .filter(usual -> !gcc.equals(Optional.of(ProjectFiles.real(usual))))
                     .map(usual -> String.valueOf(usual.getFileName())))
         .orElse(language.gnuCompiler());

@@ -21,6 +21,7 @@ import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.source.Language;
@@ -86,7 +87,7 @@ public record TrialSource(
 
   /** The machine's own compiler of C or C++, if it has one. */
   static Optional<String> compiler(boolean cpp) {
-    return BuildToolchain.usual(cpp ? Language.CPP : Language.C).map(Path::toString);
+    return InstalledCompilers.usual(cpp ? Language.CPP : Language.C).map(Path::toString);
   }
 
   /** The object file that puts a program into the container. */

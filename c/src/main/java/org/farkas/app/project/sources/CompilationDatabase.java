@@ -24,8 +24,8 @@ import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
-import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.CommandWords;
+import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.source.FileKind;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -105,7 +105,7 @@ public final class CompilationDatabase {
       if (headers.add(file, command) || target.isEmpty()) {
         return;
       }
-      command.compilerFile().ifPresent(BuildToolchain::trust);
+      command.compilerFile().ifPresent(InstalledCompilers::trust);
       List<String> flags = new LazyFlags(() -> flags(command, Language.of(file), number));
       for (Path source : GeneratedSources.sourcesOf(file, directory)) {
         Path real =

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.farkas.app.FlagPaths;
-import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -31,7 +31,7 @@ public final class RecordedFlags {
   /** The flags of a compiler's command line that say what the source means, with absolute paths. */
   public static List<String> ofCommand(List<String> words, Path directory, Language language) {
     CompileCommand command = new CompileCommand(words, directory);
-    command.compilerFile().ifPresent(BuildToolchain::trust);
+    command.compilerFile().ifPresent(InstalledCompilers::trust);
     return FlagPaths.beneath(command.flags(new PrecompiledHeaders(), language), directory);
   }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Executables;
@@ -16,12 +15,12 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The compiler that builds a file, and how Farkas's own clang follows it.
  *
- * <p>A file's flags name its compiler with a mark, unless it is the {@linkplain #usual usual} one.
- * So stored results need no further member, and they work on a machine with another compiler.
+ * <p>A file's flags name its compiler with a mark, unless it is the usual one. So stored results
+ * need no further member, and they work on a machine with another compiler.
  *
  * @param clang Farkas's own
  * @param compiler empty if this machine lacks it
- * @param named how the mark names it; empty without a mark, and for a cross-compiler
+ * @param named the name or path of the compiler for suites; empty if it is the usual one
  * @param macros its predefined macros
  * @param clangFlags what Farkas's clang needs to read the same headers and lines
  */
@@ -40,9 +39,6 @@ public record BuildToolchain(
   private static final Pattern OF_HEADERS =
       Pattern.compile("-m(32|64)|--sysroot=.*|-nostd(lib)?inc(\\+\\+)?");
 
-  /** The compilers that builds have named in this process. Stored results can add none. */
-  private static final Set<Path> TRUSTED = ConcurrentHashMap.newKeySet();
-
   /** A toolchain of which only a clang is known. */
   public static BuildToolchain ofClang(Language language, Path clang) {
     return new BuildToolchain(language, clang, Optional.empty(), false, "", Map.of(), List.of());
@@ -57,59 +53,29 @@ public record BuildToolchain(
             .findFirst()
             .orElse("");
     boolean cross = CrossTarget.of(flags).isPresent();
-    Optional<Path> compiler = find(name).or(() -> usual(language, flags));
+    Optional<Path> compiler =
+        InstalledCompilers.find(name).or(() -> InstalledCompilers.usual(language, flags));
     Optional<CompilerFacts> facts = compiler.flatMap(each -> facts(each, language, flags));
-    if (facts.isEmpty()) {
-      return ofClang(language, ClangTools.unpacked().clang());
+    String named;
+    if (cross || name.isEmpty()) {
+      named = InstalledCompilers.inPlaceOfUsual(language, flags).map(Path::toString).orElse("");
+    } else {
+      // Suites are built in another folder than the project's root.
+      named = name.startsWith("./") ? compiler.map(Path::toString).orElse("") : name;
     }
     return new BuildToolchain(
         language,
         ClangTools.unpacked().clang(),
-        compiler,
+        facts.isPresent() ? compiler : Optional.empty(),
         cross,
-        cross ? "" : located(name, compiler.orElseThrow()),
-        facts.get().macros(),
-        cross ? List.of() : headerFlags(facts.get(), language, flags));
-  }
-
-  /** Suites are built in another folder than the project's root. */
-  private static String located(String name, Path compiler) {
-    return name.startsWith("./") ? compiler.toString() : name;
-  }
-
-  /** The compiler that {@code make} and CMake take if nothing names one. */
-  public static Optional<Path> usual(Language language) {
-    Stream<String> names =
-        language == Language.C
-            ? Stream.of("cc", "gcc", "clang")
-            : Stream.of("c++", "g++", "clang++");
-    return names.flatMap(name -> Executables.find(name).stream()).findFirst();
-  }
-
-  private static Optional<Path> usual(Language language, List<String> flags) {
-    return CrossTarget.of(flags).isEmpty()
-        ? usual(language)
-        : CrossTarget.tripleOf(flags)
-            .flatMap(triple -> find(triple + "-" + language.gnuCompiler()));
-  }
-
-  /** Allows marks to name a compiler by its path. */
-  public static void trust(Path compiler) {
-    TRUSTED.add(compiler);
-  }
-
-  /** The compiler of a name, or of a path that may start at the project's root. A path that no build has named only gives its file name. */
-  public static Optional<Path> find(String name) {
-    String file = name.substring(name.lastIndexOf('/') + 1);
-    return TRUSTED.stream()
-        .filter(each -> name.startsWith("./") ? each.toString().endsWith(name.substring(1)) : each.toString().equals(name))
-        .findAny()
-        .or(() -> BuildCompiler.isUsualName(file) ? Executables.find(file) : Optional.empty());
+        named,
+        facts.map(CompilerFacts::macros).orElse(Map.of()),
+        cross || facts.isEmpty() ? List.of() : headerFlags(facts.get(), language, flags));
   }
 
   /** The flag for the default standard of the usual compiler, for a file without a build. */
   public static List<String> impliedFlags(Language language, List<String> flags) {
-    return usual(language, flags).stream()
+    return InstalledCompilers.usual(language, flags).stream()
         .flatMap(compiler -> impliedFlags(compiler, language, flags).stream())
         .toList();
   }
@@ -124,9 +90,14 @@ public record BuildToolchain(
     if (flags.stream().noneMatch(it -> it.matches("-?-std=.*|-ansi") && language.takesFlag(it))) {
       facts.get().standardFlag().ifPresent(implied::add);
     }
-    if (!facts.equals(usual(language, flags).flatMap(each -> facts(each, language, flags)))) {
+    if (!facts.equals(
+        InstalledCompilers.usual(language, flags).flatMap(each -> facts(each, language, flags)))) {
       String name = String.valueOf(compiler.getFileName());
-      implied.add(MARK + (find(name).filter(compiler::equals).isPresent() ? name : compiler));
+      implied.add(
+          MARK
+              + (InstalledCompilers.find(name).filter(compiler::equals).isPresent()
+                  ? name
+                  : compiler));
     }
     return implied;
   }

@@ -50,6 +50,11 @@ record CompilerQuery(Path program, Path folder) {
     return answer(List.of(), "-dumpmachine").map(String::strip).filter(t -> t.matches("[\\w.-]+"));
   }
 
+  /** Whether it was built for 32-bit x86 too. */
+  boolean hasNarrowLibraries() {
+    return answer(List.of(), "-print-multi-lib").filter(it -> it.contains("@m32")).isPresent();
+  }
+
   /** Whether its driver takes these flags. Nothing is compiled. */
   boolean accepts(List<String> flags) {
     return answer(flags, "-###", "-c", "-x", "c", "/dev/null").isPresent();
