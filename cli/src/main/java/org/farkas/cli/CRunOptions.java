@@ -119,7 +119,8 @@ record CRunOptions(
             ofBuild.get(Options.BUILD).strip(),
             ofBuild.get(Options.PRESET),
             ofBuild.all(Options.CMAKE_ARG),
-            settings.get(Options.EXISTING) || settings.get(Options.ALLOW_UNCONTAINED));
+            settings.get(Options.EXISTING),
+            settings.get(Options.ALLOW_UNCONTAINED));
     return new CProject.Selection(
         configuration
             .file()

@@ -149,6 +149,22 @@ class BuildFlagsRunTest extends ProjectFolderFixture {
   }
 
   @Test
+  void aMissingResponseFileCostsOneFile() throws IOException {
+    file("tank.c", TANK);
+    file("lost.c", "int lost(void) { return 1; }\n");
+    file(
+        "compile_commands.json",
+        """
+        [{"directory": ".", "file": "lost.c", "command": "cc @gone.rsp -c lost.c"},
+         {"directory": ".", "file": "tank.c", "command": "cc -c tank.c"}]
+        """);
+
+    assertThat(run()).as(said()).isEqualTo(2);
+    assertThat(shown()).contains("lost.c failed: bad-flag");
+    assertThat(verdicts()).containsExactly("tank.c 2/1/0");
+  }
+
+  @Test
   void aVendoredHeaderHasNoTargets() throws IOException {
     file("third_party/units.h", "inline int scale(int x) { return x > 9 ? x / 5 : 3; }\n");
     file(

@@ -29,7 +29,6 @@ import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
-import org.farkas.app.project.scope.IncludeGraph;
 import org.farkas.app.project.scope.InstanceCensus;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
@@ -143,8 +142,6 @@ public final class CProject implements Project, AutoCloseable {
       UserInterface user,
       Budget whole) {
     OutputFolder out = new OutputFolder(options.out(), "", true);
-    boolean measures = options.existing().isPresent();
-    out.check();
     long startMillis = whole.nowMillis();
     this.inventory =
         new ProjectInventory(
@@ -152,38 +149,15 @@ public final class CProject implements Project, AutoCloseable {
             options.out(),
             out,
             file -> optionsOf.apply(file).general().source().clangFlags(),
-            measures,
+            options.existing().isPresent(),
             user,
             whole);
     this.options = afterBuild(options, whole.nowMillis() - startMillis);
     this.filter = inventory.filter;
-    ProjectSources listed = inventory.sources;
-    List<Path> library = inventory.headerLibrary;
-    if (measures ? !OwnTests.hasHeaders(listed, filter) : library.isEmpty()) {
-      requireSources(listed.chosen(filter), listed, selection);
-    }
-    Optional<OwnTests> own =
-        options.existing().map(_ -> OwnTests.measure(selection, inventory, options, user, whole));
-    boolean hosted = !measures && selection.needsHost();
-    ProjectSources found =
-        hosted
-            ? new ProjectSources(listed.root(), List.of())
-            : own.map(OwnTests::sources).orElse(listed);
-    List<ModuleSource> chosen;
-    if (hosted) {
-      chosen = HeaderLibrary.host(found, listed.files().getFirst().file(), out);
-    } else if (!library.isEmpty()) {
-      chosen = HeaderLibrary.hosts(found, library, out);
-    } else {
-      chosen = own.map(OwnTests::modules).orElseGet(() -> found.chosen(filter));
-    }
-    requireSources(chosen, found, selection);
-    filter
-        .unusedIncludes(
-            measures || !library.isEmpty()
-                ? IncludeGraph.files(found.root())
-                : found.files().stream().map(ModuleSource::file).toList())
-        .forEach(user::note);
+    ChosenModules choice = ChosenModules.of(selection, inventory, options, user, whole);
+    ProjectSources found = choice.sources();
+    Optional<OwnTests> own = choice.own();
+    this.chosen = choice.modules();
     this.layout = new ProjectLayout(found.root(), out);
 
     this.user = user;
@@ -208,7 +182,6 @@ public final class CProject implements Project, AutoCloseable {
                 options.cores()),
             selection.callees(),
             user);
-    this.chosen = chosen;
     this.all = found.files();
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
     this.headerOwners = new HeaderOwners(filter, chosen, found.files());
@@ -219,7 +192,7 @@ public final class CProject implements Project, AutoCloseable {
   /** The build takes its time from the total budget, but at most half of it. */
   private static ProjectOptions afterBuild(ProjectOptions options, long buildMillis) {
     long total = options.totalMillis().orElse(0);
-    return total == 0 || options.deterministic()
+    return total == 0 || options.deterministic() || buildMillis < 1_000
         ? options
         : options.withTotalMillis(Math.max(total / 2, total - buildMillis));
   }
@@ -237,20 +210,6 @@ public final class CProject implements Project, AutoCloseable {
     modules.forEach(each -> each.scope().read().forEach(file -> read.add(Path.of(file))));
     read.removeIf(file -> root().resolve(file).normalize().startsWith(layout.resolve("")));
     return inventory.report(chosen, read);
-  }
-
-  static void requireSources(List<ModuleSource> chosen, ProjectSources found, Selection selection) {
-    if (chosen.isEmpty()) {
-      throw DiagnosticException.user(
-          "no-sources",
-          found.files().isEmpty()
-              ? selection.path() + " has no C or C++ files"
-              : "--include and --exclude leave none of the source files of " + selection.path(),
-          found.files().isEmpty()
-              ? "give a compile_commands.json, a folder with C or C++ files, or such a file"
-              : "globs match paths from the project's root, such as "
-                  + found.files().getFirst().file());
-    }
   }
 
   @Override

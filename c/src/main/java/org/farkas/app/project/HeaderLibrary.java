@@ -134,7 +134,7 @@ final class HeaderLibrary {
         graph,
         file ->
             Optional.ofNullable(built.get(file))
-                .map(ModuleSource::flags)
+                .map(ModuleSource::validFlags)
                 .orElseGet(
                     () ->
                         Stream.concat(

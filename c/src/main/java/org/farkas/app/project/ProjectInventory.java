@@ -236,6 +236,17 @@ final class ProjectInventory {
             sources.files().stream().filter(it -> !unused.test(root.resolve(it.file()))).toList()));
   }
 
+  /** The host of a header. If the build has failed, its flags are guessed. */
+  ModuleSource asHost(ModuleSource host) {
+    if (build.problem().isEmpty()) {
+      return host;
+    }
+    guessed.add(sources.root().resolve(host.file()));
+    List<String> flags =
+        Stream.concat(host.flags().stream(), Stream.of(NotModelled.GUESSED)).toList();
+    return new ModuleSource(host.name(), host.file(), flags);
+  }
+
   /** Whether modules may be linked with a file. */
   boolean isLinkable(ModuleSource source) {
     return scope.isLinkable(sources.root().resolve(source.file()), sources.root());

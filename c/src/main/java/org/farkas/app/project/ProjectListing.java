@@ -48,7 +48,7 @@ public final class ProjectListing {
       List<ModuleSource> modules = inventory.sources.chosen(inventory.filter);
       List<Path> sources = modules.stream().map(ModuleSource::file).toList();
       if (inventory.headerLibrary.isEmpty()) {
-        CProject.requireSources(modules, inventory.sources, selection);
+        ChosenModules.requireSources(modules, inventory.sources, selection);
       }
       Set<Path> read = new TreeSet<>(IncludeGraph.below(root).includedBy(sources));
       read.addAll(inventory.headerLibrary);

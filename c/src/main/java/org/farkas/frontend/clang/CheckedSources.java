@@ -272,15 +272,20 @@ final class CheckedSources {
       }
       case CompilerReading.Different(List<SourceSpan> places) -> {
         misread.addAll(places);
-        flags =
-            flags.with(
-                flags.toolchain(),
-                flags
-                    .proofObstacle()
-                    .or(() -> Optional.of("the build's compiler reads other lines")));
+        withholdProofs();
       }
     }
     return result instanceof CompilerReading.Adapted;
+  }
+
+  boolean isMisread() {
+    return !misread.isEmpty();
+  }
+
+  /** Says that some code of the program is not what the build compiles. */
+  void withholdProofs() {
+    String reason = flags.proofObstacle().orElse("the build's compiler reads other lines");
+    flags = flags.with(flags.toolchain(), Optional.of(reason));
   }
 
   private void learnConstants(Path file) throws IOException {

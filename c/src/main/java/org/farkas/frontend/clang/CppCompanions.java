@@ -40,6 +40,7 @@ final class CppCompanions {
   private final Set<String> words = new HashSet<>();
   private final Set<String> usersFiles = new HashSet<>();
   private Map<Path, Set<String>> functions = Map.of();
+  private boolean misread;
 
   /**
    * Compiles the files.
@@ -56,7 +57,7 @@ final class CppCompanions {
       Path bitcode = scratch.resolve(name + BitcodeFile.SUFFIX);
       SourceSizeLimit.checkBytes(file, file);
       ClangFlags own = flags.with(List.of("-Dmain=" + RENAMED_MAIN));
-      driver.expand(file, own.original().stream().filter(language::takesFlag).toList(), text);
+      driver.expand(file, asTheBuildReads(file, driver, own.forLanguage(language), scratch), text);
       String expanded = Files.readString(text, StandardCharsets.ISO_8859_1);
       UserFiles.named(expanded).forEach(each -> usersFiles.add(each.toString()));
       String users = usersLines(expanded);
@@ -66,11 +67,7 @@ final class CppCompanions {
           text,
           "/* %s */%s%s".formatted(new ContentHash().add(users), UnhashedText.REST, expanded),
           StandardCharsets.ISO_8859_1);
-      driver.compileToBitcode(
-          text,
-          flags.preprocessed().stream().filter(language::takesFlag).toList(),
-          List.of(),
-          bitcode);
+      driver.compileToBitcode(text, flags.forLanguage(language).preprocessed(), List.of(), bitcode);
       files.put(file, new Compiled(text, bitcode, BitcodeSymbols.of(bitcode)));
     }
   }
@@ -128,5 +125,22 @@ final class CppCompanions {
                     compiled.symbols().needed(),
                     functions.getOrDefault(file, Set.of()))));
     return all;
+  }
+
+  /** Whether clang cannot read one of the files as the build's compiler does. */
+  boolean isMisread() {
+    return misread;
+  }
+
+  private List<String> asTheBuildReads(
+      Path file, ClangDriver driver, ClangFlags flags, Path scratch) throws IOException {
+    if (flags.target().isPresent()) {
+      return flags.original(); // cross-compiled C++ gets no proofs
+    }
+    CheckedSources sources =
+        CheckedSources.scanned(file, driver, flags, Files.createTempDirectory(scratch, "other"));
+    sources.followCompiler(file, true);
+    misread |= sources.isMisread();
+    return sources.flagsFor(file);
   }
 }

@@ -82,6 +82,9 @@ final class CppFrontEnd {
             tools.clang(),
             sources.flags().with(LIBRARY_FLAGS),
             scratch);
+    if (others.isMisread()) {
+      sources.withholdProofs();
+    }
     CppSource source =
         SourceReader.ofUnit(tools, driver, sources, marks, true, entries)
             .readCpp(file, scratch.resolve(stem + ".preprocessed.cpp"), others.symbols());

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.buildsystem.BuildDescription.Origin;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.CompilationDatabase;
@@ -146,7 +147,8 @@ public final class BuildInspector {
   private BuildDescription ofSystems(Path home, List<BuildSystem> systems, List<String> options) {
     List<BuildDescription> tried = new ArrayList<>();
     for (BuildSystem system : systems) {
-      BuildDescription description = run(system, home);
+      boolean asked = request.namesBuild() || (request.measures() && system instanceof CMakeBuild);
+      BuildDescription description = run(system, home, !asked);
       tried.add(description);
       if (description.problem().isEmpty() && !description.compilations().isEmpty()) {
         break;
@@ -171,7 +173,9 @@ public final class BuildInspector {
     Path log = out.path().resolve(BuildWorkspace.LOG);
     if (!failedOutput.isEmpty()) {
       out.store(OutputFile.text(BuildWorkspace.LOG, failedOutput.toString(), false));
-      user.note("the output of the build is in " + log);
+      if (!ScratchFolder.hasNameOfOne(out.path())) {
+        user.note("the output of the build is in " + log);
+      }
       return;
     }
     try {
@@ -181,14 +185,15 @@ public final class BuildInspector {
     }
   }
 
-  private BuildDescription run(BuildSystem system, Path home) {
-    boolean confined = !request.namesBuild() && !request.trusted();
+  private BuildDescription run(BuildSystem system, Path home, boolean confined) {
     String outside =
         "To run it with network and your own rights, pass %s. ".formatted(system.option());
     BuildDescription nothing = BuildDescription.of(Origin.RECORDED, "", List.of());
     try (BuildWorkspace workspace = new BuildWorkspace(home, out, confined, user, whole)) {
       if (!workspace.prepare()) {
-        return nothing.failing("this system cannot run the build in a sandbox", outside + BY_HAND);
+        return request.allowUncontained()
+            ? run(system, home, false)
+            : nothing.failing("this system cannot run the build in a sandbox", outside + BY_HAND);
       }
       BuildDescription description = system.describe(workspace);
       if (description.problem().isEmpty()) {

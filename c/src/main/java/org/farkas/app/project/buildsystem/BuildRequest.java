@@ -9,12 +9,17 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param build a build system, a shell command or {@code none}; empty leaves the choice to Farkas
  * @param preset of CMake; may be empty
- * @param trusted whether builds may run outside the sandbox, although the user names none
+ * @param measures whether the project's tests will run; CMake then configures with the same rights
+ * @param allowUncontained whether a build may run on a system that cannot confine it
  */
 @NullMarked
 public record BuildRequest(
-    String build, String preset, List<String> cmakeArguments, boolean trusted) {
-  public static final BuildRequest DEFAULT = new BuildRequest("", "", List.of(), false);
+    String build,
+    String preset,
+    List<String> cmakeArguments,
+    boolean measures,
+    boolean allowUncontained) {
+  public static final BuildRequest DEFAULT = new BuildRequest("", "", List.of(), false, false);
 
   /**
    * Checks it.

@@ -28,7 +28,8 @@ public final class TestFiles {
   }
 
   static boolean isTestFolder(String name) {
-    return FOLDER.matcher(name).matches();
+    return FOLDER.matcher(name).matches()
+        && !name.matches("(?i)self[-_]tests?"); // firmware has one
   }
 
   private static boolean isInTestFolder(Path file) {

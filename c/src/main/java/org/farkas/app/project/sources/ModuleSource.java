@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,10 +20,25 @@ public record ModuleSource(String name, String suite, Path file, List<String> fl
     this(name, name, file, flags);
   }
 
-  /** The flags of some names, each joined with its value. */
+  /** Does not read the flags, which takes time and may fail. */
+  @Override
+  public int hashCode() {
+    return file.hashCode();
+  }
+
+  /** Its flags; none if its command is invalid, which only its own module reports. */
+  public List<String> validFlags() {
+    try {
+      return List.copyOf(flags);
+    } catch (DiagnosticException _) {
+      return List.of();
+    }
+  }
+
+  /** The valid flags of some names, each joined with its value. */
   public List<String> joinedFlags(String names) {
     List<String> found = new ArrayList<>();
-    for (Iterator<String> all = flags.iterator(); all.hasNext(); ) {
+    for (Iterator<String> all = validFlags().iterator(); all.hasNext(); ) {
       String flag = all.next();
       String whole = ClangFlags.takesValue(flag) && all.hasNext() ? flag + all.next() : flag;
       if (whole.matches("(?s)(" + names + ").+")) {

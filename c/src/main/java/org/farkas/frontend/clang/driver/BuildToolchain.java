@@ -73,10 +73,11 @@ public record BuildToolchain(
         cross || facts.isEmpty() ? List.of() : headerFlags(facts.get(), language, flags));
   }
 
-  /** The flag for the default standard of the usual compiler, for a file without a build. */
+  /** For a file without a build: the usual compiler's standard, if it is newer than Farkas's. */
   public static List<String> impliedFlags(Language language, List<String> flags) {
     return InstalledCompilers.usual(language, flags).stream()
         .flatMap(compiler -> impliedFlags(compiler, language, flags).stream())
+        .filter(flag -> flag.matches("-std=gnu(\\+\\+)?2\\d"))
         .toList();
   }
 

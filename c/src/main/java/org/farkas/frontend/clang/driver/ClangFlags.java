@@ -165,6 +165,13 @@ public record ClangFlags(
     return new ClangFlags(original, preprocessed, inputCharset, target, obstacle, guessed, other);
   }
 
+  /** The same for a linked file, which may be in the other language. */
+  public ClangFlags forLanguage(Language language) {
+    return withLists(
+        original.stream().filter(language::takesFlag).toList(),
+        preprocessed.stream().filter(language::takesFlag).toList());
+  }
+
   /** The same with other lists. */
   ClangFlags withLists(List<String> forOriginal, List<String> forPreprocessed) {
     return new ClangFlags(

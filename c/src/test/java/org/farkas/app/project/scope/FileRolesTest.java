@@ -31,6 +31,7 @@ class FileRolesTest {
     "src/sample.c, own",
     "src/class/vendor/device.c, own",
     "src/latest/pump.c, own",
+    "src/self_test/ram.c, own",
     "src/pump_test.c, TESTS",
     "src/pump/unit-tests/main.c, TESTS",
     "examples/blink/main.c, EXAMPLES",
