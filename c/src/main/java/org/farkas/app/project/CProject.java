@@ -65,6 +65,8 @@ import org.jspecify.annotations.Nullable;
 /** A C or C++ code base with the user's options, as {@link ProjectJob} takes it. */
 @NullMarked
 public final class CProject implements Project, AutoCloseable {
+  private static final long LEAST_MILLIS_AFTER_BUILD = 60_000;
+
   final ProjectLayout layout;
   final ProjectOptions options;
   final UserInterface user;
@@ -189,12 +191,11 @@ public final class CProject implements Project, AutoCloseable {
     noteRenamed(chosen);
   }
 
-  /** The build takes its time from the total budget, but at most half of it. */
+  /** The build takes its time from the total budget, but leaves half of it, and a minute. */
   private static ProjectOptions afterBuild(ProjectOptions options, long buildMillis) {
     long total = options.totalMillis().orElse(0);
-    return total == 0 || options.deterministic() || buildMillis < 1_000
-        ? options
-        : options.withTotalMillis(Math.max(total / 2, total - buildMillis));
+    long left = Math.max(total - buildMillis, Math.max(total / 2, LEAST_MILLIS_AFTER_BUILD));
+    return left >= total || options.deterministic() ? options : options.withTotalMillis(left);
   }
 
   /** Whether the build also compiles a module to other code. */

@@ -174,7 +174,7 @@ final class BuildWorkspace implements AutoCloseable {
             .toList();
     boolean continued = !lines.isEmpty() && lines.getFirst().endsWith(":");
     String text =
-        String.join(" ", lines.subList(0, Math.min(lines.size(), continued ? 3 : 1)))
+        String.join(" ", lines.subList(0, Math.min(lines.size(), continued ? 4 : 1)))
             .replace(sources() + "/", "")
             .replace(folder() + "/", "");
     return text.isEmpty()
