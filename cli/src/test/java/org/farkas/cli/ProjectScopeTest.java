@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -67,6 +68,14 @@ class ProjectScopeTest extends ProjectFolderFixture {
       assertThat(listed("--build", "make")).contains("lib/tank.c 1 lib/win32.c 1");
       assertThat(Path.of(outside + ".written")).exists();
     }
+  }
+
+  @Test
+  void aFileOutsideTheProjectDoesNotMoveItsRoot() throws IOException {
+    Path probe = Files.writeString(folder.resolve("probe.c"), "int probe(void) { return 1; }\n");
+    file("Makefile", "all: lib/tank.o\n\tcc -c %s\n".formatted(probe));
+
+    assertThat(listed()).contains("functions lib/tank.c 1 total");
   }
 
   @Test

@@ -128,8 +128,9 @@ final class ProjectInventory {
   private BuildDescription describe(BuildInspector inspector) {
     Path given = selection.path();
     if (Files.isDirectory(given)) {
+      List<Path> own = tree.files(FileKind.SOURCE).stream().filter(scope::isOwn).toList();
       return inspector.ofFolder(
-          given, tree.files(FileKind.SOURCE).stream().filter(scope::isOwn).toList());
+          given, own, () -> bytes(own) <= bytes(headersWithCode(scope::isOwn)));
     }
     if (selection.build().namesBuild()) {
       throw DiagnosticException.user(
@@ -150,10 +151,7 @@ final class ProjectInventory {
       return;
     }
     List<Path> own = tree.files(FileKind.SOURCE).stream().filter(wanted).toList();
-    List<Path> headers =
-        tree.files(FileKind.HEADER).stream()
-            .filter(file -> wanted.test(file) && HeaderText.of(file).hasFunctionBody())
-            .toList();
+    List<Path> headers = headersWithCode(wanted);
     if (own.isEmpty() && headers.isEmpty() && selection.includes().isEmpty() && !measures) {
       // The project consists of what others would leave out, such as examples.
       scope.keep(compiled.isEmpty() ? tree.files(FileKind.SOURCE) : compiled.keySet());
@@ -167,6 +165,12 @@ final class ProjectInventory {
               "Give a command that does with --build. To use only your own flags, pass --build none"
                   + " and put them after --.");
     }
+  }
+
+  private List<Path> headersWithCode(Predicate<Path> wanted) {
+    return tree.files(FileKind.HEADER).stream()
+        .filter(file -> wanted.test(file) && HeaderText.of(file).hasFunctionBody())
+        .toList();
   }
 
   private static long bytes(List<Path> files) {

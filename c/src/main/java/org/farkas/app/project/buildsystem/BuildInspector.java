@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.buildsystem.BuildDescription.Origin;
@@ -69,9 +70,10 @@ public final class BuildInspector {
    * Describes the project in a folder.
    *
    * @param sources its own source files, with absolute paths
+   * @param ofHeaders whether its code is mostly in headers, so that a build may compile nothing
    * @throws DiagnosticException if the user names CMake or Meson, and it cannot run
    */
-  public BuildDescription ofFolder(Path given, List<Path> sources) {
+  public BuildDescription ofFolder(Path given, List<Path> sources, BooleanSupplier ofHeaders) {
     Path home = ProjectFiles.real(given);
     Path folder = BuildChoices.folder(home, sources);
     List<Path> databases = BuildChoices.databases(given);
@@ -79,7 +81,7 @@ public final class BuildInspector {
     List<BuildSystem> systems =
         BuildChoices.systems(home, folder, BuildChoices.usualPreset(presets));
     if (request.namesBuild()) {
-      return ofSystems(home, List.of(named(home, folder)), List.of());
+      return ofSystems(home, List.of(named(home, folder)), List.of(), ofHeaders);
     }
     if (!databases.isEmpty()) {
       user.note("using " + databases.getFirst());
@@ -109,7 +111,7 @@ public final class BuildInspector {
     systems.forEach(each -> options.add(each.option()));
     presets.forEach(each -> options.add("--preset " + Shell.word(each)));
 
-    return ofSystems(home, systems, options);
+    return ofSystems(home, systems, options, ofHeaders);
   }
 
   private BuildSystem named(Path home, Path folder) {
@@ -144,14 +146,16 @@ public final class BuildInspector {
   /**
    * Takes the first build that works and compiles something, or else the one that gets furthest.
    */
-  private BuildDescription ofSystems(Path home, List<BuildSystem> systems, List<String> options) {
+  private BuildDescription ofSystems(
+      Path home, List<BuildSystem> systems, List<String> options, BooleanSupplier ofHeaders) {
     List<BuildDescription> tried = new ArrayList<>();
     for (BuildSystem system : systems) {
       boolean asked = request.namesBuild() || (request.measures() && system instanceof CMakeBuild);
       BuildDescription description = run(system, home, !asked);
       tried.add(description);
-      if (description.problem().isEmpty() && !description.compilations().isEmpty()) {
-        break;
+      if (description.problem().isEmpty()
+          && (!description.compilations().isEmpty() || ofHeaders.getAsBoolean())) {
+        return taken(description, system, options);
       }
       description.problem().ifPresent(each -> user.note(each.cause()));
     }
@@ -162,11 +166,13 @@ public final class BuildInspector {
                 Comparator.comparing((Integer each) -> !tried.get(each).compilations().isEmpty())
                     .thenComparing(each -> tried.get(each).problem().isEmpty()))
             .orElseThrow();
-    String taken = systems.get(best).option();
+    return taken(tried.get(best), systems.get(best), options);
+  }
+
+  private BuildDescription taken(BuildDescription build, BuildSystem system, List<String> options) {
     storeLog();
-    return tried
-        .get(best)
-        .besides(options.stream().distinct().filter(it -> !it.equals(taken)).toList());
+    return build.besides(
+        options.stream().distinct().filter(it -> !it.equals(system.option())).toList());
   }
 
   private void storeLog() {

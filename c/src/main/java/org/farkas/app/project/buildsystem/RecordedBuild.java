@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.buildsystem.BuildDescription.Origin;
 import org.farkas.app.project.existing.CompilerLog;
+import org.farkas.app.project.sources.SourceFile;
 import org.farkas.base.Shell;
 import org.jspecify.annotations.NullMarked;
 
@@ -71,8 +72,12 @@ record RecordedBuild(String option, Path folder, List<String> preparation, Strin
     var _ = log.take();
     boolean succeeded =
         command.equals(MAKE) ? make(start, workspace, log) : run(start + command, workspace, log);
-    BuildDescription description =
-        BuildDescription.of(Origin.RECORDED, shown, workspace.inProject(log.take()));
+    // Files elsewhere belong to an SDK, or are those with which CMake tries the compiler.
+    List<SourceFile> own =
+        workspace.inProject(log.take()).stream()
+            .filter(each -> each.file().startsWith(workspace.home))
+            .toList();
+    BuildDescription description = BuildDescription.of(Origin.RECORDED, shown, own);
     Optional<Path> changed = workspace.changedFile();
     if (changed.isPresent()) {
       return BuildDescription.of(Origin.RECORDED, shown, List.of())
