@@ -45,8 +45,15 @@ class BuildFlagsRunTest extends ProjectFolderFixture {
     file("tank.c", TANK);
     file(
         "configure.ac",
-        "AC_INIT([tank], [1])\nAM_INIT_AUTOMAKE([foreign])\nAC_PROG_CC\nAC_PROG_RANLIB\n"
-            + "AC_DEFINE([TANK_LITRES], [40])\nAC_CONFIG_FILES([Makefile])\nAC_OUTPUT\n");
+        """
+        AC_INIT([tank], [1])
+        AM_INIT_AUTOMAKE([foreign])
+        AC_PROG_CC
+        AC_PROG_RANLIB
+        AC_DEFINE([TANK_LITRES], [40])
+        AC_CONFIG_FILES([Makefile])
+        AC_OUTPUT
+        """);
     file("Makefile.am", "noinst_LIBRARIES = libtank.a\nlibtank_a_SOURCES = tank.c\n");
 
     assertThat(run()).as(said()).isZero();
@@ -232,8 +239,10 @@ class BuildFlagsRunTest extends ProjectFolderFixture {
   void codeForLibcxxGetsTestsButNoProofs() throws IOException {
     file(
         "word.cpp",
-        "#include <string>\n"
-            + "int weight(const std::string &word) { return word.size() > 2 ? 2 : 1; }\n");
+        """
+        #include <string>
+        int weight(const std::string &word) { return word.size() > 2 ? 2 : 1; }
+        """);
 
     assertThat(run("--", "-stdlib=libc++")).as(said()).isZero();
     assertThat(verdicts()).containsExactly("word.cpp 3/0/0");
