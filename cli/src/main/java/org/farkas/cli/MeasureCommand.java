@@ -46,6 +46,8 @@ final class MeasureCommand implements Callable<ExitStatus> {
               Options.CRITERION,
               Options.INCLUDE,
               Options.EXCLUDE,
+              Options.ALSO,
+              Options.BUILD,
               Options.REQUIRE,
               Options.REQUIRE_EXISTING,
               Options.OUT,

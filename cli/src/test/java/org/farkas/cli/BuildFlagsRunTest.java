@@ -123,6 +123,24 @@ class BuildFlagsRunTest extends ProjectFolderFixture {
   }
 
   @Test
+  void theFlagsOfTheProjectsTestsDoNotHideItsRealConfiguration() throws IOException {
+    file("tank.c", TANK);
+    file("test.c", "int tank_spills(unsigned char);\nint main(void) { return tank_spills(1); }\n");
+    file(
+        "Makefile",
+        """
+        all:
+        \tcc -c tank.c -DTANK_LITRES=40
+        check:
+        \tcc tank.c test.c && ./a.out
+        """);
+
+    assertThat(run("--existing")).as(said()).isOne();
+    assertThat(verdicts()).containsExactly("tank.c 2/0/1");
+    assertThat(report().at("/untested/0/reason").asText()).contains("with -DTANK_LITRES=40");
+  }
+
+  @Test
   void theFoldersOfTheUserComeFirst() throws IOException {
     file("src/tank.c", INCLUDES_SIZE);
     file("dos/size.h", "#define TANK_LITRES 255\n");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.testing.InTier;
@@ -12,16 +14,25 @@ import org.junit.jupiter.api.Test;
 
 /** Targets that no test of the delivered suite shows are covered, but counted apart. */
 class NotInSuiteTest extends CommandLineFixture {
-  /** Farkas runs what clang compiles. The gcc build of the suite aborts under the condition. */
-  private static final String ABORTS_WITH_GCC =
+  /** Farkas reads system headers as clang does. */
+  private static final String SYSTEM_HEADER =
       """
       #include <stdlib.h>
+      #ifdef __clang__
+      #define ABORT_WITH_GCC(condition)
+      #else
+      #define ABORT_WITH_GCC(condition) if (condition) abort()
+      #endif
+      """;
+
+  /** The gcc build of the suite aborts under the condition. */
+  private static final String ABORTS_WITH_GCC =
+      """
+      #include <checks.h>
       int f(int x)
       {
           if (x > 0) {
-      #ifndef __clang__
-              if (%s) abort();
-      #endif
+              ABORT_WITH_GCC(%s);
               return 1;
           }
           return 0;
@@ -35,11 +46,17 @@ class NotInSuiteTest extends CommandLineFixture {
     return result("f");
   }
 
+  private JsonNode abortingWithGcc(String condition) throws IOException {
+    Path headers = Files.createDirectory(folder.resolve("system"));
+    Files.writeString(headers.resolve("checks.h"), SYSTEM_HEADER);
+    return generated(ABORTS_WITH_GCC.formatted(condition), "--", "-isystem", headers.toString());
+  }
+
   @Test
   @InTier(Tier.ALL)
   @Unstrengthened
   void aLeftOutTestIsReplaced() throws IOException {
-    JsonNode result = generated(ABORTS_WITH_GCC.formatted("x == 1"));
+    JsonNode result = abortingWithGcc("x == 1");
 
     assertThat(notInSuite(result)).isEmpty();
     assertThat(result.get("tests").findValuesAsText("program")).containsOnly("compared");
@@ -53,7 +70,7 @@ class NotInSuiteTest extends CommandLineFixture {
   @InTier(Tier.ALL)
   @Unstrengthened
   void aTestWhoseReplacementsAreLeftOutTooIsCountedApart() throws IOException {
-    JsonNode result = generated(ABORTS_WITH_GCC.formatted("1"));
+    JsonNode result = abortingWithGcc("1");
 
     assertThat(notInSuite(result)).containsExactly("x > 0 true");
     assertThat(result.get("tests").findValuesAsText("program"))

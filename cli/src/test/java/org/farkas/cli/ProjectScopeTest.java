@@ -79,6 +79,16 @@ class ProjectScopeTest extends ProjectFolderFixture {
   }
 
   @Test
+  void mistypedChoicesAreReported() {
+    assertThat(farkas("list", project().toString(), "--build", "cmkae")).isEqualTo(2);
+    assertThat(errors.toString()).contains("'cmkae', which is not installed");
+    assertThat(farkas("list", project().toString(), "--cmake-arg", "TLS=OFF")).isEqualTo(2);
+    assertThat(errors.toString()).contains("write -DTLS=OFF");
+    listed("--also", "chek.c");
+    assertThat(errors.toString()).contains("'chek.c' of --also matches no file");
+  }
+
+  @Test
   void buildNoneRunsNothing() throws IOException {
     file("Makefile", "all: lib/tank.o\n");
 

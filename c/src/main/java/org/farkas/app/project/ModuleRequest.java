@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
 /** How to read a module: the flags and files of the project, together with those of the user. */
 @NullMarked
 record ModuleRequest(CProject project, ModuleSource source, ModuleOptions options) {
+  private static final Pattern MACRO = Pattern.compile("^-[DU](\\w+)");
   private static final Pattern HEADER_FOLDER = Pattern.compile("(?s)-(I|isystem|iquote).*");
 
   /** The program, with the paths and flags that a user would type in the working folder. */
@@ -75,7 +78,14 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
         side.add(rest.next());
       }
     }
-    return Stream.of(first, built, last).flatMap(List::stream).toList();
+    // A compiler warns of a macro that is defined twice.
+    Set<String> chosen = last.stream().flatMap(ModuleRequest::macro).collect(Collectors.toSet());
+    List<String> kept = built.stream().filter(it -> macro(it).noneMatch(chosen::contains)).toList();
+    return Stream.of(first, kept, last).flatMap(List::stream).toList();
+  }
+
+  private static Stream<String> macro(String flag) {
+    return MACRO.matcher(flag).results().map(each -> each.group(1));
   }
 
   /** The files that the user links it with, from the root. */

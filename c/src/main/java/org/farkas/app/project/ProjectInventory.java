@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.project.buildsystem.BuildDescription;
@@ -119,6 +120,9 @@ final class ProjectInventory {
     this.filter = scope.filter(root);
     List<ModuleSource> chosen = sources.chosen(filter);
     chosen.forEach(each -> scope.open(root.resolve(each.file())));
+    if (!selection.isSourceFile() && !selection.also().isEmpty()) {
+      unusedGlobs().forEach(user::note);
+    }
     this.headerLibrary =
         !measures && chosen.isEmpty() && !selection.isSourceFile()
             ? HeaderLibrary.headers(sources, filter, new OutputFolder(results, "", true))
@@ -234,10 +238,15 @@ final class ProjectInventory {
     boolean any = guessed.removeIf(recorded::has) || !compiled.isEmpty();
     Predicate<Path> unused = file -> any && tentative.contains(file) && !recorded.has(file);
     Path root = sources.root();
-    return recorded.appliedTo(
-        new ProjectSources(
-            root,
-            sources.files().stream().filter(it -> !unused.test(root.resolve(it.file()))).toList()));
+    List<ModuleSource> files =
+        sources.files().stream().filter(it -> !unused.test(root.resolve(it.file()))).toList();
+    // Among several configurations, runs with and without the project's tests choose alike.
+    Set<Path> ambiguous =
+        files.stream()
+            .filter(each -> filter.takes(each.file()) && !otherConfigurations(each).isEmpty())
+            .map(each -> root.resolve(each.file()))
+            .collect(Collectors.toSet());
+    return recorded.appliedTo(new ProjectSources(root, files), ambiguous::contains);
   }
 
   /** The host of a header. If the build has failed, its flags are guessed. */
@@ -261,10 +270,24 @@ final class ProjectInventory {
     Path root = sources.root();
     Path file = root.resolve(source.file());
     List<SourceFile> all = compiled.getOrDefault(file, List.of());
-    return all.size() < 2
+    return all.isEmpty()
         ? List.of()
         : OtherConfigurations.of(
-            all, root, flags -> ModuleRequest.joined(flags, typed.apply(file), file, root));
+            source, all, root, flags -> ModuleRequest.joined(flags, typed.apply(file), file, root));
+  }
+
+  /** A warning for each glob of {@code --also} that matches no file. */
+  private List<String> unusedGlobs() {
+    List<Path> files =
+        Stream.of(FileKind.values())
+            .flatMap(kind -> tree.files(kind).stream())
+            .map(sources.root()::relativize)
+            .collect(Collectors.toCollection(ArrayList::new));
+    sources.files().forEach(each -> files.add(each.file()));
+    return selection.also().stream()
+        .filter(glob -> files.stream().noneMatch(FileFilter.matching(List.of(glob))))
+        .map("warning: the pattern '%s' of --also matches no file"::formatted)
+        .toList();
   }
 
   /**

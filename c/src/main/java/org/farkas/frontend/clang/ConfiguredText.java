@@ -41,8 +41,12 @@ public record ConfiguredText(UserLines lines, List<String> semantics) {
     return new ConfiguredText(UserLines.of(run.output()), semantics);
   }
 
+  /** The names of files do not count, because each build may generate its own copy of a header. */
   public boolean isSameCode(ConfiguredText other) {
-    return Set.copyOf(semantics).equals(Set.copyOf(other.semantics))
-        && lines.differences(other.lines).isEmpty();
+    return Set.copyOf(semantics).equals(Set.copyOf(other.semantics)) && code().equals(other.code());
+  }
+
+  private List<String> code() {
+    return lines.code().values().stream().map(each -> String.join("", each.values())).toList();
   }
 }

@@ -127,6 +127,12 @@ public final class BuildInspector {
       return RecordedBuild.find(home, folder)
           .orElseThrow(() -> missing(home.resolve(folder).resolve("configure.ac")));
     }
+    if (request.build().matches("[\\w.+-]+") && Executables.find(request.build()).isEmpty()) {
+      throw DiagnosticException.user(
+          "bad-option",
+          "--build names '%s', which is not installed".formatted(request.build()),
+          "give cmake, meson, autotools, make, none, or a shell command");
+    }
     return RecordedBuild.ofCommand(request.build());
   }
 

@@ -24,7 +24,7 @@ public record BuildRequest(
   /**
    * Checks it.
    *
-   * @throws DiagnosticException if it names two builds
+   * @throws DiagnosticException if it names two builds, or a variable without {@code -D}
    */
   public BuildRequest {
     if ((!preset.isEmpty() || !cmakeArguments.isEmpty()) && !build.matches("|cmake")) {
@@ -32,6 +32,14 @@ public record BuildRequest(
           "bad-option",
           "--preset and --cmake-arg are for CMake, but --build names another build",
           "remove one of the options");
+    }
+    for (String argument : cmakeArguments) {
+      if (argument.matches("(?s)\\w+(:\\w+)?=.*")) {
+        throw DiagnosticException.user(
+            "bad-option",
+            "'%s' is no argument of CMake".formatted(argument),
+            "write -D" + argument);
+      }
     }
   }
 

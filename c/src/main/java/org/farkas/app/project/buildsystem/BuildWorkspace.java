@@ -176,7 +176,8 @@ final class BuildWorkspace implements AutoCloseable {
     String text =
         String.join(" ", lines.subList(0, Math.min(lines.size(), continued ? 4 : 1)))
             .replace(sources() + "/", "")
-            .replace(folder() + "/", "");
+            .replace(folder() + "/", "")
+            .replaceFirst("\\.$", "");
     return text.isEmpty()
         ? "exit code " + last.exitCode()
         : text.substring(0, Math.min(text.length(), MAX_QUOTED_CHARS));

@@ -9,15 +9,18 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.SourceFile;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ShortList;
 import org.farkas.frontend.clang.ConfiguredText;
-import org.farkas.job.Suggestions;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
@@ -45,20 +48,26 @@ public final class OtherConfigurations {
   }
 
   /**
-   * Compares the compilations of one file.
+   * Compares the compilations of a file with the one that is tested.
    *
    * @param complete adds the user's flags to flags from the root
    * @return an entry for each that gives other code than those before it
    */
   public static List<Untested> of(
-      List<SourceFile> compilations, Path root, UnaryOperator<List<String>> complete) {
+      ModuleSource tested,
+      List<SourceFile> compilations,
+      Path root,
+      UnaryOperator<List<String>> complete) {
+    SequencedMap<List<String>, SourceFile> distinct = new LinkedHashMap<>();
     try {
-      SequencedMap<List<String>, SourceFile> distinct = new LinkedHashMap<>();
+      distinct.put(complete.apply(relevant(tested.flags())), compilations.getFirst());
+    } catch (DiagnosticException _) {
+      return List.of(); // its module reports that
+    }
+    try {
       for (SourceFile each : compilations) {
-        List<String> flags =
-            new ArrayList<>(ProjectSources.portable(each.flags(), each.directory(), root));
-        flags.removeIf(HARMLESS.asMatchPredicate());
-        distinct.putIfAbsent(complete.apply(flags), each);
+        List<String> flags = ProjectSources.portable(each.flags(), each.directory(), root);
+        distinct.putIfAbsent(complete.apply(relevant(flags)), each);
       }
       return distinct.size() == 1 ? List.of() : compare(distinct, root);
     } catch (DiagnosticException e) {
@@ -67,9 +76,13 @@ public final class OtherConfigurations {
       }
       return List.of(
           Untested.ofFile(
-              root.relativize(compilations.getFirst().file()).toString(),
+              tested.file().toString(),
               "one of its configurations cannot be read: " + e.diagnostic().message()));
     }
+  }
+
+  private static List<String> relevant(List<String> flags) {
+    return flags.stream().filter(HARMLESS.asMatchPredicate().negate()).toList();
   }
 
   private static List<Untested> compare(SequencedMap<List<String>, SourceFile> all, Path root) {
@@ -90,7 +103,8 @@ public final class OtherConfigurations {
           untested.add(
               Untested.ofFile(
                   root.relativize(file).toString(),
-                  "the build also compiles it to other code" + how));
+                  "another configuration of it (%s); flags after -- can choose one"
+                      .formatted(how)));
         }
         seen.add(text);
       }
@@ -101,8 +115,11 @@ public final class OtherConfigurations {
   private static String difference(List<String> first, List<String> other, BuildTarget target) {
     List<String> added = other.stream().filter(flag -> !first.contains(flag)).toList();
     List<String> removed = first.stream().filter(flag -> !other.contains(flag)).toList();
-    return (target.name().isEmpty() ? "" : ", for " + target.name())
-        + (added.isEmpty() ? "" : ", with " + Suggestions.listing(added))
-        + (removed.isEmpty() ? "" : ", without " + Suggestions.listing(removed));
+    return Stream.of(
+            target.name().isEmpty() ? "" : "for " + target.name(),
+            added.isEmpty() ? "" : "with " + ShortList.of(added),
+            removed.isEmpty() ? "" : "without " + ShortList.of(removed))
+        .filter(each -> !each.isEmpty())
+        .collect(Collectors.joining(", "));
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.farkas.app.FlagPaths;
 import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.job.output.OutputFolder;
@@ -62,14 +63,18 @@ public final class RecordedFlags {
     return byFile.getOrDefault(file, List.of());
   }
 
-  /** The same files, each with its recorded flags if it has any. */
-  public ProjectSources appliedTo(ProjectSources sources) {
+  /**
+   * The same files, each with its recorded flags if it has any.
+   *
+   * @param fixed holds for the absolute paths of the files that keep their flags
+   */
+  public ProjectSources appliedTo(ProjectSources sources, Predicate<Path> fixed) {
     Path root = sources.root();
     List<ModuleSource> files = new ArrayList<>();
     for (ModuleSource each : sources.files()) {
       List<String> flags = byFile.get(root.resolve(each.file()));
       files.add(
-          flags == null
+          flags == null || fixed.test(root.resolve(each.file()))
               ? each
               : new ModuleSource(
                   each.name(), each.file(), ProjectSources.portable(flags, root, root)));
