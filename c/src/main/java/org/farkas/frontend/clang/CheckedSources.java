@@ -40,6 +40,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CheckedSources {
+  static final String MISREAD = "the build's compiler reads other lines";
   private static final String SCANNED = "scanned.c";
   private static final Pattern MACRO_LINE = Pattern.compile("(?md)^#(?:define|undef) .*");
 
@@ -142,7 +143,7 @@ final class CheckedSources {
               .orElse("");
       byOwner.putIfAbsent(
           List.of(place.file(), owner),
-          new UnmarkedCode(place, owner, "code that only the build's compiler can read", true));
+          new UnmarkedCode(place, owner, "code that the build's compiler reads differently", true));
     }
     return List.copyOf(byOwner.values());
   }
@@ -256,24 +257,28 @@ final class CheckedSources {
    */
   boolean followCompiler(Path file, boolean compiles) throws IOException {
     String scanned = Files.readString(scratch.resolve(SCANNED), StandardCharsets.ISO_8859_1);
-    CompilerReading.Result result =
-        new CompilerReading(driver, this, file).align(scanned, compiles);
-    switch (result) {
-      case CompilerReading.Same _ -> {}
-      case CompilerReading.Adapted _ -> {
-        followsCompiler = true;
-        scans.remove(file);
-        scan(file);
-        BuildToolchain toolchain = flags.toolchain();
-        // The values that C++ tests expect come from a build of the original files with clang.
-        if (toolchain.language() == Language.CPP) {
-          flags = flags.with(toolchain.with(overlay.flags()), flags.proofObstacle());
-        }
+    CompilerReading reading = new CompilerReading(driver, this, file);
+    CompilerReading.Result result = reading.align(scanned, compiles);
+    BuildToolchain toolchain = flags.toolchain();
+    if (result instanceof CompilerReading.Adapted) {
+      followsCompiler = true;
+      scans.remove(file);
+      scan(file);
+      // The values that C++ tests expect come from a build of the original files with clang.
+      if (toolchain.language() == Language.CPP) {
+        flags = flags.with(toolchain.with(overlay.flags()), flags.proofObstacle());
       }
-      case CompilerReading.Different(List<SourceSpan> places) -> {
-        misread.addAll(places);
-        withholdProofs();
-      }
+    }
+    if (toolchain.compiler().isEmpty() && !(result instanceof CompilerReading.Same)) {
+      withholdProofs("the code depends on its compiler, which is not installed");
+    } else if (result instanceof CompilerReading.Different(List<SourceSpan> places)) {
+      misread.addAll(places);
+    }
+    if (compiles || result instanceof CompilerReading.Adapted) {
+      misread.addAll(reading.changedByOptimisation());
+    }
+    if (isMisread()) {
+      withholdProofs(MISREAD);
     }
     return result instanceof CompilerReading.Adapted;
   }
@@ -283,9 +288,8 @@ final class CheckedSources {
   }
 
   /** Says that some code of the program is not what the build compiles. */
-  void withholdProofs() {
-    String reason = flags.proofObstacle().orElse("the build's compiler reads other lines");
-    flags = flags.with(flags.toolchain(), Optional.of(reason));
+  void withholdProofs(String reason) {
+    flags = flags.with(flags.toolchain(), Optional.of(flags.proofObstacle().orElse(reason)));
   }
 
   private void learnConstants(Path file) throws IOException {

@@ -56,6 +56,9 @@ final class CompilerReading {
           "__clang_minor__",
           "__clang_patchlevel__");
 
+  private static final Pattern OF_OPTIMISER =
+      Pattern.compile("__(OPTIMIZE|OPTIMIZE_SIZE|NO_INLINE)__");
+
   private static final Predicate<String> INCLUDE =
       Pattern.compile("\\s*#\\s*include").asPredicate();
 
@@ -96,7 +99,7 @@ final class CompilerReading {
    * @param compiles whether clang compiles the file as it is
    */
   Result align(String scanned, boolean compiles) throws IOException {
-    if (toolchain.compiler().isEmpty()) {
+    if (toolchain.macros().isEmpty()) {
       return new Same();
     }
     scanGroups(sources.userFiles());
@@ -145,6 +148,22 @@ final class CompilerReading {
       places.add(new SourceSpan(file.toAbsolutePath().normalize().toString(), 1, 0));
     }
     return places.isEmpty() || !compiles ? new Same() : new Different(places);
+  }
+
+  /**
+   * The places that have other code if the build optimises. Its level is not recorded: any flag for
+   * it has become {@code -O0}. Call it after {@link #align}.
+   */
+  List<SourceSpan> changedByOptimisation() throws IOException {
+    if (!sources.flags().original().contains("-O0")
+        || originals.values().stream().noneMatch(OF_OPTIMISER.asPredicate())) {
+      return List.of();
+    }
+    UserLines plain = ofClang();
+    List<String> flags = new ArrayList<>(sources.flagsFor(file));
+    flags.add("-Os");
+    UserLines optimised = UserLines.of(driver.directives(toolchain.clang(), file, flags).output());
+    return agree(plain, optimised) ? List.of() : plain.differences(optimised);
   }
 
   private Map<ConditionalGroups.Group, Boolean> decided(Path path) {

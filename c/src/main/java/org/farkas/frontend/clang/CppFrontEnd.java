@@ -83,7 +83,7 @@ final class CppFrontEnd {
             sources.flags().with(LIBRARY_FLAGS),
             scratch);
     if (others.isMisread()) {
-      sources.withholdProofs();
+      sources.withholdProofs(CheckedSources.MISREAD);
     }
     CppSource source =
         SourceReader.ofUnit(tools, driver, sources, marks, true, entries)

@@ -20,10 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CompilerReadingTest {
   @TempDir Path folder;
 
-  private Program load(String text) throws IOException {
+  private Program load(String text, String... flags) throws IOException {
     Path file = Files.writeString(folder.resolve("unit.c"), text);
     return ClangFrontEnd.load(
-        file, List.of("--compiler=gcc"), Files.createDirectory(folder.resolve("scratch")));
+        file,
+        flags.length == 0 ? List.of("--compiler=gcc") : List.of(flags),
+        Files.createDirectory(folder.resolve("scratch")));
   }
 
   private static List<String> conditions(Program program) {
@@ -102,6 +104,46 @@ class CompilerReadingTest {
     assertThat(program.clangRefusal()).isEmpty();
     assertThat(program.unmarked()).isEmpty();
     assertThat(program.source().dataModel().proofObstacle()).isEmpty();
+  }
+
+  @Test
+  void codeForAnOptimisingBuildIsUntestedAndPreventsProofs() throws IOException {
+    Program program =
+        load(
+            """
+            int plain(int a) { return a > 1 ? 2 : 3; }
+            int fast(int a) {
+            #ifdef __OPTIMIZE__
+              if (a > 9) return 1;
+            #endif
+              return 0;
+            }
+            """,
+            "-O0");
+
+    assertThat(program.unmarked()).extracting(UnmarkedCode::owner).containsExactly("fast");
+    assertThat(program.source().dataModel().proofObstacle()).isPresent();
+  }
+
+  @Test
+  void codeThatDependsOnAMissingCrossCompilerGetsNoProofs() throws IOException {
+    Program program =
+        load(
+            """
+            int f(int a) {
+            #if __GNUC__ >= 7
+              if (a > 9) return 1;
+            #endif
+              return 0;
+            }
+            """,
+            "-mcpu=cortex-m3");
+
+    assertThat(conditions(program)).containsExactly("a > 9");
+    assertThat(program.source().dataModel().proofObstacle())
+        .get()
+        .asString()
+        .contains("not installed");
   }
 
   @Test

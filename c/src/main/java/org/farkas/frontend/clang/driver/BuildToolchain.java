@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * @param clang Farkas's own
  * @param compiler empty if this machine lacks it
  * @param named the name or path of the compiler for suites; empty if it is the usual one
- * @param macros its predefined macros
+ * @param macros its predefined macros; for a missing cross-compiler, those of the machine's gcc
  * @param clangFlags what Farkas's clang needs to read the same headers and lines
  */
 @NullMarked
@@ -56,6 +56,12 @@ public record BuildToolchain(
     Optional<Path> compiler =
         InstalledCompilers.find(name).or(() -> InstalledCompilers.usual(language, flags));
     Optional<CompilerFacts> facts = compiler.flatMap(each -> facts(each, language, flags));
+    // The machine's gcc shows whether code depends on a cross-compiler that is not installed.
+    Optional<CompilerFacts> asked =
+        facts.isPresent() || !cross
+            ? facts
+            : Executables.find(language.gnuCompiler())
+                .flatMap(it -> facts(it, language, List.of()));
     String named;
     if (cross || name.isEmpty()) {
       named = InstalledCompilers.inPlaceOfUsual(language, flags).map(Path::toString).orElse("");
@@ -69,7 +75,7 @@ public record BuildToolchain(
         facts.isPresent() ? compiler : Optional.empty(),
         cross,
         named,
-        facts.map(CompilerFacts::macros).orElse(Map.of()),
+        asked.map(CompilerFacts::macros).orElse(Map.of()),
         cross || facts.isEmpty() ? List.of() : headerFlags(facts.get(), language, flags));
   }
 
