@@ -50,7 +50,8 @@ class LongDoubleTest extends CommandLineFixture {
                 """,
                 "--range",
                 "x=-2.5..7"))
-        .containsExactly("f: (long double)n > 1e12L true infeasible", "f: x < -2.5L true open");
+        .containsExactly(
+            "f: (long double)n > 1e12L true infeasible", "f: x < -2.5L true infeasible");
     assertThat(farkas("certify", results().toString(), "--timeout", "10m")).as(said()).isZero();
   }
 
