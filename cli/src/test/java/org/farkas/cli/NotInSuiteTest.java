@@ -32,7 +32,7 @@ class NotInSuiteTest extends CommandLineFixture {
       int f(int x)
       {
           if (x > 0) {
-              ABORT_WITH_GCC(%s);
+              ABORT_WITH_GCC(CONDITION);
               return 1;
           }
           return 0;
@@ -49,7 +49,8 @@ class NotInSuiteTest extends CommandLineFixture {
   private JsonNode abortingWithGcc(String condition) throws IOException {
     Path headers = Files.createDirectory(folder.resolve("system"));
     Files.writeString(headers.resolve("checks.h"), SYSTEM_HEADER);
-    return generated(ABORTS_WITH_GCC.formatted(condition), "--", "-isystem", headers.toString());
+    return generated(
+        ABORTS_WITH_GCC.replace("CONDITION", condition), "--", "-isystem", headers.toString());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.farkas.app.project.sources;
 
-import org.farkas.frontend.clang.driver.BuildToolchain;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.project.FileFilter;
 import org.jspecify.annotations.NullMarked;
 
@@ -132,7 +132,8 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     return FlagPaths.within(FlagPaths.rebased(flags, directory, root), root).stream()
         .map(
             flag ->
-                (flag.startsWith("-D") || flag.startsWith(BuildToolchain.MARK)) && root.getNameCount() > 0
+                (flag.startsWith("-D") || flag.startsWith(BuildToolchain.MARK))
+                        && root.getNameCount() > 0
                     ? flag.replaceAll(Pattern.quote(root.toString()) + "(?![\\w.-])", ".")
                     : flag)
         .toList();

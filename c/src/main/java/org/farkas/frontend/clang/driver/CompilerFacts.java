@@ -61,7 +61,9 @@ record CompilerFacts(Map<String, String> macros, List<Path> headerFolders) {
         macros.containsKey("__cplusplus")
             ? CPP_STANDARDS.get(macros.get("__cplusplus"))
             : C_STANDARDS.get(macros.getOrDefault("__STDC_VERSION__", ""));
-    return standard == null || !macros.containsKey("__GNUC__") ? Optional.empty() : Optional.of("-std=" + standard);
+    return standard == null || !macros.containsKey("__GNUC__")
+        ? Optional.empty()
+        : Optional.of("-std=" + standard);
   }
 
   /** The folders of the C and C++ libraries. */
