@@ -159,6 +159,19 @@ class ProjectScopeTest extends ProjectFolderFixture {
   }
 
   @Test
+  void aPresetThatFailsIsNotReplacedByABuildForThisMachine() throws IOException {
+    file("CMakeLists.txt", CMAKE + "add_library(tank lib/tank.c)\n");
+    file(
+        "CMakePresets.json",
+        """
+        {"version": 3, "configurePresets": [
+          {"name": "board", "cacheVariables": {"CMAKE_C_COMPILER": "no-such-gcc"}}]}
+        """);
+
+    assertThat(listed()).contains("Proofs there do not count for --require", "--preset board");
+  }
+
+  @Test
   void aDatabaseInAFolderOfBuildsIsFound() throws IOException {
     String entry = "[{\"directory\": \"../..\", \"file\": \"%1$s\", \"command\": \"cc -c %1$s\"}]";
     file("build/board/compile_commands.json", entry.formatted("lib/tank.c"));

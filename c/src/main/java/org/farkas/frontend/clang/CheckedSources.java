@@ -37,6 +37,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The files of a program after the checks that come before reading: they are within the size limit,
  * and clang compiles them with the {@linkplain #flagsFor flags and overlay} kept here.
+ *
+ * <p>The file is long because the encoding, the dialect, old-style C and the build's compiler all
+ * change the same flags and overlay, and their order matters.
  */
 @NullMarked
 final class CheckedSources {

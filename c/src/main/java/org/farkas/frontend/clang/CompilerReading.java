@@ -39,7 +39,7 @@ final class CompilerReading {
   /** The flags that affect preprocessing. None of them makes a compiler load or write a file. */
   private static final Pattern OF_PREPROCESSOR =
       Pattern.compile(
-          "(?s)-([IDU]|i(nclude|macros|system|quote|dirafter))[^@]*|-?-(std|sysroot)=.*|-m[\\w.=+-]+"
+          "(?s)-([IDU]|i(nclude|macros|system|quote|dirafter))(?!@).*|-?-(std|sysroot)=.*|-m[\\w.=+-]+"
               + "|-(ansi|pthread|undef|trigraphs|nostdinc(\\+\\+)?)|-Wp(,-[DU][^,]+)+|-finput-charset=[\\w-]+"
               + "|-f(no-)?((un)?signed-char|short-(enums|wchar)|exceptions|rtti|openmp|freestanding"
               + "|builtin|gnu89-inline|pic|PIC|pie|PIE|coroutines|concepts|char8_t)");
@@ -160,10 +160,17 @@ final class CompilerReading {
       return List.of();
     }
     UserLines plain = ofClang();
-    List<String> flags = new ArrayList<>(sources.flagsFor(file));
-    flags.add("-Os");
-    UserLines optimised = UserLines.of(driver.directives(toolchain.clang(), file, flags).output());
-    return agree(plain, optimised) ? List.of() : plain.differences(optimised);
+    List<SourceSpan> places = new ArrayList<>();
+    for (String level : List.of("-O2", "-Os")) {
+      List<String> flags = new ArrayList<>(sources.flagsFor(file));
+      flags.add(level);
+      UserLines optimised =
+          UserLines.of(driver.directives(toolchain.clang(), file, flags).output());
+      if (!agree(plain, optimised)) {
+        places.addAll(plain.differences(optimised));
+      }
+    }
+    return places;
   }
 
   private Map<ConditionalGroups.Group, Boolean> decided(Path path) {

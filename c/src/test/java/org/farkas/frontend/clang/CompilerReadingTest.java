@@ -76,6 +76,19 @@ class CompilerReadingTest {
   }
 
   @Test
+  void aHeaderFolderMayHaveAnAtSignInItsName() throws IOException {
+    Path headers = Files.createDirectory(folder.resolve("job@2"));
+    Files.writeString(headers.resolve("gnu.h"), "#define MODERN (__GNUC__ >= 7)\n");
+    Program program =
+        load(
+            "#include <gnu.h>\nint f(int a) { return MODERN && a > 1; }\n",
+            "--compiler=gcc",
+            "-I" + headers);
+
+    assertThat(program.source().conditions().getFirst().constant()).contains(true);
+  }
+
+  @Test
   void aCheckForAnOldGccPasses() throws IOException {
     Program program =
         load("#if __GNUC__ < 5\n#error too old\n#endif\nint f(int a) { return a > 1 ? 2 : 3; }\n");
@@ -113,7 +126,7 @@ class CompilerReadingTest {
             """
             int plain(int a) { return a > 1 ? 2 : 3; }
             int fast(int a) {
-            #ifdef __OPTIMIZE__
+            #if defined(__OPTIMIZE__) && !defined(__OPTIMIZE_SIZE__)
               if (a > 9) return 1;
             #endif
               return 0;

@@ -34,7 +34,10 @@ import org.farkas.job.options.Option.Default;
 import org.farkas.job.options.Option.Trait;
 import org.jspecify.annotations.NullMarked;
 
-/** The table of all options of {@code generate}, in the order of the help. */
+/**
+ * The table of all options of {@code generate}, in the order of the help. It is long because it is
+ * the one place that declares them.
+ */
 @NullMarked
 public final class Options {
   private static final List<Option<?>> DECLARED = new ArrayList<>();

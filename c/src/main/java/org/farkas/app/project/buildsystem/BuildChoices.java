@@ -58,10 +58,8 @@ final class BuildChoices {
     Path sources = home.resolve(folder);
     List<BuildSystem> systems = new ArrayList<>();
     if (Files.exists(sources.resolve(CMakeBuild.FILE_NAME)) && !CMakeBuild.isComponent(sources)) {
-      if (!preset.isEmpty()) {
-        systems.add(new CMakeBuild(folder, preset, List.of()));
-      }
-      systems.add(new CMakeBuild(folder, "", List.of()));
+      // Without its preset, firmware would be configured for this machine, so that is no fallback.
+      systems.add(new CMakeBuild(folder, preset, List.of()));
     }
     if (Files.exists(sources.resolve(MesonBuild.FILE_NAME))) {
       systems.add(new MesonBuild(folder));

@@ -71,7 +71,8 @@ public final class BuildInspector {
    *
    * @param sources its own source files, with absolute paths
    * @param ofHeaders whether its code is mostly in headers, so that a build may compile nothing
-   * @throws DiagnosticException if the user names CMake or Meson, and it cannot run
+   * @throws DiagnosticException if the user names a build that does not exist, or CMake and it
+   *     fails
    */
   public BuildDescription ofFolder(Path given, List<Path> sources, BooleanSupplier ofHeaders) {
     Path home = ProjectFiles.real(given);

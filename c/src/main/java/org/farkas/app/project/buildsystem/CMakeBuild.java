@@ -128,6 +128,7 @@ final class CMakeBuild extends ConfiguredBuild {
 
   @Override
   String advice() {
-    return "Install what it needs, or give it options with --cmake-arg=-DNAME=VALUE.";
+    return "Install what it needs, or give it options with %s--cmake-arg=-DNAME=VALUE."
+        .formatted(preset.isEmpty() ? "" : option() + " ");
   }
 }
