@@ -172,6 +172,21 @@ class ProjectScopeTest extends ProjectFolderFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void flagsAreGuessedIfCmakeRewritesAHeader() throws IOException {
+    file("lib/size.h", "#define TANK_LITRES 255\n");
+    file(
+        "CMakeLists.txt",
+        CMAKE
+            + """
+            file(WRITE ${CMAKE_SOURCE_DIR}/lib/size.h "#define TANK_LITRES 40")
+            add_library(tank lib/tank.c)
+            """);
+
+    assertThat(listed()).contains("the build rewrites lib/size.h", "do not count for --require");
+  }
+
+  @Test
   void aDatabaseInAFolderOfBuildsIsFound() throws IOException {
     String entry = "[{\"directory\": \"../..\", \"file\": \"%1$s\", \"command\": \"cc -c %1$s\"}]";
     file("build/board/compile_commands.json", entry.formatted("lib/tank.c"));

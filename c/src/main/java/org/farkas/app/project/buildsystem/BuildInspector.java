@@ -209,6 +209,12 @@ public final class BuildInspector {
             : nothing.failing("this system cannot run the build in a sandbox", outside + BY_HAND);
       }
       BuildDescription description = system.describe(workspace);
+      // The flags would be for another text than the one that Farkas reads.
+      Optional<Path> changed = workspace.changedFile();
+      if (changed.isPresent()) {
+        return BuildDescription.of(description.origin(), description.taken(), List.of())
+            .failing("the build rewrites " + changed.get(), "Build the project yourself first.");
+      }
       if (description.problem().isEmpty()) {
         return description;
       }

@@ -78,13 +78,6 @@ record RecordedBuild(String option, Path folder, List<String> preparation, Strin
             .filter(each -> each.file().startsWith(workspace.home))
             .toList();
     BuildDescription description = BuildDescription.of(Origin.RECORDED, shown, own);
-    Optional<Path> changed = workspace.changedFile();
-    if (changed.isPresent()) {
-      return BuildDescription.of(Origin.RECORDED, shown, List.of())
-          .failing(
-              "the build rewrites " + changed.get(),
-              "Run %s yourself first.".formatted(Shell.word(shown)));
-    }
     return succeeded ? description : failed(description, command, workspace);
   }
 
