@@ -62,7 +62,12 @@ import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A C or C++ code base with the user's options, as {@link ProjectJob} takes it. */
+/**
+ * A C or C++ code base with the user's options, as {@link ProjectJob} takes it.
+ *
+ * <p>The file is long because it implements all of {@link Project}, and its modules share its
+ * state.
+ */
 @NullMarked
 public final class CProject implements Project, AutoCloseable {
   private static final long LEAST_MILLIS_AFTER_BUILD = 60_000;

@@ -276,6 +276,8 @@ final class CheckedSources {
       withholdProofs("the code depends on its compiler, which is not installed");
     } else if (result instanceof CompilerReading.Different(List<SourceSpan> places)) {
       misread.addAll(places);
+    } else if (result instanceof CompilerReading.Unknown) {
+      withholdProofs("the build's compiler cannot preprocess the code");
     }
     if (compiles || result instanceof CompilerReading.Adapted) {
       misread.addAll(reading.changedByOptimisation());

@@ -85,6 +85,9 @@ final class CompilerReading {
   /** Clang cannot compile what the build's compiler has at these places. */
   record Different(List<SourceSpan> places) implements Result {}
 
+  /** The build's compiler refuses the file, but may accept it in the real build. */
+  record Unknown() implements Result {}
+
   CompilerReading(ClangDriver driver, CheckedSources sources, Path file) {
     this.driver = driver;
     this.sources = sources;
@@ -109,7 +112,10 @@ final class CompilerReading {
     }
     ToolRun compiler = ofCompiler();
     if (!compiler.succeeded()) {
-      return new Same(); // a compiler that refuses the file builds no other program
+      // A compiler that refuses the file with all of its flags builds no other program.
+      boolean allFlags =
+          !toolchain.cross() && preprocessorFlags().equals(sources.flags().forSuites());
+      return allFlags ? new Same() : new Unknown();
     }
     UserLines wanted = UserLines.of(compiler.output());
     if (compiles
@@ -207,9 +213,8 @@ final class CompilerReading {
    * preprocesses with that compiler's name and version.
    */
   private ToolRun ofCompiler() throws IOException {
-    List<String> flags = new ArrayList<>();
     if (toolchain.cross()) {
-      flags.addAll(sources.flagsFor(file));
+      List<String> flags = new ArrayList<>(sources.flagsFor(file));
       for (String macro : OF_IDENTITY) {
         flags.add("-U" + macro);
         Optional.ofNullable(toolchain.macros().get(macro))
@@ -217,6 +222,11 @@ final class CompilerReading {
       }
       return driver.directives(toolchain.clang(), file, flags);
     }
+    return driver.directives(toolchain.compiler().orElseThrow(), file, preprocessorFlags());
+  }
+
+  private List<String> preprocessorFlags() {
+    List<String> flags = new ArrayList<>();
     for (Iterator<String> rest = sources.flags().forSuites().iterator(); rest.hasNext(); ) {
       String flag = rest.next();
       List<String> whole =
@@ -227,7 +237,7 @@ final class CompilerReading {
         flags.addAll(whole);
       }
     }
-    return driver.directives(toolchain.compiler().orElseThrow(), file, flags);
+    return flags;
   }
 
   private boolean agree(UserLines one, UserLines other) {

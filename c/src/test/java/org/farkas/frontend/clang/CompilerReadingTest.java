@@ -160,6 +160,31 @@ class CompilerReadingTest {
   }
 
   @Test
+  void codeThatGccRefusesWithoutAFlagOfTheBuildGetsNoProofs() throws IOException {
+    Program program =
+        load(
+            """
+            #if !defined(__clang__) && !defined(__OPTIMIZE__)
+            #error the build must optimise
+            #endif
+            int f(int a) { return a > 1 ? 2 : 3; }
+            """,
+            "--compiler=gcc",
+            "-O0");
+
+    assertThat(program.source().dataModel().proofObstacle())
+        .contains("the build's compiler cannot preprocess the code");
+  }
+
+  @Test
+  void codeOnlyForClangKeepsItsProofs() throws IOException {
+    Program program =
+        load("#ifndef __clang__\n#error\n#endif\nint f(int a) { return a > 1 ? 2 : 3; }\n");
+
+    assertThat(program.source().dataModel().proofObstacle()).isEmpty();
+  }
+
+  @Test
   void codeThatClangCannotReadIsUntestedAndPreventsProofs() throws IOException {
     Program program =
         load(

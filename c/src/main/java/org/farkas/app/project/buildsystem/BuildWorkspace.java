@@ -147,6 +147,13 @@ final class BuildWorkspace implements AutoCloseable {
     return last.succeeded();
   }
 
+  /** Runs a command that generates headers. If it fails, only the files that need them fail. */
+  void generateHeaders(List<String> command) throws IOException {
+    if (!run(command, Map.of())) {
+      user.note("the build cannot generate all of its headers: " + Printable.line(error()));
+    }
+  }
+
   private long timeoutMillis() {
     return confined ? CONFINED_MILLIS : ASKED_MILLIS;
   }

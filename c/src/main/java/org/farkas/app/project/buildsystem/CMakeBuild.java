@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -118,9 +117,8 @@ final class CMakeBuild extends ConfiguredBuild {
   List<SourceFile> read(BuildWorkspace workspace, Path build) throws IOException {
     CMakeTargets targets = new CMakeTargets(build);
     for (String target : targets.generators()) {
-      // If this fails, only the files that need the header fail.
-      workspace.run(
-          List.of("cmake", "--build", build.toString(), jobs(), "--target", target), Map.of());
+      workspace.generateHeaders(
+          List.of("cmake", "--build", build.toString(), jobs(), "--target", target));
     }
     return CompilationDatabase.read(
         build.resolve(CompilationDatabase.FILE_NAME), targets::of, workspace.user::note);

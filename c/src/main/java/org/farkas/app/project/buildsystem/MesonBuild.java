@@ -86,9 +86,9 @@ final class MesonBuild extends ConfiguredBuild {
       }
     }
     if (!headers.isEmpty()) {
-      // If this fails, only the files that need the header fail.
+
       headers.addAll(0, List.of("ninja", "-k0", "-C", build.toString()));
-      workspace.run(headers, Map.of());
+      workspace.generateHeaders(headers);
     }
     return CompilationDatabase.read(
             build.resolve(CompilationDatabase.FILE_NAME),
