@@ -4,7 +4,6 @@ import field.CodeBase;
 import field.Command;
 import field.Generator;
 import field.JavaTools;
-import field.Share;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,10 +38,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
     }
     Command run =
         generator.asTyped(clone, store.limit(), arguments, folder.resolve("generate.txt"));
-    SuiteCoverage coverage =
-        run.status() == Command.TIMED_OUT
-            ? new SuiteCoverage(new Share(0, sources.branches()), Share.NONE, List.of())
-            : check(sources, clone, folder);
+    SuiteCoverage coverage = check(sources, clone, folder);
     store.write(
         base,
         new WholeResult(base.commit(), base.sources(), run.status(), run.seconds(), coverage));
