@@ -29,6 +29,27 @@ class FilesTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void aLoopMayOpenAHundredFiles() throws IOException {
+    assertThat(
+            notCoveredAndReplayed(
+                """
+                #include <stdio.h>
+                int poll_file(const char *path) {
+                  for (int tries = 0; tries < 100; tries++) {
+                    FILE *f = fopen(path, "r");
+                    if (f == NULL) return -1;
+                    int c = fgetc(f);
+                    fclose(f);
+                    if (c == 'y') return tries;
+                  }
+                  return -2;
+                }
+                """))
+        .isEmpty();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void filesThatAreOpenedAreInputs() throws IOException {
     assertThat(
             notCoveredAndReplayed(

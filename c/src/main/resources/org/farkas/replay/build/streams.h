@@ -2,7 +2,7 @@
  * Streams among the inputs. The unit knows such a stream by the address of what can be read from it;
  * for the C library, a stream of its own is made that gives just that.
  */
-enum { farkas_character = 0x100, farkas_most_streams = 64 };
+enum { farkas_character = 0x100 };
 
 struct farkas_source {
   const uint16_t *contents;
@@ -19,7 +19,9 @@ struct farkas_source_functions {
 
 extern void *fopencookie(void *source, const char *mode, struct farkas_source_functions functions);
 
-static struct farkas_source farkas_sources[farkas_most_streams];
+/* One for each stream of the inputs, mapped at the first use. */
+static struct farkas_source *farkas_sources;
+static uint64_t farkas_source_count;
 
 static int64_t farkas_source_length(const struct farkas_source *source) {
   int64_t length = 0;
@@ -63,8 +65,12 @@ void *__farkas_stream(const void *stream) {
     if (farkas_streams[i] != (uint64_t)stream) {
       continue;
     }
-    if (i >= farkas_most_streams) {
-      farkas_die(farkas_end_memory);
+    if (farkas_source_count < farkas_stream_count) {
+      farkas_sources = farkas_map(0, farkas_stream_count * sizeof *farkas_sources, farkas_map_private);
+      if (farkas_sources == 0) {
+        farkas_die(farkas_end_memory);
+      }
+      farkas_source_count = farkas_stream_count;
     }
     struct farkas_source *source = &farkas_sources[i];
     if (source->stream == 0) {
@@ -85,7 +91,7 @@ extern void clearerr_unlocked(void *stream);
 extern int _IO_fclose(void *stream); /* fclose may be a stub */
 
 static void farkas_close_streams(void) {
-  for (uint64_t i = 0; i < farkas_stream_count && i < farkas_most_streams; i++) {
+  for (uint64_t i = 0; i < farkas_source_count; i++) {
     if (farkas_sources[i].stream != 0) {
       _IO_fclose(farkas_sources[i].stream);
       farkas_work += 1000;
