@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * @param firstEdition whether entries have the parameters and calls that commit 4939df9d gave them.
  *     This is only used to run or check what that version stored.
  * @param privateAccess whether tests may set private members and call private methods
- * @param instantiate further instances of templates, such as {@code Ring<int, 4>}
+ * @param instantiate further instances of templates, such as {@code Ring<int, 4>}, or their aliases
  */
 @NullMarked
 public record CppOptions(boolean firstEdition, boolean privateAccess, List<String> instantiate) {
@@ -27,7 +27,7 @@ public record CppOptions(boolean firstEdition, boolean privateAccess, List<Strin
 
   /** These texts are compiled, also when they come from a certificate that someone else wrote. */
   private static final Pattern INSTANCE =
-      Pattern.compile("[\\w:]{1,200}<[\\w:<>,*&()\\[\\] +-]{0,800}>");
+      Pattern.compile("[\\w:]{1,200}(<[\\w:<>,*&()\\[\\] +-]{0,800}>)?");
 
   public static final CppOptions DEFAULT = new CppOptions(false, false, List.of());
   public static final CppOptions FIRST_EDITION = new CppOptions(true, false, List.of());

@@ -42,6 +42,29 @@ class CppTemplatesTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void theAdviceForAnUnusedTemplateNamesTheInstanceThatTheHeaderOffers() throws Exception {
+    file(
+        "limit.hpp",
+        """
+        namespace lib {
+        template <int N> struct Other {};
+        template <int N> struct Limit { static bool fits(int n) { return n <= N; } };
+        using Third = Other<3>;
+        using Small = Limit<4>;
+        inline int version() { return 1; }
+        }
+        """);
+
+    assertThat(plain(root())).as(said()).isEqualTo(1);
+    assertThat(project().at("/untested/0").toString()).contains("as in --instantiate lib::Small");
+    assertThat(plain(root(), "--instantiate", "lib::Small")).as(said()).isZero();
+    assertThat(farkas("replay", output().toString())).as(said()).isZero();
+    assertThat(plain(root(), "--instantiate", "lib::Limit")).isEqualTo(2);
+    assertThat(said()).contains("--instantiate 'lib::Limit' does not compile");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void instancesShareTheTargetsOfTheirTemplate() throws Exception {
     file(
         "lib.hpp",

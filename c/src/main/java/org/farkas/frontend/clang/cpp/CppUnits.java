@@ -159,6 +159,14 @@ final class CppUnits {
     return List.copyOf(functions.values());
   }
 
+  private static String notInstantiated(CXCursor function, CppFile file) {
+    return "nothing instantiates this template; name an instance with --instantiate"
+        + file.declarations()
+            .instanceAlias(function)
+            .map(", as in --instantiate "::concat)
+            .orElse("");
+  }
+
   private static Unplanned describe(
       String name, AstNode node, SourceSpan where, CppFile file, List<Unplanned> instances) {
     CXCursor cursor = node.cursor();
@@ -179,7 +187,7 @@ final class CppUnits {
                   it ->
                       it.equals(TOO_MANY) ? "a template is tested only through its instances" : it)
               .findFirst()
-              .orElse("nothing instantiates this template; name an instance with --instantiate");
+              .orElseGet(() -> notInstantiated(cursor, file));
     } else if (!isUnit(cursor, file)) {
       obstacle = NOT_PUBLIC;
     } else if (!hasObject(cursor, file)) {

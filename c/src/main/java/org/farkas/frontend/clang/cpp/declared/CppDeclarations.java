@@ -17,6 +17,8 @@ import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
 import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_TypeAliasDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
@@ -24,11 +26,14 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorUSR;
 import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
@@ -45,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.TranslationUnit;
@@ -60,6 +66,7 @@ public final class CppDeclarations {
   private final List<AstNode> variables = new ArrayList<>();
   private final List<AstNode> initialised = new ArrayList<>();
   private final List<AstNode> classes = new ArrayList<>();
+  private final List<AstNode> aliases = new ArrayList<>();
   private final Map<String, AstNode> undefined = new LinkedHashMap<>();
   private final Map<String, Map<String, AstNode>> overloads = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
@@ -124,6 +131,7 @@ public final class CppDeclarations {
         taken.add(node.spelling());
       }
       case CXCursor_FieldDecl -> initialised.add(node);
+      case CXCursor_TypedefDecl, CXCursor_TypeAliasDecl -> aliases.add(node);
       default -> {}
     }
   }
@@ -156,6 +164,22 @@ public final class CppDeclarations {
         && clang_getCursorLinkage(cursor) == CXLinkage_External
         && CppClasses.isAvailable(function)
         && !templated(function);
+  }
+
+  /** The first name that the file gives to an instance of a class template around a function. */
+  public Optional<String> instanceAlias(CXCursor function) {
+    String name = CppNames.qualified(function);
+    for (AstNode alias : aliases) {
+      CXType type = clang_getCanonicalType(clang_getTypedefDeclUnderlyingType(alias.cursor()));
+      CXCursor template = clang_getSpecializedCursorTemplate(clang_getTypeDeclaration(type));
+      if (CppNames.isTemplate(template.kind())
+          && name.startsWith(CppNames.qualified(template) + "::")
+          && CppNames.isPublic(alias.cursor())
+          && !templated(alias)) {
+        return Optional.of(CppNames.qualified(alias.cursor()));
+      }
+    }
+    return Optional.empty();
   }
 
   /** The functions that the file leaves to other files. */
