@@ -29,6 +29,10 @@ public final class Columns {
   private final String preprocessed;
   private final NavigableMap<Integer, Integer> origins;
   private final Set<String> named = new HashSet<>();
+
+  /** The names with a "/./", by the same without it. */
+  private final Map<String, String> dotted = new HashMap<>();
+
   private final Map<Line, List<Stretch>> stretches = new HashMap<>();
   private final Map<String, List<String>> files = new HashMap<>();
   private final Map<Line, List<LineTokens>> tokens = new HashMap<>();
@@ -70,15 +74,21 @@ public final class Columns {
       start = end + 1;
     }
     named.add(file);
+    named.stream()
+        .filter(each -> each.contains("/./"))
+        .forEach(each -> dotted.put(each.replace("/./", "/"), each));
   }
 
   /**
    * A file as the line markers name it. Debug information splits the names of files that share a
-   * folder with the one that clang runs in.
+   * folder with the one that clang runs in, and can drop a "./" between the two parts.
    */
   public String fileName(String folder, String name) {
     String joined = folder + "/" + name;
-    return !named.contains(name) && named.contains(joined) ? joined : name;
+    if (named.contains(name)) {
+      return name;
+    }
+    return named.contains(joined) ? joined : dotted.getOrDefault(joined, name);
   }
 
   /** The user's column, from 1; 0 if it can't be told. */
