@@ -86,7 +86,6 @@ final class MesonBuild extends ConfiguredBuild {
       }
     }
     if (!headers.isEmpty()) {
-
       headers.addAll(0, List.of("ninja", "-k0", "-C", build.toString()));
       workspace.generateHeaders(headers);
     }
