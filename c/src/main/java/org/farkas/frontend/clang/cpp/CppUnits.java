@@ -52,6 +52,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The functions of a C++ file, each with its entry if tests can call it. The instances of templates
  * follow the definitions.
+ *
+ * <p>The file is long because planning entries and dropping refused ones change the same table.
  */
 @NullMarked
 final class CppUnits {
