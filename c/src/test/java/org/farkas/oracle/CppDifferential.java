@@ -17,6 +17,7 @@ import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.State;
+import org.farkas.exec.machine.StaticImage;
 import org.farkas.exec.machine.StepResult;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -25,7 +26,9 @@ import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CType;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.MarkRequest;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
@@ -81,7 +84,14 @@ public final class CppDifferential {
     output(folder, "g++", "-w", "driver.cpp", "-o", "driver");
     Iterator<String> expected = output(folder, folder.resolve("driver").toString()).iterator();
     Program program =
-        ClangFrontEnd.load(file, List.of("-w"), Files.createDirectories(folder.resolve("scratch")));
+        ClangFrontEnd.loader(
+                file,
+                List.of(),
+                List.of("-w"),
+                MarkRequest.NONE,
+                Files.createDirectories(folder.resolve("scratch")),
+                StaticImage::after)
+            .apply(EntryRequest.DIRECT);
     TermContext terms = Simplifications.newContext();
     Machine machine =
         new Machine(program.module(), program.source(), terms, MachineOptions.DEFAULT);

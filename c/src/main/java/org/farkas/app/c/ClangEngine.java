@@ -47,6 +47,7 @@ import org.farkas.emit.frameworks.TestComp;
 import org.farkas.exec.library.Surroundings;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.machine.StaticImage;
 import org.farkas.exec.observe.Observation;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
@@ -147,7 +148,8 @@ public final class ClangEngine implements UnitEngine {
               request.others(),
               flags(request.clangFlags(), request.wrap()),
               request.marks(),
-              scratch));
+              scratch,
+              StaticImage::after));
     } catch (DiagnosticException e) {
       if (e.diagnostic().message().contains("file not found")) {
         requireRunnable(request, scratch); // the target's headers may be what is missing

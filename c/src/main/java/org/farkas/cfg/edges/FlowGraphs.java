@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.model.ControlFlow;
 import org.farkas.model.EdgeModel;
-import org.farkas.report.console.Summary;
 import org.jspecify.annotations.NullMarked;
 
 /** The graphs of a file by the names of their functions. A graph is analysed only on request. */

@@ -34,6 +34,7 @@ import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.NullableArrays;
 import org.farkas.frontend.clang.link.OutsideImport;
 import org.farkas.frontend.clang.link.SettableVariables;
+import org.farkas.frontend.clang.lowering.Initialisers;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
 import org.farkas.source.CallSequence;
@@ -51,6 +52,7 @@ public final class ClangFrontEnd {
   private final ClangTools tools;
   private final ClangDriver driver;
   private final Path scratchDir;
+  private final Initialisers initialisers;
 
   /** The tested file and its other files as they were read; later loads only add other entries. */
   private Optional<Read> read = Optional.empty();
@@ -64,10 +66,12 @@ public final class ClangFrontEnd {
 
   private record OtherFile(Program.Companion companion, ReadSource read, Path bitcode) {}
 
-  private ClangFrontEnd(ClangTools tools, ClangDriver driver, Path scratchDir) {
+  private ClangFrontEnd(
+      ClangTools tools, ClangDriver driver, Path scratchDir, Initialisers initialisers) {
     this.tools = tools;
     this.driver = driver;
     this.scratchDir = scratchDir;
+    this.initialisers = initialisers;
   }
 
   /**
@@ -85,7 +89,8 @@ public final class ClangFrontEnd {
   }
 
   /**
-   * Reads, instruments and compiles a file, and links it with others of its program.
+   * Reads, instruments and compiles a file, and links it with others of its program. The
+   * initialisers of C++ variables are not run: see {@link #loader}.
    *
    * @param others C files that have the same flags
    */
@@ -96,7 +101,7 @@ public final class ClangFrontEnd {
       MarkRequest marks,
       EntryRequest entries,
       Path scratchDir) {
-    return loader(file, others, clangFlags, marks, scratchDir).apply(entries);
+    return loader(file, others, clangFlags, marks, scratchDir, Initialisers.NONE).apply(entries);
   }
 
   /**
@@ -104,7 +109,12 @@ public final class ClangFrontEnd {
    * calls, preparations and stubs. Each program replaces the files of the one before.
    */
   public static Function<EntryRequest, Program> loader(
-      Path file, List<Path> others, List<String> clangFlags, MarkRequest marks, Path scratchDir) {
+      Path file,
+      List<Path> others,
+      List<String> clangFlags,
+      MarkRequest marks,
+      Path scratchDir,
+      Initialisers initialisers) {
     requireReadable(file);
     others.forEach(ClangFrontEnd::requireReadable);
     List<Path> files = Stream.concat(Stream.of(file), others.stream()).toList();
@@ -116,7 +126,7 @@ public final class ClangFrontEnd {
     ClangFlags given = ClangFlags.withToolchain(language, clangFlags);
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = driver(language, tools.clang(), scratchDir);
-    ClangFrontEnd frontEnd = new ClangFrontEnd(tools, driver, scratchDir);
+    ClangFrontEnd frontEnd = new ClangFrontEnd(tools, driver, scratchDir, initialisers);
     return entries -> frontEnd.load(files, given, marks, entries);
   }
 
@@ -126,7 +136,9 @@ public final class ClangFrontEnd {
     try (Background<?> _ = tools.loadLibrariesAhead()) {
       return switch (Language.of(file)) {
         case C -> loadC(files, given, marks, entries);
-        case CPP -> new CppFrontEnd(tools, driver, scratchDir).load(files, given, marks, entries);
+        case CPP ->
+            new CppFrontEnd(tools, driver, scratchDir, initialisers)
+                .load(files, given, marks, entries);
       };
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {

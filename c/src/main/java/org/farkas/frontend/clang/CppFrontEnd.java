@@ -29,6 +29,7 @@ import org.farkas.frontend.clang.driver.InstalledLibraries;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.CppModules;
+import org.farkas.frontend.clang.lowering.Initialisers;
 import org.farkas.frontend.clang.lowering.Startup;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
@@ -56,11 +57,13 @@ final class CppFrontEnd {
   private final ClangTools tools;
   private final ClangDriver driver;
   private final Path scratch;
+  private final Initialisers initialisers;
 
-  CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch) {
+  CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialisers initialisers) {
     this.tools = tools;
     this.driver = driver;
     this.scratch = scratch;
+    this.initialisers = initialisers;
   }
 
   /** Reads the first file, and links it with the others. */
@@ -112,7 +115,8 @@ final class CppFrontEnd {
                       ModuleLinker.Inline.NONE,
                       missing -> LibraryBitcode.files(tools, given.original(), missing))
                   .module();
-          return new Startup(lowered, source.model(file), source.doubles().variables().keySet());
+          return new Startup(
+              lowered, source.model(file), source.doubles().variables().keySet(), initialisers);
         };
     List<String> notes = new ArrayList<>(sources.notes());
     notes.addAll(source.notes());

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import org.farkas.proof.query.Outcome;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.testcase.DistanceRunner;
 import org.jspecify.annotations.NullMarked;

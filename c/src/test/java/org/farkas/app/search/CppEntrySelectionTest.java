@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.cfg.CallGraph;
+import org.farkas.exec.machine.StaticImage;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CallHistory;
@@ -46,7 +47,9 @@ class CppEntrySelectionTest {
   private Program load(String text, EntryRequest entries) throws IOException {
     Path file = Files.writeString(folder.resolve("unit.cpp"), text);
     Path scratch = Files.createTempDirectory(folder, "scratch");
-    return ClangFrontEnd.load(file, List.of(), List.of(), MarkRequest.NONE, entries, scratch);
+    return ClangFrontEnd.loader(
+            file, List.of(), List.of(), MarkRequest.NONE, scratch, StaticImage::after)
+        .apply(entries);
   }
 
   private static Stream<String> callbacks(Program program) {

@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.library.LibraryModels;
-import org.farkas.exec.machine.StaticImage;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -42,6 +41,7 @@ public final class Startup {
   public static final String OTHER_FILE = ".file";
 
   private final SourceModel source;
+  private final Initialisers interpreter;
   private final List<String> numeric;
   private Module module;
 
@@ -53,8 +53,10 @@ public final class Startup {
    *
    * @param foreign the variables that Farkas defines in place of other files
    */
-  public Startup(Module lowered, SourceModel source, Set<String> foreign) {
+  public Startup(
+      Module lowered, SourceModel source, Set<String> foreign, Initialisers interpreter) {
     this.source = source;
+    this.interpreter = interpreter;
     this.module = lowered;
     foreign.stream().filter(this::isMutable).forEach(guessed::add);
     change(
@@ -191,7 +193,7 @@ public final class Startup {
   }
 
   private void run(String initialiser) {
-    Optional<SequencedMap<String, Global>> after = StaticImage.after(module, source, initialiser);
+    Optional<SequencedMap<String, Global>> after = interpreter.after(module, source, initialiser);
     if (after.isPresent()) {
       set(after.get());
       Set<String> reached = reach(initialiser);
