@@ -20,8 +20,16 @@
   <!-- spark is built apart, so that only campaigns download Spark. -->
   <modules>
     <module>core</module>
+    <module>pipeline</module>
     <module>solver</module>
-    <module>c</module>
+    <module>c/program</module>
+    <module>c/checker</module>
+    <module>c/machine</module>
+    <module>c/frontend</module>
+    <module>c/search</module>
+    <module>c/systems</module>
+    <module>c/suite</module>
+    <module>c/app</module>
     <module>jvm</module>
     <module>cli</module>
   </modules>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.farkas</groupId>
-      <artifactId>farkas-c</artifactId>
+      <artifactId>farkas-c-app</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -104,7 +104,35 @@
         </dependency>
         <dependency>
           <groupId>org.farkas</groupId>
-          <artifactId>farkas-c</artifactId>
+          <artifactId>farkas-pipeline</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-c-program</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-c-frontend</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-c-suite</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-c-app</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>farkas-core</artifactId>
-  <description>What all languages share: criteria, terms, the pipeline, options and reports.</description>
+  <description>What all languages share: terms, criteria, scheduling and metaheuristics.</description>
 
   <dependencies>
     <!-- Constraint programs. Of Choco's dependencies, only Trove is needed -->
@@ -56,17 +56,6 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <version>${snakeyaml.version}</version>
-    </dependency>
-    <dependency>
-      <!-- Templates of the HTML report -->
-      <groupId>com.samskivert</groupId>
-      <artifactId>jmustache</artifactId>
-      <version>${jmustache.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

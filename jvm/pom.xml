@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.farkas</groupId>
-      <artifactId>farkas-core</artifactId>
+      <artifactId>farkas-pipeline</artifactId>
       <version>${project.version}</version>
     </dependency>
 
@@ -87,6 +87,13 @@
         <dependency>
           <groupId>org.farkas</groupId>
           <artifactId>farkas-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-pipeline</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

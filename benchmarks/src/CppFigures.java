@@ -175,7 +175,7 @@ public final class CppFigures {
             "-Dorg.bytedeco.javacpp.nopointergc=true",
             "-cp",
             System.getProperty("java.class.path"),
-            root.resolve("c/src/test/java/org/farkas/oracle/" + name + ".java").toString(),
+            root.resolve("c/app/src/test/java/org/farkas/oracle/" + name + ".java").toString(),
             Integer.toString(seeds),
             scratch.toString(),
             root.resolve("farkas").toString()));

@@ -27,7 +27,7 @@ class FrameworkCommandTest extends CommandLineFixture {
       }
       """;
 
-  private static final String UNITY = "../c/src/test/resources/unity";
+  private static final String UNITY = "../c/suite/src/test/resources/unity";
 
   private int generateFor(String framework, String source, String... more) throws IOException {
     List<String> options = new ArrayList<>(List.of("--all", "--framework", framework));

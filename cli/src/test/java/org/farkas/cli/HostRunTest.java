@@ -31,7 +31,7 @@ class HostRunTest extends RunFixture {
   @ParameterizedTest
   @ValueSource(strings = {"plain", "cmocka", "check", "googletest", "cpputest", "unity"})
   void everyFrameworkOfCIsRead(String framework) throws IOException {
-    Path unity = Path.of("../c/src/test/resources/unity").toRealPath();
+    Path unity = Path.of("../c/suite/src/test/resources/unity").toRealPath();
     check("unit.c", SIGN, "--framework", framework, "--", "-I" + unity);
   }
 

@@ -24,7 +24,7 @@ class NarrowTargetTest extends CommandLineFixture {
       Tools.require(false, "gcc-multilib (" + e.getMessage() + ")");
     }
     List<String> all = new ArrayList<>(List.of(options));
-    all.addAll(List.of("--", "-m32", "-I", "../c/src/test/resources/unity"));
+    all.addAll(List.of("--", "-m32", "-I", "../c/suite/src/test/resources/unity"));
     List<String> left = notCoveredIn(text, all.toArray(String[]::new));
     assertThat(said()).doesNotContain("mismatch");
     return left;

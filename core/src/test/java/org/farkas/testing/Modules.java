@@ -9,16 +9,39 @@ import java.util.stream.Stream;
 
 /** The Maven modules of the product, for tests that read all its sources or classes. */
 public final class Modules {
+  /** The checkout. Tests run in the folder of their module. */
+  public static final Path ROOT = Path.of(Files.isDirectory(Path.of("../core")) ? ".." : "../..");
+
+  public static final List<String> ALL =
+      List.of(
+          "core",
+          "pipeline",
+          "solver",
+          "c/program",
+          "c/checker",
+          "c/machine",
+          "c/frontend",
+          "c/search",
+          "c/systems",
+          "c/suite",
+          "c/app",
+          "jvm",
+          "cli");
+
   private Modules() {}
 
   /** The files below the same folder of every module. */
   public static List<Path> files(String folder) throws IOException {
     List<Path> all = new ArrayList<>();
-    for (String module : List.of("core", "solver", "c", "jvm", "cli")) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, folder))) {
-        files.filter(Files::isRegularFile).forEach(all::add);
-      }
+    for (String module : ALL) {
+      all.addAll(files(module, folder));
     }
     return all;
+  }
+
+  public static List<Path> files(String module, String folder) throws IOException {
+    try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve(folder))) {
+      return files.filter(Files::isRegularFile).toList();
+    }
   }
 }

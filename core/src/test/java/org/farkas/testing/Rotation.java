@@ -27,7 +27,7 @@ record Rotation(String name, Tier tier, int period, int remainder) {
   private static final int NEVER = -1;
 
   private static final Shares SHARES =
-      Shares.read(Path.of("../core/src/test/resources/test-shares.txt"));
+      Shares.read(Modules.ROOT.resolve("core/src/test/resources/test-shares.txt"));
 
   /** The file that {@code scripts/test-times} writes: the number of shares, and their members. */
   record Shares(int count, Map<String, Integer> byName) {
