@@ -8,9 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Budget;
-import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
@@ -21,6 +22,7 @@ import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.systems.JavaCsbStdgSystem;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -42,7 +44,9 @@ record JavaHybrids(Path folder, long budgetMillis, int seeds) {
     for (Hybrid each : Hybrid.values()) {
       variants.put(
           "evolve --hybrid " + each.label(),
-          JavaStrategy.evolve(FitnessFunction.DIFFICULTY_LEVEL, each));
+          JavaCsbStdgSystem.strategy(
+              new EvolutionOptions(
+                  Optional.empty(), Optional.empty(), Optional.of(each), Set.of())));
     }
     return variants;
   }

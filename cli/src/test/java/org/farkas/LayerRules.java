@@ -48,6 +48,7 @@ final class LayerRules {
           "proof",
           "search",
           "strategy",
+          "systems",
           "frontend",
           "emit",
           "replay",

@@ -9,8 +9,12 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.cli.strategy.StrategyArguments;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.PublishedSystem;
+import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
+import org.farkas.systems.CbFfSystem;
+import org.farkas.systems.CsbStdgSystem;
+import org.farkas.systems.EgafStdgSystem;
 import org.junit.jupiter.api.Test;
 
 class SystemNamesTest extends CommandLineFixture {
@@ -62,5 +66,12 @@ class SystemNamesTest extends CommandLineFixture {
     generate("int unit(int x) { return x > 3 ? 1 : 2; }", "--function=unit", "--strategy=ARC");
     assertThat(result("unit").get("strategy").asText()).isEqualTo("refine");
     assertThat(result("unit").get("criterion").asText()).isEqualTo("branch");
+  }
+
+  @Test
+  void theOptionsOfANameAreThoseOfItsClass() {
+    assertThat(RunOptions.evolution(named("csb-stdg"))).isEqualTo(CsbStdgSystem.PUBLISHED);
+    assertThat(RunOptions.evolution(named("cb-ff"))).isEqualTo(CbFfSystem.PUBLISHED);
+    assertThat(RunOptions.evolution(named("egaf-stdg"))).isEqualTo(EgafStdgSystem.PUBLISHED);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.farkas.app.search.Strategies;
+import org.farkas.systems.CpaStdgSystem;
 import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,7 @@ class ConstraintsOracleTest {
             folder,
             1_000,
             "branch,mcdc",
-            Strategies.CONSTRAINTS);
+            CpaStdgSystem.strategy());
     assertThat(outcome.wrong()).as(outcome.unit().text()).isEmpty();
     assertThat(outcome.covered()).as(outcome.unit().text()).isPositive();
   }

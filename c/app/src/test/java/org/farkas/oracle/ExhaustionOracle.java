@@ -41,6 +41,8 @@ import org.farkas.solve.TextSolver;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.levelling.LevellingOptions;
 import org.farkas.strategy.trees.TreeOptions;
+import org.farkas.systems.TaoSystem;
+import org.farkas.systems.TiwariSystem;
 import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
 import org.farkas.testing.Traps;
@@ -52,8 +54,8 @@ final class ExhaustionOracle {
   /** The strategies that find tests and prove nothing. */
   private static final List<Strategy> WITHOUT_PROOFS =
       Stream.concat(
-              LevellingOptions.DEFAULT.strategies().stream(),
-              Stream.of(TreeOptions.DEFAULT.strategy()))
+              TiwariSystem.strategies(LevellingOptions.DEFAULT).stream(),
+              Stream.of(TaoSystem.strategy(TreeOptions.DEFAULT)))
           .toList();
 
   private static final Strategy STRATEGY =

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.farkas.app.search.Strategies;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.levelling.LevellingOptions;
+import org.farkas.systems.TiwariSystem;
 import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,7 +97,7 @@ class ExhaustionOracleTest {
     return seeds()
         .flatMap(
             seed ->
-                LevellingOptions.DEFAULT.strategies().stream()
+                TiwariSystem.strategies(LevellingOptions.DEFAULT).stream()
                     .map(each -> Arguments.of(seed, Named.of(each.name(), each))));
   }
 

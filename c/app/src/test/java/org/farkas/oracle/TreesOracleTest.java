@@ -21,6 +21,7 @@ import org.farkas.model.SwitchInfo;
 import org.farkas.search.Candidate;
 import org.farkas.search.SearchedUnit;
 import org.farkas.strategy.trees.TreeOptions;
+import org.farkas.systems.TaoSystem;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
@@ -54,7 +55,7 @@ class TreesOracleTest {
             folder,
             BUDGET_MILLIS,
             seed % 2 == 0 ? "branch,mcdc" : "unconstrained-edges",
-            TreeOptions.DEFAULT.strategy());
+            TaoSystem.strategy(TreeOptions.DEFAULT));
     assertThat(outcome.wrong()).as(outcome.unit().text()).isEmpty();
     assertThat(outcome.infeasible()).isZero();
   }

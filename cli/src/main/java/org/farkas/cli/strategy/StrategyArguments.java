@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.search.Strategies;
+import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
@@ -15,6 +16,11 @@ import org.farkas.job.options.Values;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.levelling.LevellingOptions;
+import org.farkas.systems.CbFfSystem;
+import org.farkas.systems.CpaStdgSystem;
+import org.farkas.systems.CsbStdgSystem;
+import org.farkas.systems.EgafStdgSystem;
+import org.farkas.systems.TiwariSystem;
 import org.jspecify.annotations.NullMarked;
 
 /** The choice of a strategy, and the options of single strategies. */
@@ -33,11 +39,11 @@ public final class StrategyArguments {
     List<Strategy> known =
         Stream.of(
                 Strategies.plain(),
-                levelling(settings).strategies(),
+                TiwariSystem.strategies(levelling(settings)),
                 List.of(
                     TreeArguments.strategy(settings),
-                    Strategies.CONSTRAINTS,
-                    EvolveSearch.strategy(RunOptions.evolution(settings))))
+                    CpaStdgSystem.strategy(),
+                    evolution(settings)))
             .flatMap(List::stream)
             .toList();
     for (Strategy each : known) {
@@ -54,6 +60,16 @@ public final class StrategyArguments {
         "use one of "
             + known.stream().map(Strategy::name).collect(Collectors.joining(", "))
             + "; see farkas help strategies");
+  }
+
+  private static Strategy evolution(Settings settings) {
+    EvolutionOptions options = RunOptions.evolution(settings);
+    return switch (settings.system().map(each -> each.names().getFirst()).orElse("")) {
+      case "csb-stdg" -> CsbStdgSystem.strategy(options);
+      case "cb-ff" -> CbFfSystem.strategy(options);
+      case "egaf-stdg" -> EgafStdgSystem.strategy(options);
+      default -> EvolveSearch.strategy(options);
+    };
   }
 
   private static LevellingOptions levelling(Settings settings) {

@@ -12,6 +12,7 @@ import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.trees.TreeOptions;
+import org.farkas.systems.TaoSystem;
 import org.jspecify.annotations.NullMarked;
 
 /** The options of the execution-tree strategy. */
@@ -26,9 +27,12 @@ final class TreeArguments {
   static Strategy strategy(Settings settings) {
     TreeOptions.Backend backend = backend(settings.get(Options.TREE_SOLVER));
     Strategy trees =
-        new TreeOptions(
-                backend, repeats(settings), loopCounts(settings), settings.find(Options.EXPORT_LP))
-            .strategy();
+        TaoSystem.strategy(
+            new TreeOptions(
+                backend,
+                repeats(settings),
+                loopCounts(settings),
+                settings.find(Options.EXPORT_LP)));
     for (Option<?> option :
         List.of(Options.TREE_SOLVER, Options.TREE_REPEATS, Options.LOOP_COUNT, Options.EXPORT_LP)) {
       if (settings.has(option) && !settings.get(Options.STRATEGY).equals(trees.name())) {

@@ -12,6 +12,7 @@ import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
+import org.farkas.jvm.systems.ExceptionJtExpertSystem;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,7 +39,7 @@ public record JavaOptions(
     }
     List<Criterion> chosen = new ArrayList<>();
     if (parts.contains(ExceptionsCriterion.NAME)) {
-      chosen.add(new ExceptionsCriterion());
+      chosen.add(ExceptionJtExpertSystem.criterion());
     } else if (parts.contains("branch")) {
       chosen.add(new BranchCriterion());
     }

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.Criterion;
 import org.farkas.evolve.fitness.EvolutionOptions;
-import org.farkas.evolve.fitness.FitnessFunction;
 import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.job.Work;
 import org.farkas.job.options.Options;
@@ -20,6 +19,8 @@ import org.farkas.job.options.Settings;
 import org.farkas.jvm.generate.Component;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
+import org.farkas.jvm.systems.JavaCsbStdgSystem;
+import org.farkas.jvm.systems.JtExpertSystem;
 import org.farkas.report.ProjectReport.Requirement;
 import org.jspecify.annotations.NullMarked;
 
@@ -114,11 +115,8 @@ public final class JavaSettings {
       }
     }
     return switch (name) {
-      case JavaStrategy.JTEXPERT -> JavaStrategy.jtExpert(components);
-      case JavaStrategy.EVOLVE ->
-          JavaStrategy.evolve(
-              options.fitness().orElse(FitnessFunction.DIFFICULTY_LEVEL),
-              options.hybrid().orElse(Hybrid.BOTH));
+      case JavaStrategy.JTEXPERT -> JtExpertSystem.strategy(components);
+      case JavaStrategy.EVOLVE -> JavaCsbStdgSystem.strategy(options);
       default -> JavaStrategy.portfolio(Hybrid.NONE);
     };
   }

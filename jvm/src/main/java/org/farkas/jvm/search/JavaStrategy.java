@@ -29,15 +29,6 @@ public record JavaStrategy(
     return new JavaStrategy(PORTFOLIO, EnumSet.allOf(Component.class), Optional.empty(), hybrid);
   }
 
-  public static JavaStrategy jtExpert(Set<Component> components) {
-    return new JavaStrategy(JTEXPERT, components, Optional.empty(), Hybrid.NONE);
-  }
-
-  /** DynaMOSA from a population of its own. */
-  public static JavaStrategy evolve(FitnessFunction fitness, Hybrid hybrid) {
-    return new JavaStrategy(EVOLVE, Set.of(), Optional.of(fitness), hybrid);
-  }
-
   boolean evolves() {
     return !name.equals(JTEXPERT);
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.base.DiagnosticException;
 import org.farkas.ir.Module;
@@ -14,7 +15,6 @@ import org.farkas.search.spi.Search;
 import org.farkas.source.CallHistory;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
-import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.strategy.fuzz.FuzzSearch;
@@ -22,6 +22,7 @@ import org.farkas.strategy.intervals.IntervalSearch;
 import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.strategy.refine.RefineSearch;
 import org.farkas.strategy.rows.RowSearch;
+import org.farkas.systems.ArcSystem;
 
 /** The strategies by their names. */
 public final class Strategies {
@@ -32,11 +33,6 @@ public final class Strategies {
   public static final Strategy SEQUENCES =
       new Strategy("sequences", List.of(), Strategy.RandomUse.ON_STALL);
 
-  private static final String REFINE = "refine";
-
-  /** Refinement that keeps what targets needed that are decided: for comparison. */
-  static final String UNCOARSENED = "refine-without-coarsening";
-
   private static final Map<String, List<Search.Factory>> SEARCHES =
       new TreeMap<>(
           Map.of(
@@ -44,11 +40,6 @@ public final class Strategies {
               List.of(ExploreSearch::new),
               "bounded",
               List.of(BoundedSearch::new, PairSearch::new),
-              REFINE,
-              List.of(RefineSearch::new, LateSearch.after(1_000, InvariantSearch::new)),
-              UNCOARSENED,
-              List.of(
-                  RefineSearch::withoutCoarsening, LateSearch.after(1_000, InvariantSearch::new)),
               "invariants",
               List.of(InvariantSearch::new),
               "intervals",
@@ -57,13 +48,6 @@ public final class Strategies {
               portfolio(
                   byLanguage(BoundedSearch::new, FuzzSearch::new),
                   byLanguage(FuzzSearch::new, BoundedSearch::new))));
-
-  /** CPA-STDG, with the provers that get the targets for which it finds no solution. */
-  public static final Strategy CONSTRAINTS =
-      ConstraintSearch.strategy(
-          List.of(
-              List.of(IntervalSearch::new, ExploreSearch::new),
-              List.of(BoundedSearch::new, LateSearch.after(150, InvariantSearch::new))));
 
   private Strategies() {}
 
@@ -110,7 +94,12 @@ public final class Strategies {
 
   /** The strategies that have no options of their own. */
   public static List<Strategy> plain() {
-    return SEARCHES.keySet().stream().map(Strategies::named).toList();
+    return Stream.concat(
+            SEARCHES.entrySet().stream()
+                .map(
+                    each -> new Strategy(each.getKey(), each.getValue(), Strategy.RandomUse.FIRST)),
+            Stream.of(ArcSystem.strategy(), ArcSystem.withoutCoarsening()))
+        .toList();
   }
 
   /** The portfolio, joined by other searches when it stalls: to measure whether they help. */
@@ -122,11 +111,7 @@ public final class Strategies {
 
   /** One of {@link #plain}. */
   public static Strategy named(String name) {
-    // Refinement begins with a single run, as in its paper, and gets help only when it stalls.
-    return new Strategy(
-        name,
-        SEARCHES.get(name),
-        name.startsWith(REFINE) ? Strategy.RandomUse.ON_STALL : Strategy.RandomUse.FIRST);
+    return plain().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
   }
 
   /**
@@ -138,14 +123,14 @@ public final class Strategies {
     if (coarsening.equals("on")) {
       return strategy;
     }
-    if (!coarsening.equals("off") || !strategy.name().equals(REFINE)) {
+    if (!coarsening.equals("off") || !strategy.name().equals(ArcSystem.NAME)) {
       throw DiagnosticException.user(
           "bad-option",
           "--coarsening %s cannot be used with --strategy %s"
               .formatted(coarsening, strategy.name()),
-          "use on; off needs --strategy " + REFINE);
+          "use on; off needs --strategy " + ArcSystem.NAME);
     }
-    return named(UNCOARSENED);
+    return ArcSystem.withoutCoarsening();
   }
 
   /** The user's choice, unless paths are to be counted: only the exploration does that. */

@@ -33,6 +33,7 @@ import org.farkas.strategy.compaction.SuiteCompaction;
 import org.farkas.strategy.rows.CouplingAnalysis;
 import org.farkas.strategy.simplify.SuiteSimplifier;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
+import org.farkas.systems.LateAliasesSystem;
 import org.farkas.testcase.NativeRunner;
 
 /** Searches one unit: it enumerates its paths, or decides its targets through its routes. */
@@ -87,8 +88,8 @@ public final class UnitSearches {
   public UnitEngine.Outcome run() {
     if (options.paths().isPresent()) {
       AllPathsSearch.Result found =
-          new AllPathsSearch(direct, options.paths().get(), task.paths())
-              .run(options.strategy(), task.earlier());
+          LateAliasesSystem.enumerate(
+              direct, options.paths().get(), task.paths(), options.strategy(), task.earlier());
       return new UnitEngine.Outcome(found.strategy(), Optional.empty(), Optional.of(found.paths()));
     }
     Routes routes = Routes.of(entries);

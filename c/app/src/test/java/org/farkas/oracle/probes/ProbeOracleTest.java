@@ -31,6 +31,9 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.levelling.LevellingOptions;
 import org.farkas.strategy.trees.TreeOptions;
+import org.farkas.systems.CpaStdgSystem;
+import org.farkas.systems.TaoSystem;
+import org.farkas.systems.TiwariSystem;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testing.CountedWork;
 import org.farkas.testing.InTier;
@@ -67,8 +70,8 @@ class ProbeOracleTest {
     return Stream.concat(
         Stream.of("explore", "bounded", "refine", "invariants", "intervals").map(Strategies::named),
         Stream.concat(
-            LevellingOptions.DEFAULT.strategies().stream(),
-            Stream.of(TreeOptions.DEFAULT.strategy(), Strategies.CONSTRAINTS)));
+            TiwariSystem.strategies(LevellingOptions.DEFAULT).stream(),
+            Stream.of(TaoSystem.strategy(TreeOptions.DEFAULT), CpaStdgSystem.strategy())));
   }
 
   @ParameterizedTest

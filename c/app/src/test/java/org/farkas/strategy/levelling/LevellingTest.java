@@ -26,6 +26,7 @@ import org.farkas.search.unrolled.UnrolledUnit;
 import org.farkas.solve.Optimiser;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.smt.Z3Optimiser;
+import org.farkas.systems.TiwariSystem;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.trace.DecisionRow;
@@ -57,7 +58,7 @@ class LevellingTest {
   @TempDir Path scratch;
 
   private static Strategy strategy(String name, LevellingOptions options) {
-    return options.strategies().stream()
+    return TiwariSystem.strategies(options).stream()
         .filter(each -> each.name().equals(name))
         .findFirst()
         .orElseThrow();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * iterations, and larger inputs if a guessed size was in the way.
  */
 @NullMarked
-final class CdgSearch implements Search {
+public final class CdgSearch implements Search {
   private static final int FIRST_ITERATIONS = 1;
   private static final int MAX_ITERATIONS = 256;
 
@@ -37,7 +37,7 @@ final class CdgSearch implements Search {
   private boolean finished;
   private long states;
 
-  CdgSearch(
+  public CdgSearch(
       UnitTask task, Confirmer confirmer, SolverStatistics statistics, LevellingOptions options) {
     this.task = task;
     this.confirmer = confirmer;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * inputs, until two sizes in a row have covered nothing.
  */
 @NullMarked
-final class LevellingSearch implements Search {
+public final class LevellingSearch implements Search {
   private static final int IDLE_SIZES = 2;
 
   private final UnitTask task;
@@ -39,7 +39,7 @@ final class LevellingSearch implements Search {
   private boolean finished;
   private long runs;
 
-  LevellingSearch(
+  public LevellingSearch(
       UnitTask task, Confirmer confirmer, SolverStatistics statistics, LevellingOptions options) {
     this.task = task;
     this.confirmer = confirmer;

@@ -7,13 +7,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** Levelling, for at most a third of the budget; then the CDG search for what is left. */
 @NullMarked
-final class LevellingThenCdg implements Search {
+public final class LevellingThenCdg implements Search {
   private final Search levelling;
   private final Search cdg;
   private final Budget levellingBudget;
   private boolean levelled;
 
-  LevellingThenCdg(UnitTask task, Search levelling, Search cdg) {
+  public LevellingThenCdg(UnitTask task, Search levelling, Search cdg) {
     this.levelling = levelling;
     this.cdg = cdg;
     this.levellingBudget = task.budget().slice(task.budget().remainingMillis() / 3);

@@ -22,14 +22,14 @@ import org.jspecify.annotations.NullMarked;
  * size of each tree. It replaces the programs of an earlier run.
  */
 @NullMarked
-final class ProgramExport {
+public final class ProgramExport {
   private static final String INDEX = "trees.csv";
   private static final Pattern PROGRAM = Pattern.compile("\\d{4,}-.+-k\\d+\\.lp");
 
   private final Path folder;
   private int written;
 
-  ProgramExport(Path parent, String unit) {
+  public ProgramExport(Path parent, String unit) {
     folder = parent.resolve(fileName(unit));
     try {
       Files.createDirectories(folder);

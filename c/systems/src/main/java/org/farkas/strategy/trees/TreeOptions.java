@@ -1,12 +1,8 @@
 package org.farkas.strategy.trees;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import org.farkas.search.portfolio.Strategy;
-import org.farkas.search.spi.Search;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,23 +29,5 @@ public record TreeOptions(
   public enum Backend {
     MILP,
     SMT
-  }
-
-  /** The strategy with these options. It uses no random inputs. */
-  public Strategy strategy() {
-    // A route may search one function several times; its programs go into one folder.
-    Map<String, ProgramExport> exports = new ConcurrentHashMap<>();
-    Search.Factory search =
-        (task, confirmer, statistics) ->
-            new TreeSearch(
-                task,
-                confirmer,
-                statistics,
-                this,
-                exportFolder.map(
-                    folder ->
-                        exports.computeIfAbsent(
-                            task.function().name(), name -> new ProgramExport(folder, name))));
-    return new Strategy("trees", List.of(search), Strategy.RandomUse.NEVER);
   }
 }

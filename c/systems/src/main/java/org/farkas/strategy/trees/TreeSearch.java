@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * larger allowance. The search never marks a target infeasible.
  */
 @NullMarked
-final class TreeSearch implements Search {
+public final class TreeSearch implements Search {
   private static final int FIRST_PARTS_PER_TREE = 3;
 
   /** A larger execution tree is dropped and expanded again, to bound the memory. */
@@ -66,7 +66,7 @@ final class TreeSearch implements Search {
   /** The tree that is being solved, with the number of parts that it has had. */
   private record Attempt(Goal goal, PathSelector selector, long parts) {}
 
-  TreeSearch(
+  public TreeSearch(
       UnitTask task,
       Confirmer confirmer,
       SolverStatistics statistics,

@@ -1,0 +1,42 @@
+package org.farkas.systems;
+
+import java.util.List;
+import org.farkas.search.portfolio.Strategy;
+import org.farkas.search.spi.LateSearch;
+import org.farkas.search.spi.Search;
+import org.farkas.strategy.refine.InvariantSearch;
+import org.farkas.strategy.refine.RefineSearch;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * ARC: abstraction refinement and coarsening.
+ *
+ * <p>Source: M. Baluda, P. Braione, G. Denaro and M. Pezzè, "Enhancing structural software coverage
+ * by incrementally computing branch executability" (Software Quality Journal, 2011).
+ */
+@NullMarked
+public final class ArcSystem {
+
+  public static final String NAME = "refine";
+
+  private static final long INVARIANTS_AFTER_MILLIS = 1_000;
+
+  private ArcSystem() {}
+
+  public static Strategy strategy() {
+    return assemble(NAME, RefineSearch::new);
+  }
+
+  /** For comparison: it keeps the refinements that decided targets needed. */
+  public static Strategy withoutCoarsening() {
+    return assemble("refine-without-coarsening", RefineSearch::withoutCoarsening);
+  }
+
+  /** As in the paper, it begins with a single run. Random inputs help only when it stalls. */
+  private static Strategy assemble(String name, Search.Factory refinement) {
+    return new Strategy(
+        name,
+        List.of(refinement, LateSearch.after(INVARIANTS_AFTER_MILLIS, InvariantSearch::new)),
+        Strategy.RandomUse.ON_STALL);
+  }
+}
