@@ -14,7 +14,7 @@ final class Certification {
 
   static CertifyResult run(CertifyOptions options, Session session) {
     CertifyResult ofC =
-        new CertifyJob(options, session.engines(), session.console(), session.budget())
+        new CertifyJob(options, session.engines()::open, session.console(), session.budget())
             .run(JavaCertifyJob::isClassFolder);
     SmtCertificateSolver solver =
         new SmtCertificateSolver(options, session.console(), session.budget());

@@ -2,7 +2,6 @@ package org.farkas.report;
 
 import java.util.List;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
 
@@ -133,24 +132,7 @@ public record ModuleReport(
 
     /** A finding's message that ends with this rank, unless it is the first. */
     public String marked(String message) {
-      return this == FAULT ? message : (message + " " + mark()).strip();
-    }
-
-    /** The rank with which a message is {@link #marked}. */
-    public static Rank of(String message) {
-      return Stream.of(values())
-          .filter(each -> message.endsWith(each.mark()))
-          .findFirst()
-          .orElse(FAULT);
-    }
-
-    /** Reverses {@link #marked}. */
-    public static String unmarked(String message) {
-      return message.replace(of(message).mark(), "").strip();
-    }
-
-    private String mark() {
-      return "(needs " + needs + ")";
+      return this == FAULT ? message : "%s (needs %s)".formatted(message, needs).strip();
     }
   }
 

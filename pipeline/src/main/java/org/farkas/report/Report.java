@@ -480,7 +480,8 @@ public record Report(
    *
    * @param test the one that shows it
    */
-  public record FindingEntry(String kind, SourceSpan where, String message, String test) {}
+  public record FindingEntry(
+      String kind, SourceSpan where, String message, String test, ModuleReport.Rank rank) {}
 
   /** What callers must ensure, where only a guess about the inputs allows a fault. */
   public record PreconditionEntry(

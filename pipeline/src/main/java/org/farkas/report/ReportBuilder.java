@@ -310,7 +310,11 @@ public final class ReportBuilder {
       SearchResult.Fault finding = found.findings().get(i);
       result.add(
           new Report.FindingEntry(
-              finding.kind(), finding.where(), finding.message(), plan.findings().get(i)));
+              finding.kind(),
+              finding.where(),
+              finding.message(),
+              plan.findings().get(i),
+              finding.rank()));
     }
     return result;
   }

@@ -84,7 +84,8 @@ public record SearchResult(
   }
 
   /** A fault that valid inputs reach, with the run that shows it. */
-  public record Fault(String kind, SourceSpan where, String message, Run run) {}
+  public record Fault(
+      String kind, SourceSpan where, String message, Run run, ModuleReport.Rank rank) {}
 
   /**
    * Chooses a small suite that covers what all tests cover, and keeps the pairs of decisions.

@@ -1,105 +1,48 @@
 package org.farkas.app;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.farkas.base.Budget;
-import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
-import org.farkas.criteria.Target;
 import org.farkas.emit.request.OracleCheck;
-import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.model.Assumption;
 import org.farkas.model.OracleVerdict;
-import org.farkas.proof.query.Unit;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Examples;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask.KnownInputs;
-import org.farkas.source.SourceModel;
 import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.PathSink;
 import org.farkas.strategy.allpaths.PathsFound;
-import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.NativeRunner;
-import org.farkas.testcase.ShapeOptions;
 
 /**
  * One source file, ready for searching its functions. Different functions may be searched by
  * different threads at the same time.
  */
-public interface UnitEngine extends AutoCloseable {
+public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
   /** The name of the language in results. */
   String LANGUAGE = "c";
-
-  SourceModel source();
 
   /** What the user should know about how the file was read. */
   default List<String> notes() {
     return List.of();
   }
 
-  /** The SHA-256 hash of the file as it was when it was opened. */
-  String sourceHash();
-
   /** Names of the functions that a function may call, through pointers too. */
   Collection<String> callees(String function);
-
-  /** A fresh native runner of the file's functions; to be closed by the caller. */
-  NativeRunner runner();
-
-  /** If uncontained runs are allowed: the protections that this kernel lacks, perhaps none. */
-  default Optional<List<String>> missingProtection() {
-    return Optional.empty();
-  }
-
-  /** A note on the protections that native runs lack, once the native program is built. */
-  default Optional<String> uncontainedNote() {
-    return Optional.empty();
-  }
-
-  /**
-   * Does what the file needs once, before any budget runs: it builds the native program.
-   *
-   * @throws org.farkas.base.DiagnosticException if that fails
-   */
-  default void prepare() {}
-
-  /**
-   * Decides the ledger's targets as far as the budget allows. When the budget is cancelled, it
-   * returns soon, with what it has.
-   */
-  Outcome search(Task task);
-
-  /**
-   * Changes the values of a suite and adds tests, so that it kills mutants.
-   *
-   * @param task its ledger has credited the tests
-   * @param budget starts the time for this step, once the mutants are built
-   */
-  default StrategyResult strengthen(
-      Task task, StrategyResult found, SuiteStrengthener.Request request, Supplier<Budget> budget) {
-    return found;
-  }
 
   /** Whether a function, or one that it calls, reads volatile objects. */
   default boolean readsVolatile(String function) {
     return false;
-  }
-
-  /** Whether these entry points are all that call a static helper. */
-  default BiPredicate<String, Set<String>> allCallers() {
-    return (_, _) -> false;
   }
 
   /** Whether the body of a function compares values. */
@@ -112,52 +55,19 @@ public interface UnitEngine extends AutoCloseable {
     return 0;
   }
 
-  /** Tells what the file includes, and the program's other files, from other texts. */
-  default String othersHash() {
-    return "";
-  }
-
   /** Tells the text of the file, with all that it includes and the flags, from other texts. */
   String textHash();
 
-  /** Why the runs of a function prove nothing of its targets, if that is so. */
-  default Optional<String> proofObstacle(String function) {
-    return Optional.empty();
+  /** The files that the program was read from, without system headers. */
+  default Collection<Path> userFiles() {
+    return List.of();
   }
 
   /**
-   * The same for certificates, wherever the file lies: the lines' places don't count.
-   *
-   * @param clangFlags as the user gave them
+   * An engine for a request that {@linkplain SourceRequest#instrumentsLike instruments alike}. It
+   * replaces this one.
    */
-  String programHash(List<String> clangFlags);
-
-  /** A function as the certificate checker takes it. */
-  Unit checkable(String function, ShapeOptions shapes, Optional<String> precondition);
-
-  /** What every verdict about a function takes for granted: certificates say the same. */
-  List<Assumption> assumptions(String function, ShapeOptions shapes, Optional<String> precondition);
-
-  /** Looks for an invariant that excludes targets of a function: a hint for the checker. */
-  default Optional<Certificate.Invariant> invariant(
-      Unit unit,
-      ShapeOptions shapes,
-      Optional<String> precondition,
-      List<Target> targets,
-      Budget budget) {
-    return Optional.empty();
-  }
-
-  /** What is to be known before a run of the form that its suites will have. */
-  default Optional<String> remark(GenerateOptions options) {
-    return Optional.empty();
-  }
-
-  /** The files for the user beside result and certificates: tests, and the inputs as data. */
-  Delivered deliver(Delivery delivery);
-
-  @Override
-  void close();
+  UnitEngine with(SourceRequest other);
 
   /** A unit to search; see {@link GenerateOptions} for what is the user's choice. */
   record Task(

@@ -11,9 +11,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.farkas.base.ContentHash;
+import org.farkas.cfg.CallGraph;
+import org.farkas.exec.machine.Machine;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.RunEnd;
+import org.farkas.proof.query.Outcome;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.StrategyResult;
@@ -144,6 +147,21 @@ public final class ScriptedEngine implements UnitEngine {
         List.of(OutputFile.text("tests/test_" + delivery.function() + ".c", names + "\n", true)),
         Map.of(),
         Optional.empty());
+  }
+
+  @Override
+  public Machine machine() {
+    throw new UnsupportedOperationException("there is no program");
+  }
+
+  @Override
+  public CallGraph calls() {
+    throw new UnsupportedOperationException("there is no program");
+  }
+
+  @Override
+  public UnitEngine with(SourceRequest other) {
+    throw new UnsupportedOperationException("there is no program");
   }
 
   @Override

@@ -140,8 +140,9 @@ final class ClassOutcome implements UnitOutcome {
     return new SearchResult.Fault(
         key.type().replaceFirst(".*\\.", ""),
         subject.model().at(key.line()),
-        FaultNeed.statedIn(body).map(ClassOutcome::rank).orElse(Rank.FAULT).marked(message.strip()),
-        run);
+        message.strip(),
+        run,
+        FaultNeed.statedIn(body).map(ClassOutcome::rank).orElse(Rank.FAULT));
   }
 
   private static Rank rank(FaultNeed need) {
@@ -158,7 +159,7 @@ final class ClassOutcome implements UnitOutcome {
   /** The most likely faults come first. */
   private List<Map.Entry<String, SearchResult.Fault>> ranked() {
     return findings.entrySet().stream()
-        .sorted(Comparator.comparing(each -> Rank.of(each.getValue().message())))
+        .sorted(Comparator.comparing(each -> each.getValue().rank()))
         .toList();
   }
 

@@ -75,8 +75,8 @@ final class ClassReports {
                     new ModuleReport.RankedFinding(
                         each.kind(),
                         portable.apply(each.where()),
-                        ModuleReport.Rank.unmarked(each.message()),
-                        ModuleReport.Rank.of(each.message()),
+                        each.message(),
+                        each.rank(),
                         report.header().function(),
                         each.test()))
             .toList();

@@ -3,9 +3,11 @@ package org.farkas.report.console;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Verdict;
@@ -313,14 +315,16 @@ public final class Summary {
   }
 
   private void findings() {
-    List<Report.FindingEntry> likely =
+    Map<Boolean, List<Report.FindingEntry>> byLikely =
         report.findings().stream()
-            .filter(each -> ModuleReport.Rank.of(each.message()) == ModuleReport.Rank.FAULT)
-            .toList();
-    likelyFindings(likely);
-    if (likely.size() < report.findings().size()) {
+            .collect(Collectors.partitioningBy(each -> each.rank() == ModuleReport.Rank.FAULT));
+    List<Report.FindingEntry> unlikely = byLikely.get(false);
+    listFindings("Faults found", byLikely.get(true));
+    if (!report.header().language().equals("java")) {
+      listFindings("Less likely faults", unlikely);
+    } else if (!unlikely.isEmpty()) {
       line("");
-      line(unlikelyFaults(report.findings().size() - likely.size(), "result.json"));
+      line(unlikelyFaults(unlikely.size(), "result.json")); // a class has many
     }
   }
 
@@ -329,16 +333,19 @@ public final class Summary {
     return "Less likely faults: %d; see \"findings\" in %s".formatted(count, file);
   }
 
-  private void likelyFindings(List<Report.FindingEntry> findings) {
+  private void listFindings(String heading, List<Report.FindingEntry> findings) {
     if (findings.isEmpty()) {
       return;
     }
     line("");
-    line(style.bold("Faults found"));
+    line(style.bold(heading));
     int listed = listed(findings.size());
     for (Report.FindingEntry finding : findings.subList(0, listed)) {
       line("  %s: %s".formatted(finding.where(), style.bad(finding.kind().replace('-', ' '))));
       String message = sentence(beyond(finding.kind().replace('-', ' '), finding.message()));
+      if (finding.rank() != ModuleReport.Rank.FAULT) {
+        message = (message + " Needs " + finding.rank().needs() + ".").strip();
+      }
       String shown = finding.test().isEmpty() ? "" : " Shown by " + finding.test() + ".";
       if (!(message + shown).isEmpty()) {
         out.append(style.wrap(message + shown, "      ", "      "));

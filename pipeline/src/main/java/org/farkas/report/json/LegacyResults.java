@@ -66,6 +66,7 @@ public final class LegacyResults {
     }
     if (root instanceof ObjectNode state && state.has("fingerprint") && state.has("proofs")) {
       state.putIfAbsent("roles", state.objectNode());
+      state.putIfAbsent("stages", state.arrayNode());
     }
     add(root.path("build"), "program", "redirected", (_, _) -> List.of());
     add(root.path("build"), "program", "compiler", (_, _) -> "");

@@ -352,7 +352,12 @@ public final class ResultJson {
   }
 
   private void finding(Report.FindingEntry finding) throws IOException {
-    CommonMembers.finding(json, finding.kind(), finding.where(), finding.message(), finding.test());
+    CommonMembers.finding(
+        json,
+        finding.kind(),
+        finding.where(),
+        finding.rank().marked(finding.message()),
+        finding.test());
   }
 
   private void precondition(Report.PreconditionEntry precondition) throws IOException {

@@ -206,6 +206,7 @@ public final class ClangEngine implements UnitEngine {
    * An engine for other entries, for which the linked files are not read again. It replaces this
    * one, and its request must {@linkplain SourceRequest#instrumentsLike instrument alike}.
    */
+  @Override
   public ClangEngine with(SourceRequest other) {
     try {
       return new ClangEngine(
@@ -529,6 +530,21 @@ public final class ClangEngine implements UnitEngine {
   }
 
   @Override
+  public Optional<Delivered> draft(Delivery delivery) {
+    return draft(() -> SuiteOrder.of(delivery, program), delivery.options());
+  }
+
+  @Override
+  public Collection<Path> userFiles() {
+    return program.userFiles();
+  }
+
+  @Override
+  public void keepMutantsOf(Set<String> functions) {
+    program.mutated().keepOnly(functions);
+  }
+
+  @Override
   public Delivered deliver(Delivery delivery) {
     StoredPaths paths = StoredPaths.asGiven(request);
     try {
@@ -571,12 +587,13 @@ public final class ClangEngine implements UnitEngine {
     return result;
   }
 
-  /** A new machine for the whole program. */
+  @Override
   public Machine machine() {
     MachineOptions options = MachineOptions.DEFAULT.withWrap(request.wrap());
     return new Machine(program.module(), source(), Simplifications.newContext(), options);
   }
 
+  @Override
   public CallGraph calls() {
     return calls;
   }

@@ -108,10 +108,7 @@ public final class IncludedFiles {
   private Current read(SourceRequest request) {
     try (UnitEngine engine =
         engines.open(request.withEntries(request.entries().only(_ -> false)))) {
-      Set<Path> files = new HashSet<>();
-      if (engine instanceof ClangEngine clang) {
-        files.addAll(clang.program().userFiles());
-      }
+      Set<Path> files = new HashSet<>(engine.userFiles());
       files.removeIf(file -> ProjectFiles.real(file).equals(ProjectFiles.real(request.file())));
       return new Current(engine.othersHash(), files);
     }

@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.app.CheckedProgram;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
-import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
@@ -50,7 +51,7 @@ public final class CertifyJob {
   private static final String RESULT = ResultJson.FILE_NAME;
 
   private final CertifyOptions options;
-  private final UnitEngine.Factory engines;
+  private final Function<SourceRequest, CheckedProgram> programs;
   private final UserInterface user;
   private final Budget budget;
   private final List<CertifyResult.Item> items = new ArrayList<>();
@@ -58,9 +59,12 @@ public final class CertifyJob {
   private final List<ModuleVerdictCheck> moduleVerdicts = new ArrayList<>();
 
   public CertifyJob(
-      CertifyOptions options, UnitEngine.Factory engines, UserInterface user, Budget budget) {
+      CertifyOptions options,
+      Function<SourceRequest, CheckedProgram> programs,
+      UserInterface user,
+      Budget budget) {
     this.options = options;
-    this.engines = engines;
+    this.programs = programs;
     this.user = user;
     this.budget = budget;
   }
@@ -294,7 +298,7 @@ public final class CertifyJob {
 
   private void check(Request request, List<Stored> certificates, Path scratch) {
     user.status("", "reading " + request.source().file());
-    try (UnitEngine engine = engines.open(withOwnEntries(request.source(), certificates))) {
+    try (CheckedProgram engine = programs.apply(withOwnEntries(request.source(), certificates))) {
       Path module = certificates.getFirst().folder().getParent();
       moduleVerdicts.stream()
           .filter(each -> each.folder().equals(module))
@@ -325,7 +329,7 @@ public final class CertifyJob {
         : request;
   }
 
-  private CertifyResult.Verdict verdict(UnitEngine engine, Stored stored, Path scratch) {
+  private CertifyResult.Verdict verdict(CheckedProgram engine, Stored stored, Path scratch) {
     Certificate certificate = stored.certificate();
     CertificateBasis basis = stored.basis().orElseThrow();
     if (ChangedSource.since(basis, stored.folder(), engine)) {

@@ -1,7 +1,7 @@
 package org.farkas.app.certify;
 
 import java.nio.file.Path;
-import org.farkas.app.UnitEngine;
+import org.farkas.app.CheckedProgram;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.CertificateBasis;
@@ -20,7 +20,7 @@ final class ChangedSource {
    * generates. The unit's tests record hashes of the source and its headers, which serve instead.
    * Without them, the claims are proved again for the source as it is.
    */
-  static boolean since(CertificateBasis basis, Path folder, UnitEngine engine) {
+  static boolean since(CertificateBasis basis, Path folder, CheckedProgram engine) {
     if (!basis.cpp().firstEdition()) {
       return !engine.programHash(basis.flags()).equals(basis.programHash());
     }

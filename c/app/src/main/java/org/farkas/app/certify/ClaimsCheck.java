@@ -2,7 +2,7 @@ package org.farkas.app.certify;
 
 import java.util.List;
 import java.util.Optional;
-import org.farkas.app.UnitEngine;
+import org.farkas.app.CheckedProgram;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.certificate.Certificate;
@@ -27,7 +27,7 @@ final class ClaimsCheck {
   /** By what the time is divided for each of the first tries. */
   private static final int SHORT = 6;
 
-  private final UnitEngine engine;
+  private final CheckedProgram engine;
   private final Certificate certificate;
   private final ShapeOptions shapes;
   private final Optional<String> precondition;
@@ -39,7 +39,7 @@ final class ClaimsCheck {
    * @param budget tells whether the user has interrupted
    */
   ClaimsCheck(
-      UnitEngine engine,
+      CheckedProgram engine,
       Certificate certificate,
       ShapeOptions shapes,
       Optional<String> precondition,

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.CheckedProgram;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ProofAdmission(
-    UnitEngine engine, GenerateOptions options, boolean ownCallsOnly, Budget whole) {
+    CheckedProgram engine, GenerateOptions options, boolean ownCallsOnly, Budget whole) {
   private static final long LEAST_MILLIS = 6_000;
 
   /** Returns the result with the checked certificates, and corrects the ledger. */

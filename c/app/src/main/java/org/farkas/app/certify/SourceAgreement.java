@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.CheckedProgram;
 import org.farkas.app.GeneratedFrom;
-import org.farkas.app.UnitEngine;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateReader;
@@ -39,7 +39,8 @@ final class SourceAgreement {
   private final Map<String, Target> targets = new HashMap<>();
   private final Supplier<List<Assumption>> expected;
 
-  SourceAgreement(UnitEngine engine, Certificate certificate, CertificateBasis basis, int format) {
+  SourceAgreement(
+      CheckedProgram engine, Certificate certificate, CertificateBasis basis, int format) {
     this.source = engine.source();
     this.obstacle = engine.proofObstacle(certificate.function());
     this.certificate = certificate;

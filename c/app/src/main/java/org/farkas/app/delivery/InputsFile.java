@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.farkas.app.CheckedProgram;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
@@ -63,7 +64,7 @@ public final class InputsFile {
   private InputsFile() {}
 
   /** Whether the source and its headers are those for which a suite was made. */
-  public static boolean isCurrent(StoredSuite suite, UnitEngine engine) {
+  public static boolean isCurrent(StoredSuite suite, CheckedProgram engine) {
     String others = suite.settings().get(OTHERS_HASH);
     return suite.sourceHash().equals(engine.sourceHash())
         && (others == null || others.equals(engine.othersHash()));

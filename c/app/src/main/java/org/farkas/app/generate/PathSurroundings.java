@@ -2,8 +2,8 @@ package org.farkas.app.generate;
 
 import java.util.List;
 import java.util.Set;
+import org.farkas.app.CheckedProgram;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.UnitEngine;
 import org.farkas.model.NamedAssumption;
 import org.farkas.model.OpenReason;
 import org.farkas.proof.SurroundingsCheck;
@@ -24,7 +24,7 @@ final class PathSurroundings {
   private PathSurroundings() {}
 
   static PathsFound checked(
-      PathsFound found, UnitEngine engine, String function, GenerateOptions options) {
+      PathsFound found, CheckedProgram engine, String function, GenerateOptions options) {
     if (found.infeasible() == 0) {
       return found;
     }

@@ -27,7 +27,7 @@ import org.farkas.strategy.allpaths.PathsFound;
 import org.farkas.testcase.OracleBinding;
 
 /** One unit under the criterion of all paths: enumerated and streamed. */
-final class PathsUnit implements UnitOutcome {
+public final class PathsUnit implements UnitOutcome {
   /**
    * The release that introduced the checkpoint format. Later releases resume its checkpoints, so
    * this must not follow the version of the tool.
@@ -53,7 +53,7 @@ final class PathsUnit implements UnitOutcome {
     this.found = SearchResults.of(result, Set.of(), Optional.empty());
   }
 
-  static PathsUnit search(
+  public static PathsUnit search(
       GenerateOptions options, UnitEngine engine, UserInterface user, Subject.Unit unit) {
     String function = unit.function();
     boolean resumed = options.paths().orElseThrow().resume();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * rewrites. Its checkpoints belong to the text that was preprocessed with them.
  */
 @NullMarked
-final class ResumedFlags {
+public final class ResumedFlags {
   /** A checkpoint's key ends with the hash of the text and the list of flags. */
   private static final Pattern FLAGS_OF_KEY = Pattern.compile("\\p{XDigit}{64}\\[(.+)]$");
 
@@ -29,7 +29,7 @@ final class ResumedFlags {
   /**
    * Returns the options with a checkpoint's flags, if those are the given ones before rewriting.
    */
-  static GenerateOptions apply(GenerateOptions options) {
+  public static GenerateOptions apply(GenerateOptions options) {
     if (options.paths().filter(paths -> paths.resume()).isEmpty()) {
       return options;
     }

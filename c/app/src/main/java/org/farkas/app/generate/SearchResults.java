@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.search.ReadSearch;
 import org.farkas.certificate.Certificate;
 import org.farkas.job.Work;
 import org.farkas.model.RunEnd;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
 import org.farkas.search.Candidate;
@@ -47,12 +49,21 @@ public final class SearchResults {
    */
   public static SearchResult of(
       StrategyResult found, Set<Integer> stored, Optional<Report.Paths> paths) {
+    return ranked(found, stored, paths, _ -> ModuleReport.Rank.FAULT);
+  }
+
+  /** Translates a result whose findings have ranks. */
+  public static SearchResult ranked(
+      StrategyResult found,
+      Set<Integer> stored,
+      Optional<Report.Paths> paths,
+      Function<Finding, ModuleReport.Rank> ranks) {
     Map<String, String> arguments = new HashMap<>();
     found.certificates().forEach(each -> arguments.put(each.id(), phrase(each.argument())));
     Effort effort = found.effort();
     return new SearchResult(
         found.candidates().stream().map(each -> test(each, stored)).toList(),
-        found.findings().stream().map(SearchResults::fault).toList(),
+        found.findings().stream().map(each -> fault(each, ranks.apply(each))).toList(),
         found.requiredPreconditions().stream()
             .map(
                 each ->
@@ -123,9 +134,13 @@ public final class SearchResults {
         test.nativeOnly());
   }
 
-  private static SearchResult.Fault fault(Finding finding) {
+  private static SearchResult.Fault fault(Finding finding, ModuleReport.Rank rank) {
     return new SearchResult.Fault(
-        finding.kind(), finding.where(), finding.message(), run(finding.inputs(), finding.run()));
+        finding.kind(),
+        finding.where(),
+        finding.message(),
+        run(finding.inputs(), finding.run()),
+        rank);
   }
 
   private static SearchResult.Run run(InputVector inputs, NativeRun run) {

@@ -6,14 +6,14 @@ import org.farkas.criteria.Verdict;
 import org.farkas.report.Report;
 
 /** Tells of {@code --volatile-reads} where it may decide more. */
-final class VolatileAdvice {
+public final class VolatileAdvice {
   private VolatileAdvice() {}
 
   /**
    * Whether something in a unit that reads volatile objects is left that they may decide: open
    * targets, and those that only runs reach which go wrong, as loops do that wait for ever.
    */
-  static boolean fits(Report report) {
+  public static boolean fits(Report report) {
     Set<String> clean = new HashSet<>();
     report.tests().stream()
         .filter(Report.TestEntry::clean)
@@ -30,7 +30,7 @@ final class VolatileAdvice {
                     });
   }
 
-  static String of(String function) {
+  public static String of(String function) {
     return function
         + ": in tests, volatile and atomic objects change only when the program writes to them;"
         + " try --volatile-reads 4 to let volatile numbers change between reads";

@@ -1,5 +1,2 @@
-/**
- * Connects C to the job pipeline, for criteria with targets and for paths. Start at {@link
- * org.farkas.app.generate.CSubject}.
- */
+/** Translates the results of searches for the job pipeline, and enumerates paths. */
 package org.farkas.app.generate;

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.ModuleState;
@@ -121,14 +122,9 @@ final class CModule implements Project.Source {
     return project.mentions(source.file(), pattern);
   }
 
-  /** Opens files with a factory, and gives their stubs the summaries of the project's code. */
-  UnitEngine.Factory summarising(UnitEngine.Factory engines) {
-    return request -> {
-      UnitEngine engine = engines.open(request);
-      return engine instanceof ClangEngine clang
-          ? project.linked.summarised(clang, request, source.file())
-          : engine;
-    };
+  /** Opens the file, and gives its stubs the summaries of the project's code. */
+  UnitEngine summarised(SourceRequest request) {
+    return project.linked.summarised(ClangEngine.open(request), request, source.file());
   }
 
   ModuleRequest request() {

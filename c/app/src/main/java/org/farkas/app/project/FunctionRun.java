@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.generate.CSubject;
+import org.farkas.app.project.function.CSubject;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
@@ -80,7 +80,7 @@ public final class FunctionRun {
 
   private CSubject open(CModule module) {
     ModuleOptions given = module.options();
-    return open(module.summarising(engines), given, module.request(given).fromHere());
+    return open(module::summarised, given, module.request(given).fromHere());
   }
 
   /** Without names, all functions of the file are meant. */

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.c.ClangEngine;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
@@ -34,11 +33,10 @@ public final class LastEngine implements AutoCloseable {
       return before.engine();
     }
     if (before != null
-        && before.engine() instanceof ClangEngine linked
         && !request.others().isEmpty()
         && before.request().instrumentsLike(request)) {
       last = Optional.empty(); // it is closed if this fails
-      last = Optional.of(new Open(request, linked.with(request)));
+      last = Optional.of(new Open(request, before.engine().with(request)));
     } else {
       close();
       last = Optional.of(new Open(request, engines.open(request)));

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.UnitSearcher;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
@@ -32,7 +33,7 @@ public final class ReplacementSearch {
    * @param leftOut numbers of the tests that were left out
    */
   public static StrategyResult run(
-      UnitEngine engine, UnitEngine.Task first, StrategyResult earlier, Set<Integer> leftOut) {
+      UnitSearcher engine, UnitEngine.Task first, StrategyResult earlier, Set<Integer> leftOut) {
     Ledger ledger = first.ledger();
     Set<Integer> usable =
         earlier.candidates().stream()

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.farkas.app.c.ClangEngine;
+import org.farkas.app.UnitEngine;
 import org.farkas.app.generate.InputListing;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.exec.machine.Machine;
@@ -40,7 +40,7 @@ public final class FindingRanks {
   private static final Set<String> INTERNAL = Set.of("internal", "private", "priv", "impl");
   private static final Set<String> ALLOCATORS = Set.of("malloc", "calloc", "realloc");
 
-  private final ClangEngine engine;
+  private final UnitEngine engine;
   private final Machine machine;
   private final Function<Finding, Optional<Boolean>> withRealCallees;
   private final Map<Finding, Rank> ranks = new HashMap<>();
@@ -51,7 +51,7 @@ public final class FindingRanks {
    * @param withRealCallees whether a fault also occurs with the functions that its stubs replace;
    *     empty if the project defines none of them
    */
-  public FindingRanks(ClangEngine engine, Function<Finding, Optional<Boolean>> withRealCallees) {
+  public FindingRanks(UnitEngine engine, Function<Finding, Optional<Boolean>> withRealCallees) {
     this.engine = engine;
     this.machine = engine.machine();
     this.withRealCallees = withRealCallees;

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.certify.ProofAdmission;
+import org.farkas.app.project.function.Stage;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
@@ -48,15 +50,17 @@ record FunctionResult(
           List.of(),
           List.of(),
           Map.of(),
-          new Progress(0, false, false, false));
+          new Progress(0, false, false, false, EnumSet.allOf(Stage.class)));
 
   /**
    * How far the search has come.
    *
    * @param progressed whether the last pass decided a target
    * @param finished whether it is to get no further pass
+   * @param stages those that have ended since the last pass; all if there was no pass
    */
-  record Progress(int passes, boolean progressed, boolean finished, boolean foundWithZ3) {}
+  record Progress(
+      int passes, boolean progressed, boolean finished, boolean foundWithZ3, Set<Stage> stages) {}
 
   void addProofsTo(Ledger ledger) {
     verdicts.forEach(
@@ -132,14 +136,28 @@ record FunctionResult(
   }
 
   FunctionResult finished() {
+    return with(
+        new Progress(
+            progress.passes(),
+            progress.progressed(),
+            true,
+            progress.foundWithZ3(),
+            progress.stages()));
+  }
+
+  FunctionResult withStages(Set<Stage> stages) {
+    return with(
+        new Progress(
+            progress.passes(),
+            progress.progressed(),
+            progress.finished(),
+            progress.foundWithZ3(),
+            stages));
+  }
+
+  private FunctionResult with(Progress other) {
     return new FunctionResult(
-        tests,
-        findings,
-        preconditions,
-        mismatches,
-        certificates,
-        verdicts,
-        new Progress(progress.passes(), progress.progressed(), true, progress.foundWithZ3()));
+        tests, findings, preconditions, mismatches, certificates, verdicts, other);
   }
 
   StrategyResult asStrategyResult() {

@@ -1,6 +1,7 @@
 package org.farkas.app.project.module;
 
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -11,7 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.certify.ProofAdmission;
+import org.farkas.app.project.function.FunctionSteps;
+import org.farkas.app.project.function.Stage;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
@@ -58,6 +60,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
   private final Predicate<Target> provedFromCallers;
   private final Ledger scope;
   private final FunctionStore store;
+  private final FunctionSteps steps;
   private final FunctionStrengthening strengthening;
   private final Set<InputVector> refused = new HashSet<>();
   private volatile FunctionResult result = FunctionResult.NONE;
@@ -79,7 +82,8 @@ final class FunctionSearch implements GreedyPasses.Unit {
     this.provedFromCallers = provedFromCallers;
     this.scope = module.ledger(module.scopeOf(name));
     this.store = new FunctionStore(module, name, options, scope, accept);
-    this.strengthening = new FunctionStrengthening(module, name, scope, time);
+    this.steps = new FunctionSteps(module.engine, options, /* ownCallsOnly= */ true, time.whole());
+    this.strengthening = new FunctionStrengthening(module, name, scope, time, steps);
     this.undecided = scope.undecided();
   }
 
@@ -99,9 +103,23 @@ final class FunctionSearch implements GreedyPasses.Unit {
     return store;
   }
 
-  /** Whether this run has searched it. */
+  /** Whether this run has searched it, or goes on with the search of a killed run. */
   boolean searched() {
     return searched;
+  }
+
+  /** Whether a stage has yet to handle what the last pass found, in this run or an earlier one. */
+  boolean isDue(Stage stage) {
+    return !result.progress().stages().contains(stage);
+  }
+
+  /** Notes the end of a stage, for the next time that the result is stored. */
+  void ended(Stage stage) {
+    if (isDue(stage) && !time.whole().cancelled()) {
+      Set<Stage> stages = EnumSet.of(stage);
+      stages.addAll(result.progress().stages());
+      result = result.withStages(stages);
+    }
   }
 
   /** The worst failure of its searches. */
@@ -113,13 +131,14 @@ final class FunctionSearch implements GreedyPasses.Unit {
   void restore() {
     guarded(
         () -> {
-          FunctionResult stored = store.restore(time.whole()).checked(admission(), scope);
+          FunctionResult stored = store.restore(time.whole()).checked(steps.admission(), scope);
           adopt(strengthening.restored(stored, store.restoredKills()));
+          searched = isDue(Stage.DELIVERY);
         });
   }
 
   /**
-   * Strengthens the tests that this run has found. Returns the time that this took.
+   * Strengthens the tests that are not in a suite yet. Returns the time that this took.
    *
    * @param mostMillis its share of a total budget
    */
@@ -127,6 +146,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
     guarded(
         () -> {
           adopt(strengthening.strengthened(result, mostMillis));
+          ended(Stage.STRENGTHENING);
           store.write(result);
         });
     return strengthening.usedMillis();
@@ -175,7 +195,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
   /** Such a function of C++ is typically a parser with private helpers, which tests cannot call. */
   @Override
   public boolean isSlowToCover() {
-    return module.isCpp() && wanted() >= MANY_CPP_TARGETS;
+    return module.policy.sharedTargets() && wanted() >= MANY_CPP_TARGETS;
   }
 
   @Override
@@ -239,7 +259,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   /** The targets that a {@link SequencePass} would search for. */
   List<Target> wantedSequences() {
-    return searched
+    return isDue(Stage.SEQUENCES)
             && status == ExitStatus.DECIDED
             && options.strategy().name().equals(Strategies.DEFAULT)
         ? PreparedUnits.searched(name, module.engine.source(), options.shapes()).stream()
@@ -258,7 +278,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   /** The targets that an {@link AnyStatePass} would try to prove. */
   List<Target> wantedProofs() {
-    boolean due = searched || !result.progress().finished();
+    boolean due = isDue(Stage.PROOFS) || !result.progress().finished();
     return due
             && status == ExitStatus.DECIDED
             && options.strategy().name().equals(Strategies.DEFAULT)
@@ -278,7 +298,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
           adopt(
               PassMerge.of(
                   result,
-                  admission().admitted(found, ledger, 0),
+                  steps.admission().admitted(found, ledger, 0),
                   scope,
                   ledger,
                   result.tests(),
@@ -289,10 +309,11 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   /** Notes that the run has ended in order, so that the next one does not go on with it. */
   void finish(boolean complete) {
+    ended(Stage.DELIVERY);
     if (complete) {
       result = result.finished();
     }
-    boolean skipped = module.isCpp() && !complete && result.equals(FunctionResult.NONE);
+    boolean skipped = module.policy.slowBuilds() && !complete && result.equals(FunctionResult.NONE);
     if (status == ExitStatus.DECIDED && !skipped) {
       guarded(() -> store.write(result));
     }
@@ -300,7 +321,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   private void pass(List<Target> wanted, Budget budget, boolean sequences) {
     searched = true;
-    long startMillis = budget.nowMillis();
+
     FunctionResult before = result;
     Ledger ledger = scope.only(wanted);
     if (!ledger.pairs().isEmpty() && !sequences) {
@@ -308,8 +329,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
           .filter(Candidate::clean)
           .forEach(test -> ledger.credit(-1 - test.number(), test.usable()));
     }
-    long millis = budget.remainingMillis();
-    long simplifying = Math.min(MAX_SIMPLIFICATION_MILLIS, millis);
+    long simplifying = Math.min(MAX_SIMPLIFICATION_MILLIS, budget.remainingMillis());
     Set<Integer> raw = new HashSet<>();
     UnitEngine.Task task =
         new UnitEngine.Task(
@@ -333,7 +353,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
         sequences
             ? before.asStrategyResult().inputs().toList()
             : before.tests().stream()
-                .filter(test -> module.isCpp() && test.clean())
+                .filter(test -> module.policy.builtObjects() && test.clean())
                 .map(Candidate::inputs)
                 .toList();
     List<RecordedCall> calls =
@@ -341,19 +361,17 @@ final class FunctionSearch implements GreedyPasses.Unit {
     if (!calls.isEmpty() && !sequences) {
       task = task.withExamples(new RecordedInputs(name, calls));
     }
-    StrategyResult found =
-        admission().admitted(module.engine.search(task.with(known)).result(), ledger, millis);
+    StrategyResult found = steps.search(task.with(known)).result();
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
     List<Candidate> tests = chosen(withOwn(found.candidates()), raw);
     adopt(PassMerge.of(before, found, scope, ledger, tests, sequences || time.whole().cancelled()));
-    strengthening.passed(budget.nowMillis() - startMillis, found.candidates(), result.tests());
+    if (!sequences) {
+      result = result.withStages(EnumSet.of(Stage.RESTORE));
+    }
+    strengthening.passed(found.candidates(), result.tests());
     store.write(result);
-  }
-
-  private ProofAdmission admission() {
-    return new ProofAdmission(module.engine, options, true, time.whole());
   }
 
   private Strategy strategy() {

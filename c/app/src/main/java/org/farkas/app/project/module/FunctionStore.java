@@ -39,7 +39,6 @@ import org.farkas.search.UnitCode;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -69,6 +68,10 @@ final class FunctionStore {
   private KeptTests kept = KeptTests.NONE;
   private boolean unchanged;
   private boolean held;
+
+  /** Whether nothing is written until the suite is chosen. */
+  private boolean deferred;
+
   private boolean restoredKills;
 
   /** Whether the stored tests must stay as they are, because the new suite may be refused. */
@@ -117,6 +120,11 @@ final class FunctionStore {
     chosen = Optional.of(suite);
   }
 
+  /** Keeps the stored result as it is until the suite is {@link #chosen}. */
+  void defer() {
+    deferred = true;
+  }
+
   /** Until {@link #release}, nothing is written, and stored tests may give other results. */
   void hold() {
     held = true;
@@ -130,7 +138,7 @@ final class FunctionStore {
   /** What is left of the stored result: all of it, only its tests, or nothing. */
   FunctionResult restore(Budget whole) {
     Path path = module.layout.resolve(folder);
-    fingerprintIsDue = module.isCpp() && !Files.exists(path);
+    fingerprintIsDue = module.policy.builtObjects() && !Files.exists(path);
     if (!fingerprintIsDue) {
       fingerprint = fingerprint();
     }
@@ -229,7 +237,7 @@ final class FunctionStore {
     settings.addAll(module.paths.flags());
     scope.targets().forEach(target -> settings.add(module.key(target)));
     // In C++ they follow from the code and the settings, and take long to find.
-    if (!module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
+    if (!module.policy.builtObjects()) {
       module
           .engine
           .assumptions(function, options.shapes(), options.precondition())
@@ -279,7 +287,7 @@ final class FunctionStore {
 
   /** Stores a result. The state comes last. */
   void write(FunctionResult result) {
-    if (held || frozen) {
+    if (held || frozen || (deferred && chosen.isEmpty())) {
       return;
     }
     if (fingerprintIsDue) {
@@ -378,7 +386,8 @@ final class FunctionStore {
         proofs,
         open,
         result.preconditions(),
-        module.isCpp() ? Map.of(ENTRY_PLAN, entryPlan()) : Map.of(),
-        roles);
+        module.policy.builtObjects() ? Map.of(ENTRY_PLAN, entryPlan()) : Map.of(),
+        roles,
+        progress.stages().stream().sorted().toList());
   }
 }

@@ -9,14 +9,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
-import org.farkas.base.Budget;
+import org.farkas.app.project.function.FunctionSteps;
+import org.farkas.app.project.function.Stage;
 import org.farkas.criteria.Ledger;
 import org.farkas.job.project.SearchTime;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.strategy.strengthen.StrengtheningTime;
-import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,15 +30,17 @@ final class FunctionStrengthening {
   private final GenerateOptions options;
   private final Ledger scope;
   private final SearchTime time;
+  private final FunctionSteps steps;
   private final Set<InputVector> stored = new HashSet<>();
 
   /** Tests that were not chosen, from which the search for stronger ones may start. */
   private final List<Candidate> spare = new ArrayList<>();
 
-  private long searchedMillis;
   private long usedMillis;
 
-  FunctionStrengthening(OpenModule module, String name, Ledger scope, SearchTime time) {
+  FunctionStrengthening(
+      OpenModule module, String name, Ledger scope, SearchTime time, FunctionSteps steps) {
+    this.steps = steps;
     this.module = module;
     this.name = name;
     this.options = module.options.of(name);
@@ -53,14 +55,22 @@ final class FunctionStrengthening {
    * @param hasKills whether they were stored too, and so need not be measured
    */
   FunctionResult restored(FunctionResult result, boolean hasKills) {
+    if (!result.progress().stages().contains(Stage.STRENGTHENING)) {
+      // The run was killed before it had strengthened these tests.
+      result.tests().stream()
+          .map(Candidate::inputs)
+          .filter(module.kept::contains)
+          .forEach(stored::add);
+      return result;
+    }
     result.tests().forEach(test -> stored.add(test.inputs()));
     result.tests().forEach(test -> module.killed.addAll(test.kills()));
     return hasKills ? result : run(result, new StrengtheningTime(0, 0));
   }
 
   /** Takes note of a pass, with all tests that it found and those that the function keeps. */
-  void passed(long millis, List<Candidate> found, List<Candidate> chosen) {
-    searchedMillis += millis;
+  void passed(List<Candidate> found, List<Candidate> chosen) {
+
     Set<InputVector> kept = chosen.stream().map(Candidate::inputs).collect(Collectors.toSet());
     found.stream()
         .filter(test -> options.work().strengthen() && !kept.contains(test.inputs()))
@@ -74,27 +84,20 @@ final class FunctionStrengthening {
    * @param mostMillis its share of a total budget
    */
   FunctionResult strengthened(FunctionResult result, long mostMillis) {
-    long budgetMillis =
-        module.options.hasFixedBudget(name)
-            ? options.work().budgetMillis()
-            : SearchTime.MILLIS_PER_FUNCTION;
     StrengtheningTime wanted =
-        StrengtheningTime.after(searchedMillis, budgetMillis, options.criterion());
-    long millis = Math.min(wanted.millis(), mostMillis);
-    if (module.options.hasFixedBudget(name) && scope.mutants().isEmpty()) {
-      long left = Math.max(0, budgetMillis - searchedMillis);
-      millis = Math.min(millis, left + options.work().strengtheningOverrunMillis());
-    }
+        steps.strengtheningTime(options.criterion(), module.options.hasFixedBudget(name));
     boolean fresh = result.tests().stream().noneMatch(test -> stored.contains(test.inputs()));
     // Even without time it would run each test on the mutants, which is slow in C++.
-    if (module.isCpp()
+    if (module.policy.slowBuilds()
         && fresh
         && scope.mutants().isEmpty()
         && (mostMillis <= 0 || !time.hasLeft(1))) {
       usedMillis = 0;
       return result;
     }
-    return run(result, new StrengtheningTime(millis, wanted.triesPerMutant()));
+    return run(
+        result,
+        new StrengtheningTime(Math.min(wanted.millis(), mostMillis), wanted.triesPerMutant()));
   }
 
   /** The time that the last strengthening took. */
@@ -114,24 +117,21 @@ final class FunctionStrengthening {
     all.stream().filter(Candidate::clean).forEach(test -> test.creditTo(ledger));
     before.addProofsTo(ledger);
     Progress progress = module.user.warningOfFailures(name, Progress.NONE);
-    List<Budget> started = new ArrayList<>();
+
     StrategyResult found =
-        module.engine.strengthen(
+        steps.strengthen(
             new UnitEngine.Task(name, ledger, options, time.whole(), progress),
             FunctionResult.NONE.asStrategyResult().with(all, List.of(), List.of()),
-            new SuiteStrengthener.Request(
+            new FunctionSteps.Tests(
                 IntStream.range(0, own).boxed().collect(Collectors.toSet()),
                 before.tests().stream()
                     .filter(test -> stored.contains(test.inputs()))
                     .map(Candidate::number)
                     .collect(Collectors.toSet()),
-                module.killed,
-                limits.triesPerMutant()),
-            () -> {
-              started.add(time.search(limits.millis()));
-              return started.getLast();
-            });
-    usedMillis = started.stream().mapToLong(it -> limits.millis() - it.remainingMillis()).sum();
+                module.killed),
+            limits,
+            time::search);
+    usedMillis = steps.strengthenedMillis();
     List<Candidate> tests =
         found.candidates().stream()
             .filter(test -> test.number() < own || test.number() >= all.size())

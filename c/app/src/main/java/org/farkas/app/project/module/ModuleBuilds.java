@@ -28,7 +28,7 @@ final class ModuleBuilds {
 
   /** Builds what stored tests need. Without any, the searches are due, so their builds join in. */
   void makeFirst(long weight) {
-    if (module.isCpp()) {
+    if (module.policy.slowBuilds()) {
       module.user.status(file, file + ": compiling");
       // Stored tests may be in the suite only for the mutants that they kill.
       if (!module.hasStoredResults()) {

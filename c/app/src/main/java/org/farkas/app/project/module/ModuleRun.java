@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Target;
@@ -30,13 +31,12 @@ import org.farkas.search.Candidate;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
-/** Takes an open module from its stored results to its suite. */
+/**
+ * Takes an open module through the {@linkplain Stage stages}, from its stored results to its suite.
+ */
 @NullMarked
 public final class ModuleRun {
   private static final long REPLACEMENT_MILLIS = 2_000;
-
-  /** Of a total budget, searches leave this fraction for strengthening. */
-  private static final int STRENGTHENING_DIVISOR = 5;
 
   /** Less is spent on setting up, so it is better to strengthen fewer functions. */
   private static final long LEAST_MILLIS_PER_TEST = 60;
@@ -52,6 +52,8 @@ public final class ModuleRun {
   private final SuiteJudge judge;
   private List<ModuleReport.Change> changes = List.of();
   private int lateRounds;
+  private StageTimes times;
+  private Optional<UnitJob.Suite> delivered = Optional.empty();
 
   /**
    * What became of a module.
@@ -71,6 +73,19 @@ public final class ModuleRun {
       ExitStatus status) {}
 
   public ModuleRun(OpenModule module, ProjectOptions options, SearchTime time, SuiteJudge judge) {
+    this(module, options, time, judge, options.deterministic() && !options.onlyMeasures());
+  }
+
+  private ModuleRun(
+      OpenModule module,
+      ProjectOptions options,
+      SearchTime time,
+      SuiteJudge judge,
+      boolean restarts) {
+    if (restarts) {
+      UnfinishedRun.begin(module);
+    }
+    this.times = new StageTimes(module, 0, false);
     this.module = module;
     this.judge = judge;
     this.options = options;
@@ -95,6 +110,11 @@ public final class ModuleRun {
               target -> verdicts.fromCallers(target).isPresent()));
     }
     searches.values().forEach(it -> it.store().freeze(!judge.hasPassed() && !options.accept()));
+    if (restarts) {
+      searches.values().stream()
+          .filter(each -> module.hasStoredResult(each.name()))
+          .forEach(each -> each.store().defer());
+    }
   }
 
   /**
@@ -102,7 +122,7 @@ public final class ModuleRun {
    * results may change, and stores nothing before {@link #store}.
    */
   public static ModuleRun tentative(OpenModule module, ProjectOptions options, SearchTime time) {
-    ModuleRun run = new ModuleRun(module, options, time, SuiteJudge.PASSED);
+    ModuleRun run = new ModuleRun(module, options, time, SuiteJudge.PASSED, /* restarts= */ false);
     run.searches.values().forEach(each -> each.store().hold());
     return run;
   }
@@ -120,55 +140,75 @@ public final class ModuleRun {
   public Optional<Result> run(long weight) {
     if (searches.isEmpty() && module.options.existing().isPresent()) {
       time.take(weight, 0);
+      UnfinishedRun.end(module);
       return Optional.of(result(judgedSuite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
-    module.engine.program().mutated().keepOnly(Set.copyOf(module.functions));
+    for (Stage stage : Stage.values()) {
+      times.spent(stage, run(stage, all, weight));
+      if (time.whole().cancelled()) {
+        return Optional.empty();
+      }
+      all.forEach(each -> each.ended(stage));
+    }
+    UnfinishedRun.end(module);
+    return Optional.of(result(delivered.orElseThrow(), isComplete()));
+  }
+
+  /** Returns the core time that counts against the share of the stage. */
+  private long run(Stage stage, List<FunctionSearch> all, long weight) {
+    long millis = times.allowed(stage);
+    return switch (stage) {
+      case RESTORE -> {
+        restore(all, weight);
+        yield 0;
+      }
+      case SEARCH -> millis - search(all, millis);
+      case SEQUENCES -> SequencePass.run(all, time, millis);
+      case PROOFS -> AnyStatePass.run(all, time, millis);
+      case RANKING -> rankFindings();
+      case STRENGTHENING -> millis - strengthen(millis);
+      case DELIVERY -> {
+        time.giveBack(times.unused());
+        deliver(all);
+        yield 0;
+      }
+    };
+  }
+
+  /** The stored results tell how much is left to search, and so how much time the module takes. */
+  private void restore(List<FunctionSearch> all, long weight) {
+    module.engine.keepMutantsOf(Set.copyOf(module.functions));
     ModuleBuilds builds = new ModuleBuilds(module, time);
     builds.makeFirst(weight);
     module.engine.uncontainedNote().ifPresent(module.user::note);
     time.forEach(all, FunctionSearch::restore);
-    long millis = prepareSearches(all, builds, weight);
-    boolean limited = options.totalMillis().isPresent();
-    long reserved =
-        limited && module.options.general().work().strengthen()
-            ? millis / STRENGTHENING_DIVISOR
-            : 0;
-    long forSequences = limited ? SequencePass.shareOf(millis, module) : 0;
-    long forProofs = limited ? AnyStatePass.shareOf(millis, module) : 0;
-    long unused = search(all, millis - reserved - forSequences - forProofs, reserved);
-    long allowed = limited ? forSequences + Math.max(0, unused) / 2 : Long.MAX_VALUE;
-    unused += forSequences - SequencePass.run(all, time, allowed);
-    allowed = limited ? forProofs + Math.max(0, unused) / 2 : Long.MAX_VALUE;
-    unused += forProofs - AnyStatePass.run(all, time, allowed);
-    unused -= rankFindings();
-    if (limited) {
-      time.giveBack(strengthen(reserved + Math.max(0, unused)) + Math.min(0, unused));
-    } else {
-      strengthen(Long.MAX_VALUE);
-    }
-    if (time.whole().cancelled()) {
-      return Optional.empty();
-    }
-    module.user.status(
-        module.paths.file().toString(), module.paths.file() + ": checking the suite");
-    UnitJob.Suite suite = judgedSuite();
-    boolean complete = all.stream().noneMatch(FunctionSearch::untried);
-    Set<InputVector> chosen = inputsInSuite(suite);
-    all.forEach(each -> each.store().chosen(chosen));
-    time.forEach(all, each -> each.finish(complete));
-    return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
+    times =
+        new StageTimes(
+            module, prepareSearches(all, builds, weight), options.totalMillis().isPresent());
   }
 
-  /**
-   * Returns the time that is left.
-   *
-   * @param reserved for strengthening, which matters less than the coverage of a C++ module
-   */
-  private long search(List<FunctionSearch> all, long coreMillis, long reserved) {
+  private void deliver(List<FunctionSearch> all) {
+    String file = module.paths.file().toString();
+    module.user.status(file, file + ": checking the suite");
+    delivered = Optional.of(judgedSuite());
+    boolean complete = isComplete();
+    Set<InputVector> chosen = inputsInSuite(delivered.get());
+    all.forEach(each -> each.store().chosen(chosen));
+    time.forEach(all, each -> each.finish(complete));
+  }
+
+  private boolean isComplete() {
+    return searches.values().stream().noneMatch(FunctionSearch::untried);
+  }
+
+  /** Returns the time that is left. Where functions share targets, strengthening matters less. */
+  private long search(List<FunctionSearch> all, long coreMillis) {
     boolean limited = options.totalMillis().isPresent();
-    if (limited && module.isCpp() && all.stream().allMatch(each -> each.fixedMillis().isEmpty())) {
-      return GreedyPasses.run(all, time, coreMillis, reserved);
+    if (limited
+        && module.policy.sharedTargets()
+        && all.stream().allMatch(each -> each.fixedMillis().isEmpty())) {
+      return GreedyPasses.run(all, time, coreMillis, times.share(Stage.STRENGTHENING));
     }
     Map<Boolean, List<FunctionSearch>> byHelper =
         all.stream()
@@ -183,7 +223,7 @@ public final class ModuleRun {
 
   /** Returns the module's time. A C++ module gets some even if compiling has used it all. */
   private long prepareSearches(List<FunctionSearch> all, ModuleBuilds builds, long weight) {
-    if (!module.isCpp() || all.stream().noneMatch(FunctionSearch::untried)) {
+    if (!module.policy.slowBuilds() || all.stream().noneMatch(FunctionSearch::untried)) {
       return time.takeForPasses(weight, functionsToSearch(all));
     }
     String file = module.paths.file().toString();
@@ -254,7 +294,7 @@ public final class ModuleRun {
   /** Functions share the time by their numbers of tests. Returns what is left of it. */
   private long strengthen(long coreMillis) {
     List<FunctionSearch> searched =
-        searches.values().stream().filter(FunctionSearch::searched).toList();
+        searches.values().stream().filter(each -> each.isDue(Stage.STRENGTHENING)).toList();
     AtomicLong left = new AtomicLong(coreMillis);
     AtomicLong tests =
         new AtomicLong(searched.stream().mapToLong(each -> each.result().tests().size()).sum());
@@ -273,14 +313,17 @@ public final class ModuleRun {
   /** After the end of a total budget, a large C++ suite is compiled only once more. */
   private boolean mayTryAgain() {
     long tests = searches.values().stream().mapToLong(each -> each.result().tests().size()).sum();
-    return !module.isCpp() || tests < MANY_TESTS || time.hasLeft(1) || lateRounds++ == 0;
+    return !module.policy.slowBuilds()
+        || tests < MANY_TESTS
+        || time.hasLeft(1)
+        || lateRounds++ == 0;
   }
 
-  /** Only the functions that this run has searched look for other tests. */
+  /** Only the functions with new tests look for others. */
   private boolean replace(Set<InputVector> leftOut) {
     boolean replaced = false;
     for (FunctionSearch search : searches.values()) {
-      if (search.searched()
+      if (search.isDue(Stage.DELIVERY)
           && search.result().tests().stream().map(Candidate::inputs).anyMatch(leftOut::contains)) {
         replaced |= search.replace(leftOut, time.search(REPLACEMENT_MILLIS));
       }

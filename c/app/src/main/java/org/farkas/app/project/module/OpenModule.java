@@ -25,7 +25,6 @@ import org.farkas.model.Mutant;
 import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
 import org.farkas.search.Candidate;
-import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.ExistingCoverage;
 import org.farkas.trace.Trace;
@@ -43,6 +42,7 @@ public final class OpenModule {
   final String name;
   final String suite;
   final ClangEngine engine;
+  final SearchPolicy policy;
   final ModuleCallees callees;
   final ModuleOptions options;
   final ProjectLayout layout;
@@ -92,6 +92,7 @@ public final class OpenModule {
     this.name = source.name();
     this.suite = source.suite();
     this.engine = engine;
+    this.policy = SearchPolicy.of(engine.source().language());
     this.callees = callees;
     this.options = options;
     this.functions = List.copyOf(functions);
@@ -103,15 +104,11 @@ public final class OpenModule {
     this.sharedLedger =
         ledger(
             functions.stream()
-                .filter(each -> isCpp() || helpers.isSearchedThroughCallers(each))
+                .filter(each -> policy.sharedTargets() || helpers.isSearchedThroughCallers(each))
                 .collect(Collectors.toSet()));
     this.keys = new TargetKeys(engine.source());
     Path root = layout.resolve(ProjectLayout.function(name, "f")).relativize(layout.root());
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
-  }
-
-  boolean isCpp() {
-    return engine.source().language().has(Language.Trait.GENERATED_ENTRIES);
   }
 
   /** Whether an earlier run has left results of its functions. */
@@ -119,7 +116,7 @@ public final class OpenModule {
     return functions.stream().anyMatch(this::hasStoredResult);
   }
 
-  private boolean hasStoredResult(String function) {
+  boolean hasStoredResult(String function) {
     return Files.exists(layout.resolve(ProjectLayout.function(name, function)));
   }
 
@@ -137,7 +134,7 @@ public final class OpenModule {
 
   /** Whether a second native build pays for the module as a whole. In C++ it takes too long. */
   boolean isLarge() {
-    return !isCpp() && engine.source().conditions().size() >= MANY_CONDITIONS;
+    return !policy.slowBuilds() && engine.source().conditions().size() >= MANY_CONDITIONS;
   }
 
   /** Whether its own functions will probably need the fuzzer and the sanitizers. */

@@ -127,7 +127,8 @@ final class PassMerge {
             progress.passes() + (interrupted ? 0 : 1),
             interrupted ? progress.progressed() : progressed,
             interrupted ? progress.finished() : found.complete(),
-            progress.foundWithZ3() || found.effort().refutedByFallback()));
+            progress.foundWithZ3() || found.effort().refutedByFallback(),
+            progress.stages()));
   }
 
   /**

@@ -65,6 +65,10 @@ record StoredVerdicts(OpenModule module, Ledger scope, Fingerprint fingerprint) 
         certificates,
         verdicts,
         new FunctionResult.Progress(
-            state.passes(), state.progressed(), state.finished(), state.foundWithZ3()));
+            state.passes(),
+            state.progressed(),
+            state.finished(),
+            state.foundWithZ3(),
+            state.finishedStages()));
   }
 }

@@ -1,9 +1,12 @@
 package org.farkas.app.project.store;
 
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.farkas.app.project.function.Stage;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * @param calls for C++, a hash of the plan of its entry; older files also have the stub calls of
  *     each test
  * @param roles by test; empty until the suite of the module is chosen
+ * @param stages those that have ended since the last pass; empty in older files
  */
 @NullMarked
 public record FunctionState(
@@ -35,7 +39,8 @@ public record FunctionState(
     Map<String, Open> open,
     List<RequiredPrecondition> preconditions,
     Map<String, List<String>> calls,
-    Map<String, Role> roles) {
+    Map<String, Role> roles,
+    List<Stage> stages) {
   public static final int FORMAT = 1;
   public static final String FILE_NAME = "state.json";
 
@@ -60,6 +65,11 @@ public record FunctionState(
       OpenReason reason = new OpenReason.Stored(kind, text, remedy);
       return new Verdict.Open(reason, sameSource ? where : SourceSpan.UNKNOWN);
     }
+  }
+
+  /** Older releases did not store stages, and never went on with one. */
+  public Set<Stage> finishedStages() {
+    return stages.isEmpty() ? EnumSet.allOf(Stage.class) : EnumSet.copyOf(stages);
   }
 
   public static Optional<FunctionState> read(Path folder) {

@@ -1,4 +1,4 @@
-package org.farkas.app.generate;
+package org.farkas.app.project.function;
 
 import java.nio.file.Path;
 import java.util.Collection;
@@ -11,9 +11,10 @@ import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
+import org.farkas.app.generate.PathsUnit;
+import org.farkas.app.generate.ResumedFlags;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Subject;
@@ -24,6 +25,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SourceFunction;
+import org.farkas.proof.query.Unit;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -87,11 +89,11 @@ public final class CSubject implements Subject, AutoCloseable {
     if (problem.isPresent()) {
       throw problem.get();
     }
-    if (engine instanceof ClangEngine clang && isCpp(options)) {
+    if (hasEntries(options)) {
       Set<String> inScope = new HashSet<>();
       functions.forEach(
           it -> inScope.addAll(options(it).scope().functions(model(), it, this::callees)));
-      clang.program().mutated().keepOnly(inScope);
+      engine.keepMutantsOf(inScope);
     }
     if (names.isEmpty()) {
       noteHeaderFunctions(functions);
@@ -102,7 +104,7 @@ public final class CSubject implements Subject, AutoCloseable {
   /** In C++, {@code --all} needs no entries for headers, unless the file has no function itself. */
   private UnitEngine open() {
     SourceRequest request = options.source();
-    if (isCpp(options) && request.entries().units().isEmpty()) {
+    if (hasEntries(options) && request.entries().units().isEmpty()) {
       Path file = request.file().normalize();
       Predicate<FunctionInfo> own = each -> Path.of(each.where().file()).normalize().equals(file);
       UnitEngine opened = engines.open(request.withEntries(request.entries().only(own)));
@@ -114,7 +116,7 @@ public final class CSubject implements Subject, AutoCloseable {
     return engines.open(request);
   }
 
-  private static boolean isCpp(GenerateOptions options) {
+  private static boolean hasEntries(GenerateOptions options) {
     return Language.of(options.file()).has(Language.Trait.GENERATED_ENTRIES);
   }
 
@@ -152,7 +154,7 @@ public final class CSubject implements Subject, AutoCloseable {
     }
     engine.prepare(); // before the budget starts
     engine.uncontainedNote().ifPresent(user::note);
-    return TargetsUnit.search(own, engine, user, unit);
+    return new NamedFunctionRun(own, engine, user, unit).run();
   }
 
   /**
