@@ -14,12 +14,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.text.Include;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
@@ -29,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
 final class JustifiedCode {
   private static final int HASH_DIGITS = 8;
   private static final Pattern MENTION = Pattern.compile("(?i)farkas");
-  private static final Pattern INCLUDE = Pattern.compile("#\\h*include\\h*\"([\\w ./+-]+)\"");
 
   private final Path root;
 
@@ -81,12 +80,15 @@ final class JustifiedCode {
     Set<String> found = new TreeSet<>();
     Set<String> elsewhere = new TreeSet<>();
     for (String path : names.keySet()) {
-      for (MatchResult include : INCLUDE.matcher(read(path)).results().toList()) {
-        Path beside = Path.of(path).resolveSibling(include.group(1)).normalize();
+      for (Include include : Include.in(read(path))) {
+        if (!include.isQuoted() || !include.isPortable()) {
+          continue;
+        }
+        Path beside = Path.of(path).resolveSibling(include.name()).normalize();
         if (Files.isRegularFile(root.resolve(beside))) {
           found.add(beside.toString());
         } else {
-          elsewhere.add(include.group(1));
+          elsewhere.add(include.name());
         }
       }
     }

@@ -5,12 +5,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.board.ProgramRunner.TestRun;
 import org.farkas.base.DebugLog;
 import org.farkas.job.board.Board;
+import org.farkas.replay.trial.TapVerdict;
 import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +34,6 @@ final class Boot {
   private static final Pattern PLAN = Pattern.compile("1\\.\\.\\d+");
   private static final Pattern START = Pattern.compile("# test (\\d{1,5})");
   private static final Pattern RESTART = Pattern.compile("# restart (\\d{1,5})");
-  private static final Pattern VERDICT =
-      Pattern.compile("(not )?ok (\\d{1,5})(?: - .*?)?(?: # SKIP (.*))?", Pattern.DOTALL);
 
   /** The records of the suite's run-time; others are from code that was added to it. */
   private static final Pattern MESSAGE = Pattern.compile("# ((?!trace\\b).*)", Pattern.DOTALL);
@@ -112,7 +112,7 @@ final class Boot {
   private void accept(String record) {
     Matcher start = START.matcher(record);
     Matcher restart = RESTART.matcher(record);
-    Matcher verdict = VERDICT.matcher(record);
+    Optional<TapVerdict> verdict = TapVerdict.of(record);
     Matcher message = MESSAGE.matcher(record);
     if (PLAN.matcher(record).matches()) {
       booted();
@@ -123,9 +123,9 @@ final class Boot {
         otherLines.clear();
         enter(State.IN_TEST, board.timeoutMillis());
       }
-    } else if (verdict.matches()) {
-      if (reach(Integer.parseInt(verdict.group(2)))) {
-        judge(verdict.group(1) == null, verdict.group(3));
+    } else if (verdict.isPresent()) {
+      if (reach(verdict.get().number())) {
+        judge(verdict.get().ok(), verdict.get().skipped().orElse(null));
       }
     } else if (restart.matches()) {
       if (reach(Integer.parseInt(restart.group(1)))) {

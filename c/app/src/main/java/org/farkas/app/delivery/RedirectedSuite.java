@@ -14,11 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.base.text.Include;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
@@ -40,8 +39,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RedirectedSuite {
   private static final String HAS_FLAGS = "FARKAS_DEVICE_COPIES";
-  private static final Pattern INCLUDE =
-      Pattern.compile("(?m)^\\h*#\\h*include\\h*(?:([\"<])([^\">\n]+)|\\w)");
 
   private final Path source;
   private final EmissionRequest request;
@@ -219,19 +216,16 @@ final class RedirectedSuite {
         || texts.entrySet().stream()
             .anyMatch(
                 file ->
-                    INCLUDE
-                        .matcher(file.getValue())
-                        .results()
+                    Include.in(file.getValue()).stream()
                         .anyMatch(include -> searchesFor(copied, file.getKey(), include)));
   }
 
-  private static boolean searchesFor(Set<Path> copied, Path file, MatchResult include) {
-    if (include.group(1) == null) {
+  private static boolean searchesFor(Set<Path> copied, Path file, Include include) {
+    if (!include.isLiteral()) {
       return true;
     }
-    String name = include.group(2);
-    boolean near =
-        include.group(1).equals("\"") && new File(file.toFile().getParentFile(), name).exists();
+    String name = include.name();
+    boolean near = include.isQuoted() && new File(file.toFile().getParentFile(), name).exists();
     String last = name.substring(name.lastIndexOf('/') + 1);
     return !near && copied.stream().anyMatch(each -> each.toString().endsWith("/" + last));
   }

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.FlagPaths;
+import org.farkas.base.text.Include;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.request.EmissionRequest;
@@ -37,7 +37,6 @@ import org.farkas.testcase.InputVector;
 
 /** Turns a planned suite into test programs. */
 public final class TestDelivery {
-  private static final Pattern INCLUDES_ITSELF = Pattern.compile("#\\s*include\\s+__FILE__");
 
   private final Program program;
   private final Optional<SuiteOutput> output;
@@ -221,7 +220,7 @@ public final class TestDelivery {
   private static String includePath(Path tests, Path source) {
     try {
       String text = Files.readString(source, StandardCharsets.ISO_8859_1);
-      if (INCLUDES_ITSELF.matcher(text).find()) {
+      if (Include.in(text).stream().anyMatch(each -> each.name().equals("__FILE__"))) {
         return source.toString();
       }
     } catch (IOException _) {

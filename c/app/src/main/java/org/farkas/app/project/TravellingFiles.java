@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.text.Include;
 import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,11 +28,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TravellingFiles {
-
-  private static final Pattern NAMED =
-      Pattern.compile(
-          "(?:#[ \\t]*+(?:include|include_next|import|embed)|__has_include\\w*+\\s*+\\()"
-              + "[ \\t]*+[<\"]([^>\"\\n]++)");
 
   /** A macro that may be the operand of an {@code #include}, in a text or a flag. */
   private static final Pattern MACRO =
@@ -92,7 +88,9 @@ final class TravellingFiles {
     while (!pending.isEmpty()) {
       Path file = pending.remove();
       String text = text(file);
-      NAMED.matcher(text).results().forEach(it -> addNamed(file.resolveSibling(""), it.group(1)));
+      Include.mentionedIn(text).stream()
+          .filter(Include::isLiteral)
+          .forEach(it -> addNamed(file.resolveSibling(""), it.name()));
       addMacros(file.resolveSibling(""), text);
     }
     return files;

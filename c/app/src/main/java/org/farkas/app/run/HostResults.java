@@ -3,10 +3,12 @@ package org.farkas.app.run;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.app.board.TestLog;
+import org.farkas.replay.trial.TapVerdict;
 import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +31,13 @@ final class HostResults {
 
   /** Returns whether the line ends a test. */
   boolean accept(String line) {
+    Optional<TapVerdict> tap = syntax == ResultSyntax.TAP ? TapVerdict.of(line) : Optional.empty();
+    if (tap.isPresent() && !tap.get().title().isEmpty()) {
+      tap.get().skipped().ifPresent(log::add);
+      Status passing = tap.get().skipped().isPresent() ? Status.SKIPPED : Status.PASSED;
+      add(tap.get().title(), tap.get().ok() ? passing : kindOfFailure(), "");
+      return true;
+    }
     failing |= syntax.failure(line);
     if (verdict(syntax.skipped, line, Status.SKIPPED)
         || verdict(syntax.failed, line, Status.DIFFERENT)

@@ -4,16 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.replay.trial.TapVerdict;
 import org.jspecify.annotations.NullMarked;
 
 /** How the test programs of this machine print results. */
 @NullMarked
 enum ResultSyntax {
-  TAP(
-      "# (.*)",
-      "ok \\d+ - (?<title>.*?) # SKIP (?<cause>.*)",
-      "ok \\d+ - (?<title>.*)",
-      "not ok \\d+ - (?<title>.*)"),
+  /** Its verdicts are read by {@link TapVerdict}. */
+  TAP("# (.*)", "(?!)", "(?!)", "(?!)"),
   /** Check's TAP has the file, the test case, the function and a message. */
   CHECK(
       "(?!)(.*)",

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.ToolRun;
+import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
@@ -58,9 +58,6 @@ final class CompilerReading {
 
   private static final Pattern OF_OPTIMISER =
       Pattern.compile("__(OPTIMIZE|OPTIMIZE_SIZE|NO_INLINE)__");
-
-  private static final Predicate<String> INCLUDE =
-      Pattern.compile("\\s*#\\s*include").asPredicate();
 
   private final ClangDriver driver;
   private final CheckedSources sources;
@@ -120,7 +117,9 @@ final class CompilerReading {
     UserLines wanted = UserLines.of(compiler.output());
     if (compiles
         && !versions
-        && agree(wanted.without(INCLUDE), UserLines.of(scanned).without(INCLUDE))) {
+        && agree(
+            wanted.without(CompilerReading::includes),
+            UserLines.of(scanned).without(CompilerReading::includes))) {
       return new Same();
     }
     scanGroups(wanted.inclusions().keySet());
@@ -299,5 +298,9 @@ final class CompilerReading {
 
   private static SourceSpan place(Path file, ConditionalGroups.Group group) {
     return new SourceSpan(file.toString(), group.line(), 0);
+  }
+
+  private static boolean includes(String line) {
+    return line.contains("#") && !Include.in(line).isEmpty();
   }
 }

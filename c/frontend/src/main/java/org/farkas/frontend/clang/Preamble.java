@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.source.UnhashedText;
 import org.jspecify.annotations.NullMarked;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.NullMarked;
 record Preamble(Path file, boolean hasAssembly) {
   private static final Pattern MARKER = Pattern.compile("# (\\d+) (\".*\")( \\d)*");
   private static final Pattern NO_CODE = Pattern.compile("\\s*|#(include|define|undef) .*");
-  private static final Pattern LIBRARY_HEADER = Pattern.compile("(?m)^#include [<\"][\\w/]+[>\"]");
   private static final Pattern ASSEMBLY = Pattern.compile("\\b(asm|__asm|__asm__)\\b");
 
   /** With less text and no header of the C++ library, precompiling costs more than it saves. */
@@ -72,7 +72,8 @@ record Preamble(Path file, boolean hasAssembly) {
       throws IOException {
     Split split = Split.of(text);
     String headers = split.headers();
-    if (headers.length() < LEAST_BYTES && !LIBRARY_HEADER.matcher(headers).find()) {
+    if (headers.length() < LEAST_BYTES
+        && Include.namesIn(headers).stream().allMatch(name -> name.contains("."))) {
       return Optional.empty();
     }
     Path source = scratch.resolve("preamble.h");

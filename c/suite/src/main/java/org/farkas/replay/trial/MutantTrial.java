@@ -41,7 +41,6 @@ public final class MutantTrial {
   private static final Pattern RUN =
       Pattern.compile("(?ms)^@mutant (-?\\d+)$(.*?)^@status (\\d+)$");
   private static final Pattern UNREACHED = Pattern.compile("(?m)^@unreached (\\d+)$");
-  private static final Pattern RESULT = Pattern.compile("(?m)^(not )?ok (\\d+) - ");
 
   private final BuildToolchain toolchain;
   private final Path work;
@@ -183,10 +182,7 @@ public final class MutantTrial {
   /** By the number of a test, from 1, whether it passed. */
   private static Map<Integer, Boolean> results(String tap) {
     Map<Integer, Boolean> passed = new HashMap<>();
-    RESULT
-        .matcher(tap)
-        .results()
-        .forEach(each -> passed.put(Integer.valueOf(each.group(2)), each.group(1) == null));
+    TapVerdict.in(tap).forEach(each -> passed.put(each.number(), each.ok()));
     return passed;
   }
 }

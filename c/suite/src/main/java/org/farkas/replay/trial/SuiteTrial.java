@@ -11,8 +11,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.farkas.base.Background;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
@@ -29,12 +27,6 @@ import org.farkas.replay.build.ReplayRuntime;
  */
 public record SuiteTrial(TrialSource source) {
   private static final long RUN_TIMEOUT_MILLIS = 120_000;
-
-  private static final Pattern FAILED =
-      Pattern.compile("((?:^# .*\\R)*)\\R?^not ok (\\d+) - ", Pattern.MULTILINE);
-
-  private static final Pattern SKIPPED =
-      Pattern.compile("^ok (\\d+) - .* # SKIP it needs its own process$", Pattern.MULTILINE);
 
   /**
    * What a trial says.
@@ -165,16 +157,24 @@ public record SuiteTrial(TrialSource source) {
   /** Reads the TAP output of a program that a compiler has built. */
   static Result of(String compiler, ToolRun ran) {
     SortedMap<Integer, String> failed = new TreeMap<>();
-    Matcher matcher = FAILED.matcher(ran.output());
-    while (matcher.find()) {
-      failed.putIfAbsent(Integer.valueOf(matcher.group(2)), reason(compiler, matcher.group(1)));
-    }
-    // The suite would never run such a test, so it must not count as part of it.
-    Matcher skipped = SKIPPED.matcher(ran.output());
-    while (skipped.find()) {
-      failed.putIfAbsent(
-          Integer.valueOf(skipped.group(1)),
-          "it needs its own process, but the source redefines a function that starts one");
+    StringBuilder comments = new StringBuilder();
+    for (String line : ran.output().lines().filter(each -> !each.isEmpty()).toList()) {
+      Optional<TapVerdict> verdict = TapVerdict.of(line);
+      if (verdict.isPresent() && !verdict.get().ok()) {
+        failed.putIfAbsent(verdict.get().number(), reason(compiler, comments.toString()));
+      } else if (verdict
+          .flatMap(TapVerdict::skipped)
+          .equals(Optional.of("it needs its own process"))) {
+        // The suite would never run such a test, so it must not count as part of it.
+        failed.putIfAbsent(
+            verdict.get().number(),
+            "it needs its own process, but the source redefines a function that starts one");
+      }
+      if (line.startsWith("# ")) {
+        comments.append(line).append('\n');
+      } else {
+        comments.setLength(0);
+      }
     }
     String end =
         "when built with %s, the program exits with %d"

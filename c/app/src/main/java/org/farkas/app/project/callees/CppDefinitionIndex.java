@@ -1,10 +1,6 @@
 package org.farkas.app.project.callees;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +8,6 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.base.DebugLog;
 import org.farkas.frontend.clang.lowering.Demangler;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,34 +22,8 @@ final class CppDefinitionIndex {
 
   CppDefinitionIndex(Path root, List<ModuleSource> files) {
     for (ModuleSource file : files) {
-      try {
-        scan(Files.readString(root.resolve(file.file()), StandardCharsets.ISO_8859_1), file);
-      } catch (IOException e) {
-        DebugLog.failure("indexing " + file.file(), e); // as a module it reports the error
-      }
-    }
-  }
-
-  private void scan(String text, ModuleSource file) {
-    List<String> head = new ArrayList<>();
-    int depth = 0;
-    for (int at = 0, end; at < text.length(); at = end) {
-      char first = text.charAt(at);
-      end = DefinitionIndex.tokenEnd(text, at);
-      if (first == '}') {
-        // Branches of #if may open more braces than they close.
-        depth = at > 0 && text.charAt(at - 1) == '\n' ? 0 : Math.max(0, depth - 1);
-      } else if (depth > 0) {
-        depth += first == '{' ? 1 : 0;
-      } else if (first == '{' || first == ';') {
-        if (!head.contains("namespace") && !head.equals(List.of("extern"))) {
-          add(head, first == '{', file);
-          depth += first == '{' ? 1 : 0;
-        }
-        head.clear();
-      } else if (DefinitionIndex.isInWord(first) || "()=[:".indexOf(first) >= 0) {
-        head.add(text.substring(at, end));
-      }
+      Declaration.in(root.resolve(file.file()), "()=[:")
+          .forEach(each -> add(each.head(), each.braces(), file));
     }
   }
 

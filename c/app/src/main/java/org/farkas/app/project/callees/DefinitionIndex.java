@@ -1,10 +1,6 @@
 package org.farkas.app.project.callees;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -15,7 +11,6 @@ import java.util.SequencedSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.base.DebugLog;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -41,65 +36,11 @@ final class DefinitionIndex {
 
   DefinitionIndex(Path root, List<ModuleSource> files) {
     for (ModuleSource file : ProjectCode.in(Language.C, files)) {
-      try {
-        scan(Files.readString(root.resolve(file.file()), StandardCharsets.ISO_8859_1), file);
-      } catch (IOException e) {
-        DebugLog.failure("indexing " + file.file(), e); // as a module it reports the error
+      for (Declaration each : Declaration.in(root.resolve(file.file()), "()=[,")) {
+        List<String> head = each.head();
+        add(head, each.braces() && !head.isEmpty() && head.getLast().equals(")"), file);
       }
     }
-  }
-
-  /** Regular expressions take ten times as long, and every run reads all sources. */
-  private void scan(String text, ModuleSource file) {
-    List<String> head = new ArrayList<>();
-    int depth = 0;
-    for (int at = 0, end; at < text.length(); at = end) {
-      char first = text.charAt(at);
-      end = tokenEnd(text, at);
-      if (first == '}') {
-        // Branches of #if may open more braces than they close.
-        depth = at > 0 && text.charAt(at - 1) == '\n' ? 0 : Math.max(0, depth - 1);
-      } else if (depth == 0 && (first == '{' || first == ';')) {
-        add(head, first == '{' && !head.isEmpty() && head.getLast().equals(")"), file);
-        head.clear();
-      } else if (depth == 0 && (isInWord(first) || "()=[,".indexOf(first) >= 0)) {
-        head.add(text.substring(at, end));
-      }
-      depth += first == '{' ? 1 : 0;
-    }
-    add(head, false, file);
-  }
-
-  /** The end of the comment, literal, directive, word or other character at an offset. */
-  static int tokenEnd(String text, int at) {
-    char first = text.charAt(at);
-    int end = at + 1;
-    if (isInWord(first)) {
-      while (end < text.length() && isInWord(text.charAt(end))) {
-        end++;
-      }
-    } else if (first == '/' && text.startsWith("*", end)) {
-      int close = text.indexOf("*/", at + 2);
-      end = close < 0 ? text.length() : close + 2;
-    } else if (first == '#'
-        || first == '"'
-        || first == '\''
-        || (first == '/' && text.startsWith("/", end))) {
-      char close = first == '#' || first == '/' ? '\n' : first;
-      while (end < text.length() && text.charAt(end) != close && text.charAt(end) != '\n') {
-        end += text.charAt(end) != '\\' ? 1 : text.startsWith("\r\n", end + 1) ? 3 : 2;
-      }
-      end = Math.min(end + 1, text.length());
-    }
-    return end;
-  }
-
-  static boolean isInWord(char c) {
-    return (c >= 'a' && c <= 'z')
-        || (c >= 'A' && c <= 'Z')
-        || (c >= '0' && c <= '9')
-        || c == '_'
-        || c == '$';
   }
 
   private void add(List<String> head, boolean hasBody, ModuleSource file) {

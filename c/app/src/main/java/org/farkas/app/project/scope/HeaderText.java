@@ -7,19 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.text.CLexer;
+import org.farkas.base.text.Include;
 import org.jspecify.annotations.NullMarked;
 
 /** What the text of a file shows without a compiler, whose flags for it are unknown. */
 @NullMarked
 public record HeaderText(String text) {
-  private static final Pattern INCLUDE =
-      Pattern.compile(
-          "^[ \\t]*+#[ \\t]*+include[ \\t]*+[<\"](?:\\.\\.?/)*+([^>\"\\n]++)", Pattern.MULTILINE);
-
-  /** Comments, strings and characters. */
-  private static final Pattern PROSE =
-      Pattern.compile(
-          "//[^\\n]*+|/\\*(?s:.*?)\\*/|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)'");
 
   private static final Pattern DIRECTIVE = Pattern.compile("(?m)^[ \\t]*+#.*");
 
@@ -53,7 +47,9 @@ public record HeaderText(String text) {
 
   /** The names in its {@code #include} lines, whatever conditions stand around them. */
   List<String> includes() {
-    return INCLUDE.matcher(text).results().map(each -> each.group(1)).toList();
+    return Include.namesIn(text).stream()
+        .map(name -> name.replaceFirst("^(\\.\\.?/)+", ""))
+        .toList();
   }
 
   public boolean hasFunctionBody() {
@@ -81,8 +77,8 @@ public record HeaderText(String text) {
   }
 
   private String code() {
-    String code = text.replaceAll("\\\\\\r?\\n", "");
-    for (Pattern each : List.of(PROSE, DIRECTIVE, ATTRIBUTE)) {
+    String code = CLexer.masked(text);
+    for (Pattern each : List.of(DIRECTIVE, ATTRIBUTE)) {
       code = each.matcher(code).replaceAll(" ");
     }
     return code;

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.farkas.base.text.Include;
 import org.jspecify.annotations.NullMarked;
 
 /** The files that CMake and Meson write only to include the user's files. */
@@ -14,7 +15,6 @@ final class GeneratedSources {
   private static final Pattern UNITY =
       Pattern.compile("(?s).*/(Unity/unity_[^/]+|[^/]+\\.p/[^/]+-unity\\d*)\\.(c|cc|cpp|cxx)");
   private static final Pattern PRECOMPILED = Pattern.compile("(?s)(.*/)?cmake_pch[^/]*");
-  private static final Pattern INCLUDE = Pattern.compile("(?m)^#include *[<\"]([^\\x00\\n]+)[>\"]");
 
   private GeneratedSources() {}
 
@@ -41,7 +41,7 @@ final class GeneratedSources {
   static List<String> includes(Path file) {
     try {
       String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      return INCLUDE.matcher(text).results().map(each -> each.group(1)).toList();
+      return Include.namesIn(text);
     } catch (IOException _) {
       return List.of(); // it is reported when it is compiled
     }

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
+import org.farkas.base.text.Include;
 import org.farkas.job.output.Manifest;
 import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
@@ -30,8 +30,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class PlainFolder {
-  private static final Pattern INCLUDE =
-      Pattern.compile("^[ \\t]*#[ \\t]*include[ \\t]*([<\"])([\\w./+ -]+)[>\"]", Pattern.MULTILINE);
 
   private static final List<Path> SYSTEM_HEADERS =
       List.of(Path.of("/usr/include"), Path.of("/usr/include/x86_64-linux-gnu"));
@@ -43,8 +41,6 @@ public final class PlainFolder {
   private final List<Path> files;
   private final Map<Path, List<Path>> byName;
   private final Map<Path, List<Include>> includes = new HashMap<>();
-
-  private record Include(Path name, boolean quoted) {}
 
   private PlainFolder(List<Path> files) {
     this.files = files;
@@ -112,22 +108,23 @@ public final class PlainFolder {
 
   /** The included file; its folder is added if the compiler would not find it yet. */
   private Optional<Path> find(Include include, Path includer, Set<Path> folders) {
+    Path name = Path.of(include.name()).normalize();
     Stream<Path> beside =
-        include.quoted() ? Stream.of(includer.resolveSibling(".")) : Stream.empty();
+        include.isQuoted() ? Stream.of(includer.resolveSibling(".")) : Stream.empty();
     Optional<Path> found =
         Stream.concat(beside, folders.stream())
-            .map(folder -> folder.resolve(include.name()).normalize())
+            .map(folder -> folder.resolve(name).normalize())
             .filter(Files::isRegularFile)
             .findFirst();
-    if (found.isPresent() || (!include.quoted() && isOfTheSystem(include.name()))) {
+    if (found.isPresent() || (!include.isQuoted() && isOfTheSystem(name))) {
       return found;
     }
     Optional<Path> nearest =
-        byName.getOrDefault(include.name().getFileName(), List.of()).stream()
-            .filter(each -> each.endsWith(include.name()))
+        byName.getOrDefault(name.getFileName(), List.of()).stream()
+            .filter(each -> each.endsWith(name))
             .min(Comparator.comparingInt(each -> includer.relativize(each).getNameCount()));
     nearest.ifPresent(
-        each -> folders.add(each.resolve("../".repeat(include.name().getNameCount())).normalize()));
+        each -> folders.add(each.resolve("../".repeat(name.getNameCount())).normalize()));
     return nearest;
   }
 
@@ -138,14 +135,8 @@ public final class PlainFolder {
 
   private static List<Include> scan(Path file) {
     try {
-      String text =
-          Files.readString(file, StandardCharsets.ISO_8859_1)
-              .replaceFirst("^\u00ef\u00bb\u00bf", "");
-      return INCLUDE
-          .matcher(text)
-          .results()
-          .map(each -> new Include(Path.of(each.group(2)).normalize(), each.group(1).equals("\"")))
-          .filter(each -> !each.name().isAbsolute())
+      return Include.in(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
+          .filter(each -> each.isPortable() && !each.name().startsWith("/"))
           .toList();
     } catch (IOException _) {
       return List.of(); // the compiler reports it

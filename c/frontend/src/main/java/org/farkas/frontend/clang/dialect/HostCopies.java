@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.text.Include;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -40,8 +40,6 @@ public record HostCopies(
   public static final String CHECKSUMS = "originals.sha256";
 
   private static final String MIRROR = "source";
-  private static final Pattern INCLUDE =
-      Pattern.compile("^(\\h*#\\h*include\\h*\")([^\"\n]+)\"", Pattern.MULTILINE);
   private static final Pattern SEARCH_FLAG = Pattern.compile("(-I|-iquote|-isystem)(.*)");
 
   /** The folder of a suite's copies, next to the suite. */
@@ -72,7 +70,7 @@ public record HostCopies(
       before = copies.size();
       texts.forEach(
           (file, text) -> {
-            if (INCLUDE.matcher(text).results().anyMatch(i -> copies.containsKey(near(file, i)))) {
+            if (quoted(text).stream().anyMatch(i -> copies.containsKey(near(file, i)))) {
               copies.put(file, text);
             }
           });
@@ -81,8 +79,12 @@ public record HostCopies(
   }
 
   /** The file that an {@code #include "..."} names, if it lies next to the including file. */
-  private static Path near(Path file, MatchResult include) {
-    return resolved(file.resolveSibling(""), include.group(2));
+  private static Path near(Path file, Include include) {
+    return resolved(file.resolveSibling(""), include.name());
+  }
+
+  private static List<Include> quoted(String text) {
+    return Include.in(text).stream().filter(Include::isQuoted).toList();
   }
 
   private static Path resolved(Path folder, String name) {
@@ -123,17 +125,16 @@ public record HostCopies(
     copies.forEach(
         (file, text) -> {
           Path home = folder.resolve(mirrored(file)).resolveSibling("");
-          String linked =
-              INCLUDE
-                  .matcher(text.replaceFirst("^\u00ef\u00bb\u00bf", ""))
-                  .replaceAll(
-                      include -> {
-                        Path other = near(file, include);
-                        return Matcher.quoteReplacement(
-                            originals.contains(other) && !copies.containsKey(other)
-                                ? include.group(1) + bytes(home.relativize(other)) + '"'
-                                : include.group());
-                      });
+          StringBuilder linked = new StringBuilder(text.replaceFirst("^\u00ef\u00bb\u00bf", ""));
+          for (Include include : quoted(linked.toString()).reversed()) {
+            Path other = near(file, include);
+            if (originals.contains(other) && !copies.containsKey(other)) {
+              linked.replace(
+                  include.start(),
+                  include.start() + include.name().length(),
+                  bytes(home.relativize(other)));
+            }
+          }
           files.put(
               mirrored(file),
               "/* A copy for this machine, written by Farkas. Generate again if the original"

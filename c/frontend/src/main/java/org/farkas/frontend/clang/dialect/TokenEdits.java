@@ -1,79 +1,25 @@
 package org.farkas.frontend.clang.dialect;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.base.text.CLexer;
+import org.farkas.base.text.CLexer.Token;
 import org.jspecify.annotations.NullMarked;
 
 /** The tokens of a C text, directives included, with replacements that move no line. */
 @NullMarked
 final class TokenEdits {
   private final String text;
-  private final List<Token> tokens = new ArrayList<>();
+  private final List<Token> tokens;
   private final TreeMap<Integer, Edit> edits = new TreeMap<>();
-
-  /**
-   * An identifier, a number, a literal or one other character.
-   *
-   * @param directive the index of the {@code #} that starts its directive; -1 outside directives
-   */
-  private record Token(String text, int start, int directive) {}
 
   private record Edit(int last, String text) {}
 
   TokenEdits(String text) {
     this.text = text;
-    int directive = -1;
-    boolean lineStart = true;
-    for (int at = 0; at < text.length(); ) {
-      int end = endOfBlank(at);
-      if (text.charAt(at) == '\n') {
-        directive = -1;
-        lineStart = true;
-      } else if (end == at) {
-        end = endOfToken(at);
-        directive = lineStart && text.charAt(at) == '#' ? tokens.size() : directive;
-        tokens.add(new Token(text.substring(at, end), at, directive));
-        lineStart = false;
-      }
-      at = end;
-    }
-  }
-
-  private int endOfBlank(int at) {
-    if (text.startsWith("/*", at)) {
-      int end = text.indexOf("*/", at + 2);
-      return end < 0 ? text.length() : end + 2;
-    }
-    if (text.startsWith("//", at)) {
-      int end = text.indexOf('\n', at);
-      return end < 0 ? text.length() : end;
-    }
-    if (text.startsWith("\\\n", at) || text.startsWith("\\\r\n", at)) {
-      return text.indexOf('\n', at) + 1;
-    }
-    return Character.isWhitespace(text.charAt(at)) ? at + 1 : at;
-  }
-
-  private int endOfToken(int at) {
-    char first = text.charAt(at);
-    int end = at + 1;
-    if (first == '"' || first == '\'') {
-      while (end < text.length() && text.charAt(end) != first && text.charAt(end) != '\n') {
-        end += text.charAt(end) == '\\' ? 2 : 1;
-      }
-      return Math.min(text.startsWith("\n", end) ? end : end + 1, text.length());
-    }
-    while (isWordPart(first) && end < text.length() && isWordPart(text.charAt(end))) {
-      end++;
-    }
-    return end;
-  }
-
-  private static boolean isWordPart(char c) {
-    return Character.isLetterOrDigit(c) || c == '_' || c == '$';
+    this.tokens = CLexer.tokens(text);
   }
 
   int size() {
@@ -86,7 +32,9 @@ final class TokenEdits {
   }
 
   boolean isIdentifier(int index) {
-    return !at(index).isEmpty() && isWordPart(at(index).charAt(0)) && !isNumber(index);
+    return !at(index).isEmpty()
+        && at(index).chars().allMatch(c -> CLexer.isInWord((char) c))
+        && !isNumber(index);
   }
 
   boolean isNumber(int index) {

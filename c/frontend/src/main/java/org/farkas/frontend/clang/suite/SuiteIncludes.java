@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.instrument.Site;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,13 +18,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SuiteIncludes {
   private static final Pattern MACRO = Pattern.compile("(?md)^#(define|undef) ([\\w$]+)(.*)$");
-  private static final Pattern INCLUDE = Pattern.compile("(?s)\\s*#\\s*include.*");
 
   private final String expanded;
-  private final List<Include> includes;
+  private final List<Inclusion> includes;
 
   /** The text between two offsets comes from the {@code #include} in a line of the suite. */
-  private record Include(int start, int end, int line) {
+  private record Inclusion(int start, int end, int line) {
     boolean contains(int offset) {
       return start <= offset && offset < end;
     }
@@ -34,15 +34,15 @@ final class SuiteIncludes {
     this.includes = find(expanded, suite);
   }
 
-  private static List<Include> find(String text, String suite) {
-    List<Include> found = new ArrayList<>();
+  private static List<Inclusion> find(String text, String suite) {
+    List<Inclusion> found = new ArrayList<>();
     String file = "";
     int start = -1;
     for (LineTable.Marker marker : new LineTable(text).markers()) {
       if (start < 0 && marker.enters() && file.equals(suite) && !marker.file().startsWith("<")) {
         start = marker.offset();
       } else if (start >= 0 && marker.returns() && marker.file().equals(suite)) {
-        found.add(new Include(start, marker.offset(), marker.line() - 1));
+        found.add(new Inclusion(start, marker.offset(), marker.line() - 1));
         start = -1;
       }
       file = marker.file();
@@ -79,16 +79,16 @@ final class SuiteIncludes {
     List<String> lines =
         new ArrayList<>(
             List.of(Files.readString(suite, StandardCharsets.ISO_8859_1).split("\n", -1)));
-    List<Include> shifted = find(marked, name);
+    List<Inclusion> shifted = find(marked, name);
     int[] used =
         IntStream.range(0, includes.size())
             .filter(i -> sites.stream().anyMatch(site -> includes.get(i).contains(site.start())))
             .toArray();
     // A file between two others is replaced too, because #pragma once does not know their copies.
     for (int i = used[0]; i <= used[used.length - 1]; i++) {
-      Include include = shifted.get(i);
+      Inclusion include = shifted.get(i);
       int line = include.line() - 1;
-      if (line < 0 || line >= lines.size() || !INCLUDE.matcher(lines.get(line)).matches()) {
+      if (line < 0 || line >= lines.size() || Include.in(lines.get(line)).isEmpty()) {
         throw new IOException("the compiler's line markers do not fit " + name);
       }
       String header = "farkas_traced_%d.h".formatted(i);
@@ -104,7 +104,7 @@ final class SuiteIncludes {
    * The code, and then its macros, which the tests may use. The code is expanded already, so the
    * macros that name themselves are switched off for it.
    */
-  private static String replacement(String text, Include include) {
+  private static String replacement(String text, Inclusion include) {
     List<String> recursive =
         MACRO
             .matcher(text.substring(0, include.start()))

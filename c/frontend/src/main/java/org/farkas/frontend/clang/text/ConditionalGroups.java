@@ -11,17 +11,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.text.CLexer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The groups of lines that {@code #if}, {@code #elif} and {@code #else} control in one file. */
 @NullMarked
 public final class ConditionalGroups {
-  private static final Pattern PROSE =
-      Pattern.compile(
-          "//(?:[^\\n\\\\]++|\\\\\\r?\\n?)*+|/\\*(?s:.*?)\\*/|R\"(\\w*)\\((?s:.*?)\\)\\1\""
-              + "|\"(?:[^\"\\\\\\n]++|\\\\(?s:\\r?.))*+\"|'(?:[^'\\\\\\n]|\\\\.)'|\\\\\\r?\\n"
-              + "|\\A\u00ef\u00bb\u00bf");
 
   private static final Pattern CONDITIONAL =
       Pattern.compile("(?md)^[ \\t]*+#[ \\t]*+((?:el)?if(?:n?def)?|else|endif)\\b.*");
@@ -92,7 +88,7 @@ public final class ConditionalGroups {
   /** Scans a text with one byte a char. */
   public ConditionalGroups(String text) {
     this.text = text;
-    this.masked = PROSE.matcher(text).replaceAll(each -> " ".repeat(each.group().length()));
+    this.masked = CLexer.masked(text);
     Deque<Group> open = new ArrayDeque<>();
     int line = 1;
     int counted = 0;

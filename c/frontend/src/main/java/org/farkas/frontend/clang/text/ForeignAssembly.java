@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.text;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import org.farkas.base.text.CLexer;
 
 /**
  * Assembler code that this machine's processor does not have, as firmware's headers bring it along:
@@ -43,7 +44,7 @@ public final class ForeignAssembly {
     String before = "";
     int at = SourceLexer.nextToken(text, 0);
     while (at < text.length()) {
-      int end = SourceLexer.endOfWord(text, at);
+      int end = CLexer.endOfToken(text, at);
       String token = text.substring(at, end);
       depth += token.equals("{") ? 1 : token.equals("}") ? -1 : 0;
       at = SourceLexer.nextToken(text, end);
@@ -59,7 +60,7 @@ public final class ForeignAssembly {
   private int statement(int behindKeyword) {
     int at = behindKeyword;
     while (at < text.length() && QUALIFIERS.contains(word(at))) {
-      at = SourceLexer.nextToken(text, SourceLexer.endOfWord(text, at));
+      at = SourceLexer.nextToken(text, CLexer.endOfToken(text, at));
     }
     if (at >= text.length() || text.charAt(at) != '(') {
       return behindKeyword;
@@ -69,7 +70,7 @@ public final class ForeignAssembly {
     boolean code = false;
     at = first;
     while (at < text.length() && text.charAt(at) == '"') {
-      last = SourceLexer.endOfWord(text, at);
+      last = CLexer.endOfToken(text, at);
       code |= !text.substring(at + 1, last - 1).isBlank();
       at = SourceLexer.nextToken(text, last);
     }
@@ -82,6 +83,6 @@ public final class ForeignAssembly {
   }
 
   private String word(int at) {
-    return text.substring(at, SourceLexer.endOfWord(text, at));
+    return text.substring(at, CLexer.endOfToken(text, at));
   }
 }

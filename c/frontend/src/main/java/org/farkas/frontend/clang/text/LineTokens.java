@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.farkas.base.text.CLexer;
 
 /**
  * The tokens of a preprocessed line, each with the column of the user's line that it comes from.
@@ -140,7 +141,7 @@ final class LineTokens {
     List<Token> tokens = new ArrayList<>();
     int at = SourceLexer.nextToken(line, 0);
     while (at < line.length()) {
-      int end = SourceLexer.endOfWord(line, at);
+      int end = CLexer.endOfToken(line, at);
       tokens.add(new Token(line.substring(at, end), at));
       at = SourceLexer.nextToken(line, end);
     }

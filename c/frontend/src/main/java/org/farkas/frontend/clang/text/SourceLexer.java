@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.text;
 
+import org.farkas.base.text.CLexer;
+
 /** The little of C's lexical grammar that reading the user's spelling takes. */
 public final class SourceLexer {
   private SourceLexer() {}
@@ -20,7 +22,7 @@ public final class SourceLexer {
         out.append(' ');
       }
       blank = false;
-      int end = endOfToken(text, at);
+      int end = CLexer.endOfToken(text, at);
       out.append(text, at, end);
       at = end;
     }
@@ -32,25 +34,7 @@ public final class SourceLexer {
    * none.
    */
   private static int skipBlank(String text, int at) {
-    char c = text.charAt(at);
-    if (c == '\n') {
-      return skipDirective(text, at + 1);
-    }
-    if (Character.isWhitespace(c)) {
-      return at + 1;
-    }
-    if (text.startsWith("/*", at)) {
-      int end = text.indexOf("*/", at + 2);
-      return end < 0 ? text.length() : end + 2;
-    }
-    if (text.startsWith("//", at)) {
-      int end = text.indexOf('\n', at);
-      return end < 0 ? text.length() : end;
-    }
-    if (text.startsWith("\\\n", at) || text.startsWith("\\\r\n", at)) {
-      return text.indexOf('\n', at) + 1;
-    }
-    return at;
+    return text.charAt(at) == '\n' ? skipDirective(text, at + 1) : CLexer.endOfBlank(text, at);
   }
 
   /** Behind a preprocessing directive on the line that begins at {@code at}, if there is one. */
@@ -66,19 +50,6 @@ public final class SourceLexer {
     return end < 0 ? text.length() : end;
   }
 
-  /** A literal is one token here, everything else one character. */
-  private static int endOfToken(String text, int at) {
-    char quote = text.charAt(at);
-    if (quote != '"' && quote != '\'') {
-      return at + 1;
-    }
-    int end = at + 1;
-    while (end < text.length() && text.charAt(end) != quote && text.charAt(end) != '\n') {
-      end += text.charAt(end) == '\\' ? 2 : 1;
-    }
-    return Math.min(end + 1, text.length());
-  }
-
   /** Where the next token begins, from an offset between tokens on. */
   static int nextToken(String text, int from) {
     int at = from;
@@ -88,19 +59,10 @@ public final class SourceLexer {
     return at;
   }
 
-  /** Behind the identifier, number, literal or single character at an offset. */
-  static int endOfWord(String text, int at) {
-    int end = at;
-    while (end < text.length() && identifierPart(text.charAt(end))) {
-      end++;
-    }
-    return end > at ? end : endOfToken(text, at);
-  }
-
   /** Behind a macro's name at {@code at}, and behind its arguments if it has any. */
   public static int endOfMacroUse(String text, int at) {
     int end = at;
-    while (end < text.length() && identifierPart(text.charAt(end))) {
+    while (end < text.length() && CLexer.isInWord(text.charAt(end))) {
       end++;
     }
     int open = end;
@@ -136,7 +98,7 @@ public final class SourceLexer {
         case ')', ',' -> {
           return false;
         }
-        default -> at = endOfToken(text, at);
+        default -> at = CLexer.endOfToken(text, at);
       }
     }
     return true;
@@ -154,21 +116,11 @@ public final class SourceLexer {
       }
       char c = text.charAt(at);
       depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-      at = endOfToken(text, at);
+      at = CLexer.endOfToken(text, at);
       if (depth == 0) {
         return at;
       }
     }
     return -1;
-  }
-
-  /** Bytes of UTF-8 sequences count as letters. */
-  private static boolean identifierPart(char c) {
-    return c >= 'a' && c <= 'z'
-        || c >= 'A' && c <= 'Z'
-        || c >= '0' && c <= '9'
-        || c == '_'
-        || c == '$'
-        || c >= 0x80;
   }
 }

@@ -1,0 +1,66 @@
+package org.farkas.app.project.callees;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.farkas.base.DebugLog;
+import org.farkas.base.text.CLexer;
+import org.farkas.source.Language;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A declaration at file scope, as far as its text shows without a compiler.
+ *
+ * @param head its words and some punctuation, up to its body or semicolon
+ * @param braces whether a body or an initialiser in braces follows
+ */
+@NullMarked
+record Declaration(List<String> head, boolean braces) {
+  /**
+   * The declarations of a file; none if it cannot be read. As a module, the file reports that
+   * error.
+   *
+   * @param punctuation the characters that heads keep
+   */
+  static List<Declaration> in(Path file, String punctuation) {
+    try {
+      return in(
+          Files.readString(file, StandardCharsets.ISO_8859_1),
+          punctuation,
+          Language.of(file) == Language.CPP);
+    } catch (IOException e) {
+      DebugLog.failure("indexing " + file, e);
+      return List.of();
+    }
+  }
+
+  private static List<Declaration> in(String text, String punctuation, boolean namespaces) {
+    List<Declaration> all = new ArrayList<>();
+    List<String> head = new ArrayList<>();
+    int depth = 0;
+    for (CLexer.Token token : CLexer.tokens(text)) {
+      char first = token.text().charAt(0);
+      if (token.directive() >= 0) {
+        continue;
+      } else if (first == '}') {
+        // Branches of #if may open more braces than they close.
+        depth = text.startsWith("\n", token.start() - 1) ? 0 : Math.max(0, depth - 1);
+      } else if (depth > 0) {
+        depth += first == '{' ? 1 : 0;
+      } else if (first == '{' || first == ';') {
+        if (!(namespaces && head.contains("namespace")) && !head.equals(List.of("extern"))) {
+          all.add(new Declaration(List.copyOf(head), first == '{'));
+          depth += first == '{' ? 1 : 0;
+        }
+        head.clear();
+      } else if (CLexer.isInWord(first) || punctuation.indexOf(first) >= 0) {
+        head.add(token.text());
+      }
+    }
+    all.add(new Declaration(head, false)); // a macro needs no semicolon
+    return all;
+  }
+}
