@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.job.board.Board;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** Compares the data model of a suite's expected values with that of a board. */

@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.app.FlagPaths;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.board.Board;
 import org.farkas.job.board.CommandTemplate;
 import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the build command of a board. */

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.BoardRun;
 import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;

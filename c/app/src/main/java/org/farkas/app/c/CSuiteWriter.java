@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.FrameworkSuite;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.SuiteOutput;
 import org.farkas.app.delivery.TestCompSuite;
@@ -31,6 +30,7 @@ import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.trial.FrameworkLibrary;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** The suites of a C file. What a trial shows about the file is kept for its later suites. */
@@ -62,7 +62,9 @@ final class CSuiteWriter implements SuiteWriter {
         options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
     return TriedSuite.of(
         result.delivered(),
-        files -> SuiteBuild.of(result, files, framework, order.folder()).with(program.toolchain()));
+        files ->
+            SuiteBuild.of(result.request(), result.redirected(), files, framework, order.folder())
+                .with(program.toolchain()));
   }
 
   private TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.base.Category;
@@ -37,6 +36,7 @@ import org.farkas.model.OpenReason;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.replay.trial.MutantTrial;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.Remark;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -150,35 +150,44 @@ final class SuiteMutants {
       flags.remove(LIBRARY_CHECKS);
     }
     flags.addAll(Program.semanticsFlags(program.source()));
-    MutantTrial trial = new MutantTrial(program.toolchain(), work);
-    trial.compile(written(plain.delivered(), build.parts().getFirst().source(), text), flags);
+    Path tests = written(plain.delivered(), build.parts().getFirst().source(), text);
+    List<SuiteBuild.Part> parts =
+        new ArrayList<>(List.of(new SuiteBuild.Part(tests.toString(), flags)));
     List<Program.Companion> others = program.companions();
     for (int i = 0; i < others.size(); i++) {
       List<String> renamings = build.parts().get(build.parts().size() - others.size() + i).flags();
       if (cpp) {
         Path file = others.get(i).originalFile();
-        trial.compile(
-            file,
-            Stream.of(
-                    program.clangFlags(),
-                    BuildSettings.SEMANTICS_FLAGS,
-                    List.of(OtherFile.RENAMES_MAIN))
-                .flatMap(List::stream)
-                .filter(Language.of(file)::takesFlag)
-                .toList());
+        parts.add(
+            new SuiteBuild.Part(
+                file.toString(),
+                Stream.of(
+                        program.clangFlags(),
+                        BuildSettings.SEMANTICS_FLAGS,
+                        List.of(OtherFile.RENAMES_MAIN))
+                    .flatMap(List::stream)
+                    .filter(Language.of(file)::takesFlag)
+                    .toList()));
         continue;
       }
-      trial.compile(
-          others.get(i).instrumentedFile(),
-          Stream.concat(flags.stream(), renamings.stream().filter(each -> each.startsWith("-D")))
-              .toList());
+      parts.add(
+          new SuiteBuild.Part(
+              others.get(i).instrumentedFile().toString(),
+              Stream.concat(
+                      flags.stream(), renamings.stream().filter(each -> each.startsWith("-D")))
+                  .toList()));
     }
-    List<String> libraries = new ArrayList<>(build.libraries());
-    if (cpp) {
-      libraries.add("-lstdc++");
-    }
-    trial.link(program.source().mutants().size(), ClangFrontEnd.widthFlags(flags), libraries, work);
-    return trial;
+    SuiteBuild mutated =
+        new SuiteBuild(
+            build.program(),
+            true,
+            ClangFrontEnd.widthFlags(flags),
+            parts,
+            build.libraries(),
+            "",
+            false,
+            "");
+    return new MutantTrial(program.toolchain(), mutated, program.source().mutants().size(), work);
   }
 
   /** Writes the suite so that it includes the text with the switches in place of the source. */

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.suite.MarkedSuite;
 import org.farkas.model.Decision;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the tests of an instrumented suite on this machine, one at a time, for their paths. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** The file in which the folder of one function keeps the build of its suite. */

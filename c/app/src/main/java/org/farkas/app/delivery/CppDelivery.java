@@ -32,6 +32,7 @@ import org.farkas.frontend.clang.lowering.UsedDoubles;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.CppTrial;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
@@ -101,7 +102,12 @@ public final class CppDelivery {
     List<String> flags =
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
     flags.addAll(BuildSettings.SEMANTICS_FLAGS);
-    this.trial = new CppTrial(program.toolchain(), order.folder(), flags, others(flags), builds);
+    this.trial =
+        new CppTrial(
+            program.toolchain(),
+            order.folder(),
+            SuiteBuild.ofCpp("tests.cpp", flags, others(flags), List.of(), false),
+            builds);
     this.recordings = new CppRecordings(trial);
     this.allCalls = form.allCalls();
     Set<String> undefined = words.undefined();
@@ -117,8 +123,8 @@ public final class CppDelivery {
                 .toList());
   }
 
-  private List<CppTrial.Other> others(List<String> flags) {
-    List<CppTrial.Other> others = new ArrayList<>();
+  private List<SuiteBuild.Part> others(List<String> flags) {
+    List<SuiteBuild.Part> others = new ArrayList<>();
     for (Program.Companion each : program.companions()) {
       Path file = each.originalFile().toAbsolutePath().normalize();
       List<String> own = new ArrayList<>(flags);
@@ -126,7 +132,7 @@ public final class CppDelivery {
       if (each.definesMain()) {
         own.add(OtherFile.RENAMES_MAIN);
       }
-      others.add(new CppTrial.Other(order.folder().relativize(file).toString(), own));
+      others.add(new SuiteBuild.Part(order.folder().relativize(file).toString(), own));
     }
     return others;
   }
@@ -166,10 +172,8 @@ public final class CppDelivery {
         names ->
             SuiteBuild.ofCpp(
                     names.getFirst(),
-                    trial.flags(),
-                    trial.others().stream()
-                        .map(it -> new SuiteBuild.Part(it.source(), it.flags()))
-                        .toList(),
+                    flags(),
+                    trial.build().otherParts(),
                     passing.orElseThrow().libraries(),
                     gccRefusal.isPresent())
                 .with(program.toolchain()));
@@ -351,11 +355,11 @@ public final class CppDelivery {
             order.folder().relativize(source()).toString(),
             sourceMacros),
         new CppSuite.Build(
-            trial.flags(),
+            flags(),
             incomplete ? CppTrial.WITHOUT_OTHER_FILES : List.of(),
             List.copyOf(quiet),
             renamed,
-            trial.others().stream().map(CppTrial.Other::arguments).toList(),
+            trial.build().otherParts().stream().map(CppDelivery::arguments).toList(),
             gccRefusal),
         doubles,
         variables,
@@ -372,6 +376,20 @@ public final class CppDelivery {
             new CppValues(constants, enumerations),
             allCalls);
     return new CppTestBody(test, context, recordings.of(test));
+  }
+
+  private List<String> flags() {
+    return trial.build().parts().getFirst().flags();
+  }
+
+  /** What a compiler for C++ needs to read a linked file. */
+  private static List<String> arguments(SuiteBuild.Part part) {
+    List<String> arguments = new ArrayList<>(part.flags());
+    if (!part.cpp()) {
+      arguments.addAll(List.of("-x", "c"));
+    }
+    arguments.add(part.source());
+    return arguments;
   }
 
   private Path source() {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.base.ContentHash;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.LegacyResults;
 import org.jspecify.annotations.NullMarked;

@@ -29,6 +29,7 @@ import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.TrialSource;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceWords;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /**

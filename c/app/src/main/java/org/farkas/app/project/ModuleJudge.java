@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.ModuleState;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.module.SuiteJudge;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.CommittedTests;
@@ -22,6 +21,7 @@ import org.farkas.base.Budget;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.jspecify.annotations.NullMarked;
 

@@ -3,7 +3,7 @@ package org.farkas.app.run;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.TapVerdict;
 import org.jspecify.annotations.NullMarked;
 

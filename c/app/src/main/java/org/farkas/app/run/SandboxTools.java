@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.app.board.BuildStep;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 

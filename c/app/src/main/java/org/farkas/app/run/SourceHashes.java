@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.board.BuildStep;
 import org.farkas.app.board.DependencyLog;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.Outline;
 import org.jspecify.annotations.NullMarked;
 

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.delivery.BuildFile;
 import org.farkas.app.delivery.ModuleState;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.emit.board.TestTable;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.TestOutcome;
 import org.jspecify.annotations.NullMarked;
 

@@ -22,13 +22,11 @@ import org.farkas.base.ToolRun;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
-import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangDriver;
-import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ReplayRuntime;
-import org.farkas.source.Language;
+import org.farkas.replay.trial.SuiteCompiler.Compiled;
+import org.farkas.replay.trial.SuiteCompiler.Variant;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,37 +34,16 @@ import org.jspecify.annotations.NullMarked;
  * warnings under {@code -Wall -Wextra}.
  *
  * @param folder where the program will stand: includes are relative to it
- * @param flags as seen from that folder
- * @param others the files that the program is linked with
+ * @param build without the libraries, which depend on the program
  */
 @NullMarked
-public record CppTrial(
-    BuildToolchain toolchain, Path folder, List<String> flags, List<Other> others, Builds builds) {
+public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, Builds builds) {
   /** Lets a program link although it names functions of other files, which no test calls. */
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
 
   /** What a program for GoogleTest is linked with. */
   public static final List<String> GOOGLE_TEST = List.of("-lgtest_main", "-lgtest", "-pthread");
-
-  /** UBSan's checks call handlers of recorder.cpp, so no run-time library is needed. */
-  private static final List<String> RECORDER_FLAGS =
-      List.of(
-          "-w",
-          "-D_GLIBCXX_ASSERTIONS",
-          "-ftrivial-auto-var-init=pattern",
-          "-fsanitize-minimal-runtime",
-          "-fsanitize=null,alignment,array-bounds,shift,bool,enum,signed-integer-overflow,"
-              + "integer-divide-by-zero,pointer-overflow,nonnull-attribute,vla-bound,builtin");
-
-  private static final List<String> RECORDER_LINK_FLAGS =
-      Stream.of(
-              ("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj time clock clock_gettime"
-                      + " gettimeofday _ZNSt6chrono3_V212system_clock3nowEv"
-                      + " _ZNSt6chrono3_V212steady_clock3nowEv")
-                  .split(" ", -1))
-          .map(name -> "-Wl,--wrap=" + name)
-          .toList();
 
   /** Such a program takes seconds to compile. */
   private static final int LARGE_PROGRAM_CHARS = 30_000;
@@ -78,19 +55,6 @@ public record CppTrial(
 
   /** The last such line ends the part of a program that its tests do not change. */
   private static final Pattern INCLUSION = Pattern.compile("(?m)^#(include|pragma pop_macro).*\\n");
-
-  /** A linked C++ or C file with all its flags, as seen from the program's folder. */
-  public record Other(String source, List<String> flags) {
-    /** What a compiler for C++ needs to read it. */
-    public List<String> arguments() {
-      List<String> arguments = new ArrayList<>(flags);
-      if (Language.of(Path.of(source)) == Language.C) {
-        arguments.addAll(List.of("-x", "c"));
-      }
-      arguments.add(source);
-      return arguments;
-    }
-  }
 
   /**
    * What a trial says.
@@ -118,7 +82,6 @@ public record CppTrial(
     private final Path scratch;
     private final Map<String, Built> known = new ConcurrentHashMap<>();
     private final Map<String, Compiled> compiled = new ConcurrentHashMap<>();
-    private final Map<List<String>, Compiled> objects = new ConcurrentHashMap<>();
     private final Map<String, Optional<Path>> precompiled = new ConcurrentHashMap<>();
     private final Map<String, SortedSet<String>> hidden = new ConcurrentHashMap<>();
 
@@ -147,7 +110,8 @@ public record CppTrial(
       ToolRun checked =
           ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
       return Stream.concat(
-              Stream.of(checked), otherObjects(compiler, List.of()).stream().map(Compiled::run))
+              Stream.of(checked),
+              compilerOf(compiler, Variant.PLAIN).others().stream().map(Compiled::run))
           .filter(each -> !each.succeeded())
           .findFirst()
           .map(each -> TrialSource.reason(each.output()));
@@ -175,19 +139,16 @@ public record CppTrial(
   }
 
   private List<String> command(String compiler) {
-    List<String> command = toolchain.command(compiler, List.of("-Wall", "-Wextra"));
-    command.addAll(flags);
-    if (compiler.equals(clang().toString())) {
-      command.add("-ferror-limit=0");
-    }
-    command.addAll(List.of("-x", "c++"));
-    return command;
+    return compilerOf(compiler, Variant.PLAIN).command();
+  }
+
+  private SuiteCompiler compilerOf(String compiler, Variant variant) {
+    return new SuiteCompiler(toolchain, compiler, build, variant, folder, builds.scratch);
   }
 
   /** Builds and runs a program, which is for GoogleTest or for no framework. */
   public Result of(String compiler, EmittedFile file, boolean googleTest) {
-    Built built =
-        run(compiler, file, googleTest, List.of(), googleTest ? googleTest(file) : List.of());
+    Built built = run(compiler, file, googleTest ? Variant.FRAMEWORK : Variant.PLAIN);
     if (!built.ran()) {
       return refused(compiler, built.last().output());
     }
@@ -204,7 +165,7 @@ public record CppTrial(
 
   /** Builds and runs a program with recorder.cpp. */
   public Recording recording(EmittedFile file) {
-    Built built = run(clang().toString(), file, false, RECORDER_FLAGS, RECORDER_LINK_FLAGS);
+    Built built = run(clang().toString(), file, Variant.RECORDER);
     String output = built.last().output();
     return built.ran()
         ? new Recording(output, Optional.empty())
@@ -214,20 +175,15 @@ public record CppTrial(
   /** The run of a program, or the step of its build that has failed. */
   private record Built(ToolRun last, boolean ran, boolean incomplete) {}
 
-  private Built run(
-      String compiler,
-      EmittedFile file,
-      boolean googleTest,
-      List<String> options,
-      List<String> libraries) {
-    String command = List.of(compiler, folder, flags, options, libraries).toString();
+  private Built run(String compiler, EmittedFile file, Variant variant) {
+    String command = List.of(compiler, folder, build, variant).toString();
     String exact = new ContentHash().add(command).add(file.content()).toString();
     // A program that builds without warnings stays the same if more warnings are switched off.
     String quiet =
         new ContentHash().add(command).add(SILENCING.matcher(file.content()).replaceAll("")) + "+";
     Built built = builds.known.getOrDefault(exact, builds.known.get(quiet));
     if (built == null) {
-      built = build(compiler, file, googleTest, options, libraries, quiet);
+      built = built(compilerOf(compiler, variant), file, quiet);
       builds.known.put(built.ran() ? quiet : exact, built);
     }
     return built;
@@ -256,59 +212,42 @@ public record CppTrial(
    *
    * @param quiet identifies it without the pragmas that switch warnings off
    */
-  private Built build(
-      String compiler,
-      EmittedFile file,
-      boolean googleTest,
-      List<String> options,
-      List<String> libraries,
-      String quiet) {
+  private Built built(SuiteCompiler compiler, EmittedFile file, String quiet) {
     try {
       Files.createDirectories(folder);
-      List<Compiled> linked = otherObjects(compiler, options);
+      List<Compiled> linked = compiler.others();
       for (Compiled each : linked) {
         if (!each.run().succeeded()) {
           return new Built(each.run(), false, false);
         }
       }
-      Path work = Files.createTempDirectory(builds.scratch, "trial");
-      Path log = work.resolve("output.txt");
-      Path program = work.resolve("program");
-      String object = work.resolve("program.o").toString();
-      List<String> command = command(compiler);
-      command.addAll(options);
-      command.add("-fno-pie");
-      String text =
-          options.equals(RECORDER_FLAGS) ? precompile(file.content(), command) : file.content();
-      command.addAll(List.of("-c", "-", "-o", object));
-      Path input = Files.writeString(work.resolve("program.cpp"), text);
-      Optional<String> silenced = silenced(quiet, file);
-      ToolRun built =
-          silenced.isPresent()
-              ? new ToolRun(0, "")
-              : ToolRun.run(command, folder, input, log, NativeBuild.CPP_TIMEOUT_MILLIS);
-      if (built.succeeded() && silenced.isEmpty()) {
-        builds.compiled.put(quiet, new Compiled(built, object));
+      String object = silenced(quiet, file).orElse(null);
+      if (object == null) {
+        List<String> more = new ArrayList<>();
+        String text =
+            compiler.variant() == Variant.RECORDER
+                ? precompile(file.content(), compiler.command(), more)
+                : file.content();
+        Compiled tests = compiler.compile(text, more);
+        if (tests.run().succeeded()) {
+          builds.compiled.put(quiet, tests);
+        }
+        if (!tests.run().succeeded() || OWN_WARNING.matcher(tests.run().output()).find()) {
+          return new Built(tests.run(), false, false);
+        }
+        object = tests.object();
       }
-      if (!built.succeeded() || OWN_WARNING.matcher(built.output()).find()) {
-        return new Built(built, false, false);
-      }
-      String container = googleTest ? ReplayRuntime.FRAMEWORK_TRIAL_FILE : ReplayRuntime.TRIAL_FILE;
-      List<String> width = ClangFrontEnd.widthFlags(flags);
-      List<String> objects =
-          new ArrayList<>(
-              List.of(
-                  silenced.orElse(object),
-                  ReplayRuntime.object(container, clang(), width, builds.scratch).toString()));
-      objects.addAll(1, linked.stream().map(Compiled::object).toList());
-      objects.addAll(libraries);
-      objects.add("-lstdc++");
-      LinkCommand linker = new LinkCommand(toolchain, width);
-      built = linker.run(objects, program, log);
+      List<String> objects = new ArrayList<>(List.of(object));
+      linked.forEach(each -> objects.add(each.object()));
+      List<String> libraries =
+          new ArrayList<>(compiler.variant() == Variant.FRAMEWORK ? googleTest(file) : List.of());
+      Path program = Files.createTempDirectory(builds.scratch, "trial").resolve("program");
+      Path log = program.resolveSibling("output.txt");
+      ToolRun built = compiler.link(objects, libraries, program);
       boolean incomplete = !built.succeeded() && !NativeBuild.undefined(built.output()).isEmpty();
       if (incomplete) {
-        objects.addAll(WITHOUT_OTHER_FILES);
-        built = linker.run(objects, program, log);
+        libraries.addAll(WITHOUT_OTHER_FILES);
+        built = compiler.link(objects, libraries, program);
       }
       if (!built.succeeded()) {
         return new Built(built, false, false);
@@ -320,38 +259,13 @@ public record CppTrial(
     }
   }
 
-  private record Compiled(ToolRun run, String object) {}
-
-  /** Compiles each linked file once for a compiler and its options. */
-  private List<Compiled> otherObjects(String compiler, List<String> options) throws IOException {
-    List<Compiled> all = new ArrayList<>();
-    for (Other each : others) {
-      List<String> command = toolchain.command(compiler, List.of("-w", "-fno-pie", "-c"));
-      command.addAll(options);
-      command.addAll(each.arguments());
-      List<String> key = Stream.concat(Stream.of(folder.toString()), command.stream()).toList();
-      Compiled compiled = builds.objects.get(key);
-      if (compiled == null) {
-        Path work = Files.createTempDirectory(builds.scratch, "other");
-        String object = work.resolve("other.o").toString();
-        command.addAll(List.of("-o", object));
-        Path log = work.resolve("output.txt");
-        compiled =
-            new Compiled(
-                ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS),
-                object);
-        builds.objects.put(key, compiled);
-      }
-      all.add(compiled);
-    }
-    return all;
-  }
-
   /**
    * Precompiles the source and its headers, because a recording is repeated for each new test. Adds
-   * the flags for that to a command, and returns the text with empty lines in place of that part.
+   * the flags for that to {@code flags}, and returns the text with empty lines in place of that
+   * part.
    */
-  private String precompile(String text, List<String> command) throws IOException {
+  private String precompile(String text, List<String> command, List<String> flags)
+      throws IOException {
     int end = INCLUSION.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0);
     String head = text.substring(0, end);
     String key = new ContentHash().add(folder.toString()).add(command).add(head).toString();
@@ -368,7 +282,7 @@ public record CppTrial(
       header = Optional.of(output).filter(_ -> run.succeeded());
       builds.precompiled.put(key, header);
     }
-    header.ifPresent(each -> command.addAll(ClangDriver.including(each)));
+    header.ifPresent(each -> flags.addAll(ClangDriver.including(each)));
     return header.isEmpty() ? text : head.replaceAll("[^\\n]+", "") + text.substring(end);
   }
 

@@ -11,7 +11,6 @@ import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ReplayRuntime;
 
 /**
  * Tries a suite with its framework before it is delivered: it must compile without warnings under
@@ -52,7 +51,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
 
     Optional<TrialFailure> problem(List<EmittedFile> files, int tests) throws IOException {
       List<String> objects = new ArrayList<>();
-      objects.add(source.container(ReplayRuntime.FRAMEWORK_TRIAL_FILE).toString());
+
       for (EmittedFile each : files.subList(1, files.size())) {
         Optional<TrialFailure> problem = compileBeside(written(each), "-O0", objects);
         if (problem.isPresent()) {
@@ -65,15 +64,17 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
           return problem;
         }
       }
-      Path cases = written(files.getFirst());
+
       for (String compiler : source.compilers()) {
-        Path object = work.resolve("cases.o");
-        ToolRun built = source.compile(compiler, library.compileFlags(), cases, object, log);
-        List<String> all = new ArrayList<>(objects);
-        all.addAll(source.otherObjects(compiler, work, log));
-        all.add(object.toString());
+        SuiteCompiler builder = source.compilerOf(compiler, SuiteCompiler.Variant.FRAMEWORK);
+        SuiteCompiler.Compiled cases =
+            builder.compile(files.getFirst().content(), library.compileFlags());
+        List<String> all = new ArrayList<>(List.of(builder.container()));
+        all.addAll(objects);
+        builder.others().forEach(each -> all.add(each.object()));
+        all.add(cases.object());
         Optional<TrialFailure> problem =
-            complaint(compiler, built).or(() -> linkAndRun(compiler, all, tests));
+            complaint(compiler, cases.run()).or(() -> linkAndRun(compiler, all, tests));
         if (problem.isPresent()) {
           return problem;
         }
@@ -89,7 +90,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
     private Optional<TrialFailure> compileBeside(Path file, String flag, List<String> objects) {
       Path object = work.resolve(file.getFileName() + ".o");
       List<String> command =
-          new ArrayList<>(List.of(linker, "-Wall", "-Wextra", flag, TrialSource.SECONDS));
+          new ArrayList<>(List.of(linker, "-Wall", "-Wextra", flag, SuiteCompiler.SECONDS));
       command.addAll(source.widthFlags());
       command.addAll(library.compileFlags());
       command.addAll(List.of("-fno-pie", "-c", file.toString(), "-o", object.toString()));

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.ChildProcess;
@@ -23,9 +22,6 @@ import org.farkas.base.ToolRun;
 import org.farkas.criteria.MutantRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.model.OpenReason;
-import org.farkas.replay.build.LinkCommand;
-import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ReplayRuntime;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -42,53 +38,44 @@ public final class MutantTrial {
       Pattern.compile("(?ms)^@mutant (-?\\d+)$(.*?)^@status (\\d+)$");
   private static final Pattern UNREACHED = Pattern.compile("(?m)^@unreached (\\d+)$");
 
-  private final BuildToolchain toolchain;
   private final Path work;
   private final Path program;
   private final Path log;
-  private final List<String> objects = new ArrayList<>();
 
-  /** Prepares a trial in an empty folder. */
-  public MutantTrial(BuildToolchain toolchain, Path work) {
-    this.toolchain = toolchain;
+  /**
+   * Builds the program in an empty folder.
+   *
+   * @param build has paths and flags that hold in the current folder
+   * @param mutants how many the file has
+   * @throws DiagnosticException if it does not build
+   */
+  public MutantTrial(BuildToolchain toolchain, SuiteBuild build, int mutants, Path work)
+      throws IOException {
     this.work = work;
     this.program = work.resolve("program");
     this.log = work.resolve("output.txt");
-  }
-
-  /**
-   * Adds a file to the program.
-   *
-   * @throws DiagnosticException if it does not compile
-   */
-  public void compile(Path file, List<String> flags) {
-    String object = work.resolve(objects.size() + ".o").toString();
-    List<String> command = toolchain.command(toolchain.clang().toString(), flags);
-    command.addAll(
-        List.of("-w", "-fno-pie", TrialSource.SECONDS, "-c", file.toString(), "-o", object));
-    require(ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS));
-    objects.add(object);
-  }
-
-  /**
-   * Links the program.
-   *
-   * @param mutants how many the file has
-   * @param width the flags that choose the size of pointers
-   */
-  public void link(int mutants, List<String> width, List<String> libraries, Path scratch)
-      throws IOException {
-    // The order of the objects is that of their start-up code: the container comes first.
-    objects.addFirst(
-        ReplayRuntime.object(ReplayRuntime.TRIAL_FILE, toolchain.clang(), width, scratch)
-            .toString());
-    compile(
+    SuiteCompiler compiler =
+        new SuiteCompiler(
+            toolchain,
+            toolchain.clang().toString(),
+            build,
+            SuiteCompiler.Variant.MUTANTS,
+            Path.of("").toAbsolutePath(),
+            work);
+    Path runner =
         Files.writeString(
-            work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c")),
-        Stream.concat(width.stream(), Stream.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants))
-            .toList());
-    objects.addAll(libraries);
-    require(new LinkCommand(toolchain, width).run(objects, program, log));
+            work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c"));
+    List<SuiteBuild.Part> parts = new ArrayList<>(build.parts());
+    parts.add(
+        new SuiteBuild.Part(
+            runner.toString(), List.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants)));
+    List<String> objects = new ArrayList<>();
+    for (SuiteBuild.Part each : parts) {
+      SuiteCompiler.Compiled compiled = compiler.compile(each);
+      require(compiled.run());
+      objects.add(compiled.object());
+    }
+    require(compiler.link(objects, List.of(), program));
   }
 
   private static void require(ToolRun built) {

@@ -16,9 +16,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.QuietWarnings;
-import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ReplayRuntime;
 
 /**
  * Tries an emitted test program before it is delivered: it must compile without warnings under
@@ -77,8 +75,8 @@ public record SuiteTrial(TrialSource source) {
    */
   public Result of(EmittedFile file, boolean run, QuietWarnings quiet) {
     List<String> compilers = source.compilers();
-    Path container = source.container(ReplayRuntime.TRIAL_FILE);
-    Function<String, Result> trial = compiler -> with(compiler, container, file, run, quiet);
+
+    Function<String, Result> trial = compiler -> with(compiler, file, run, quiet);
     if (compilers.size() == 1) {
       return trial.apply(compilers.getFirst());
     }
@@ -103,29 +101,33 @@ public record SuiteTrial(TrialSource source) {
     return new Result(failed, Optional.empty());
   }
 
-  private Result with(
-      String compiler, Path container, EmittedFile file, boolean run, QuietWarnings quiet) {
+  private Result with(String compiler, EmittedFile file, boolean run, QuietWarnings quiet) {
     try {
-      Files.createDirectories(source.folder());
+
       Path work = Files.createTempDirectory(source.scratch(), "trial");
-      Path emitted = Files.writeString(work.resolve(file.name()), file.content());
+
       Path log = work.resolve("output.txt");
       Path program = work.resolve("program");
-      Path object = work.resolve("program.o");
-      ToolRun built = source.compile(compiler, List.of(), emitted, object, log);
+      SuiteCompiler builder = source.compilerOf(compiler, SuiteCompiler.Variant.PLAIN);
+      SuiteCompiler.Compiled tests = builder.compile(file.content(), List.of());
+      ToolRun built = tests.run();
       QuietWarnings loud = loud(compiler, built.output(), quiet);
       if (!loud.equals(QuietWarnings.NONE)) {
         return Result.warned(loud);
       }
       boolean silent = built.succeeded() && !warnsOfEmitted(built.output());
       if (silent) {
-        List<String> objects =
-            file.standsAlone() ? new ArrayList<>() : source.otherObjects(compiler, work, log);
-        objects.addAll(List.of(object.toString(), container.toString()));
-        built = link(objects, source.suited().libraries(), program, log);
-        boolean atomic = TrialSource.missesAtomic(built.output());
+        List<String> objects = new ArrayList<>();
+        if (!file.standsAlone()) {
+          builder
+              .others()
+              .forEach(each -> objects.add(each.object())); // the linker misses a failed one
+        }
+        objects.add(tests.object());
+        built = builder.link(objects, List.of(), program);
         List<String> larger = source.suited().withAtomicLibrary().libraries();
-        if (atomic && link(objects, larger, program, log).succeeded()) {
+        if (TrialSource.missesAtomic(built.output())
+            && builder.link(objects, larger, program).succeeded()) {
           return Result.refused(new Refusal(false, "", true));
         }
       }
@@ -215,11 +217,5 @@ public record SuiteTrial(TrialSource source) {
     SortedSet<String> own = new TreeSet<>(QuietWarnings.harmlessIn(messages));
     own.removeAll(quiet.harmless());
     return ours ? new QuietWarnings(none, names, own) : new QuietWarnings(names, none, own);
-  }
-
-  private ToolRun link(List<String> objects, List<String> libraries, Path program, Path log) {
-    List<String> all = new ArrayList<>(objects);
-    all.addAll(libraries);
-    return new LinkCommand(source.toolchain(), source.widthFlags()).run(all, program, log);
   }
 }

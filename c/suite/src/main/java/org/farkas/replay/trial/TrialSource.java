@@ -1,9 +1,6 @@
 package org.farkas.replay.trial;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +10,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.base.ContentHash;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
@@ -23,7 +19,6 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 
@@ -47,8 +42,6 @@ public record TrialSource(
     Set<String> onlyInline,
     List<String> flags,
     Path scratch) {
-  /** A test that took less than a second before has no use for the minute that users get. */
-  static final String SECONDS = "-DFARKAS_SECONDS=10";
 
   private static final Pattern IMPLICIT =
       Pattern.compile("implicit declaration of function [`']([^']+)'");
@@ -90,9 +83,13 @@ public record TrialSource(
     return InstalledCompilers.usual(cpp ? Language.CPP : Language.C).map(Path::toString);
   }
 
-  /** The object file that puts a program into the container. */
-  Path container(String mainFile) {
-    return ReplayRuntime.object(mainFile, toolchain.clang(), widthFlags(), scratch);
+  SuiteCompiler compilerOf(String compiler, SuiteCompiler.Variant variant) {
+    List<SuiteBuild.Part> parts =
+        new ArrayList<>(List.of(new SuiteBuild.Part("tests.c", List.of())));
+    parts.addAll(SuiteBuild.partsOf(others));
+    SuiteBuild build =
+        new SuiteBuild("tests", !suited.withGcc(), flags, parts, suited.libraries(), "", false, "");
+    return new SuiteCompiler(toolchain, compiler, build, variant, folder, scratch);
   }
 
   List<String> widthFlags() {
@@ -101,21 +98,6 @@ public record TrialSource(
 
   boolean isOurs(String compiler) {
     return compiler.equals(toolchain.clang().toString());
-  }
-
-  /**
-   * Compiles an emitted C file. Its text comes in as standard input, so that relative includes
-   * start at the folder.
-   *
-   * @param more flags beside the source's
-   */
-  ToolRun compile(String compiler, List<String> more, Path emitted, Path object, Path log) {
-    List<String> command = toolchain.command(compiler, List.of("-Wall", "-Wextra"));
-    command.addAll(flags);
-    command.add(SECONDS);
-    command.addAll(more);
-    command.addAll(List.of("-fno-pie", "-c", "-x", "c", "-", "-o", object.toString()));
-    return ToolRun.run(command, folder, emitted, log, NativeBuild.TIMEOUT_MILLIS);
   }
 
   /**
@@ -133,32 +115,6 @@ public record TrialSource(
         name -> model.function(name).filter(each -> !each.fromSystemHeader()).isPresent(),
         folder,
         scratch);
-  }
-
-  /**
-   * Compiles the program's other files, once for all suites, and lists their objects; whichever
-   * does not compile is missed when the program is linked.
-   */
-  List<String> otherObjects(String compiler, Path work, Path log) throws IOException {
-    List<String> objects = new ArrayList<>();
-    for (OtherFile each : others) {
-      List<String> command = toolchain.command(compiler, List.of("-w"));
-      command.addAll(flags);
-      command.addAll(each.renamings());
-      command.addAll(List.of("-fno-pie", "-c", each.path()));
-      // The suites of functions stand in OUT/FUNCTION/tests, so their relative paths are the same.
-      String from = folder.toAbsolutePath().resolve("../..").normalize().toString();
-      Path kept = scratch.resolve("other-" + new ContentHash().add(from).add(command) + ".o");
-      Path object = work.resolve("other" + objects.size() + ".o");
-      command.addAll(List.of("-o", object.toString()));
-      if (!Files.exists(kept)
-          && ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS)
-              .succeeded()) {
-        Files.move(object, kept, StandardCopyOption.ATOMIC_MOVE);
-      }
-      objects.add(kept.toString());
-    }
-    return objects;
   }
 
   /**

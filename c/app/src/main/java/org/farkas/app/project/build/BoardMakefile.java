@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.board.BuiltInBoard;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.Resources;
 import org.farkas.emit.syntax.HelperText;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** The rules that the {@link Makefile} uses with a cross-compiler, and their start-up files. */

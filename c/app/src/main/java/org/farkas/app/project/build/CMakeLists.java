@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
-import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** The CMakeLists.txt of a project's suites, for CTest. */

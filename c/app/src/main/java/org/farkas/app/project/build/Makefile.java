@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.Shell;
+import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** The Makefile of a project's suites, for GNU make. */

@@ -2,8 +2,8 @@ package org.farkas.app.project.module;
 
 import java.util.List;
 import java.util.Optional;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.job.output.OutputFile;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.jspecify.annotations.NullMarked;
 

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.farkas.app.delivery.ModuleState;
-import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.jspecify.annotations.NullMarked;
 

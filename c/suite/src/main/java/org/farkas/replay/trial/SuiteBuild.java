@@ -1,4 +1,4 @@
-package org.farkas.app.delivery;
+package org.farkas.replay.trial;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,11 +126,12 @@ public record SuiteBuild(
    * @param files of the suite, without the program that shows findings
    */
   public static SuiteBuild of(
-      TestDelivery.Result suite,
+      EmissionRequest request,
+      Optional<Redirected> redirected,
       List<String> files,
       Optional<TestFramework> framework,
       Path folder) {
-    EmissionRequest request = suite.request();
+
     Stream<Part> own = files.stream().map(file -> new Part(file, List.of()));
     Stream<Part> others = partsOf(request.others()).stream();
     boolean unity = framework.filter(each -> each.packageName().isEmpty()).isPresent();
@@ -143,11 +144,11 @@ public record SuiteBuild(
         framework.flatMap(TestFramework::packageName).orElse(""),
         unity,
         unity ? unityFolder(request.compilerFlags(), folder) : "",
-        suite.redirected().stream().toList(),
+        redirected.stream().toList(),
         "");
   }
 
-  static List<Part> partsOf(List<OtherFile> others) {
+  public static List<Part> partsOf(List<OtherFile> others) {
     return others.stream().map(other -> new Part(other.path(), other.renamings())).toList();
   }
 
@@ -264,5 +265,10 @@ public record SuiteBuild(
 
   public List<String> widthFlags() {
     return ClangFrontEnd.widthFlags(flags);
+  }
+
+  /** The parts after the first, which has the tests. */
+  public List<Part> otherParts() {
+    return parts.subList(1, parts.size());
   }
 }

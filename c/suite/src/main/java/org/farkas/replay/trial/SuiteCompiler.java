@@ -1,0 +1,165 @@
+package org.farkas.replay.trial;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.farkas.base.ContentHash;
+import org.farkas.base.ToolRun;
+import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.replay.build.LinkCommand;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.build.ReplayRuntime;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Compiles and links one variant of a suite for a run in the container.
+ *
+ * @param folder where the suite will stand; the paths of the build start there
+ * @param scratch keeps the objects of the user's files for later suites
+ */
+@NullMarked
+record SuiteCompiler(
+    BuildToolchain toolchain,
+    String compiler,
+    SuiteBuild build,
+    Variant variant,
+    Path folder,
+    Path scratch) {
+  /** A test that took less than a second before has no use for the minute that users get. */
+  static final String SECONDS = "-DFARKAS_SECONDS=10";
+
+  /** UBSan's checks call handlers of recorder.cpp, so no run-time library is needed. */
+  private static final List<String> RECORDER_FLAGS =
+      List.of(
+          "-w",
+          "-D_GLIBCXX_ASSERTIONS",
+          "-ftrivial-auto-var-init=pattern",
+          "-fsanitize-minimal-runtime",
+          "-fsanitize=null,alignment,array-bounds,shift,bool,enum,signed-integer-overflow,"
+              + "integer-divide-by-zero,pointer-overflow,nonnull-attribute,vla-bound,builtin");
+
+  private static final List<String> RECORDER_LINK_FLAGS =
+      Stream.of(
+              ("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj time clock clock_gettime"
+                      + " gettimeofday _ZNSt6chrono3_V212system_clock3nowEv"
+                      + " _ZNSt6chrono3_V212steady_clock3nowEv")
+                  .split(" ", -1))
+          .map(name -> "-Wl,--wrap=" + name)
+          .toList();
+
+  /** What the program is built for. */
+  enum Variant {
+    PLAIN,
+    FRAMEWORK,
+    /** Prints what C++ tests can observe, and checks them with UBSan. */
+    RECORDER,
+    MUTANTS
+  }
+
+  /** An object file; it exists if the run has succeeded. */
+  record Compiled(ToolRun run, String object) {}
+
+  /** The start of a command that reads the file with the tests. */
+  List<String> command() {
+    SuiteBuild.Part tests = build.parts().getFirst();
+    List<String> command = command(List.of("-Wall", "-Wextra"), tests);
+    if (tests.cpp() && compiler.equals(toolchain.clang().toString())) {
+      command.add("-ferror-limit=0");
+    }
+    command.addAll(List.of("-x", tests.cpp() ? "c++" : "c"));
+    return command;
+  }
+
+  private List<String> command(List<String> warnings, SuiteBuild.Part part) {
+    List<String> command = toolchain.command(compiler, warnings);
+    command.addAll(build.flagsOf(part));
+    command.add("-fno-pie");
+    if (variant == Variant.RECORDER) {
+      command.addAll(RECORDER_FLAGS);
+    } else if (variant == Variant.MUTANTS || !build.cpp()) {
+      command.add(SECONDS);
+    }
+    return command;
+  }
+
+  /**
+   * Compiles the tests. Their text is the standard input, so relative includes start at the folder.
+   *
+   * @param more flags beside those of the build
+   */
+  Compiled compile(String text, List<String> more) throws IOException {
+    Files.createDirectories(folder);
+    Path work = Files.createTempDirectory(scratch, "tests");
+    String object = work.resolve("tests.o").toString();
+    List<String> command = command();
+    command.addAll(more);
+    command.addAll(List.of("-c", "-", "-o", object));
+    Path input = Files.writeString(work.resolve("input"), text);
+    long millis = build.cpp() ? NativeBuild.CPP_TIMEOUT_MILLIS : NativeBuild.TIMEOUT_MILLIS;
+    return new Compiled(ToolRun.run(command, folder, input, work.resolve("log"), millis), object);
+  }
+
+  /** Compiles the other parts of the build. */
+  List<Compiled> others() throws IOException {
+    List<Compiled> all = new ArrayList<>();
+    for (SuiteBuild.Part each : build.otherParts()) {
+      all.add(compile(each));
+    }
+    return all;
+  }
+
+  /** Compiles a file without warnings, once for all suites. */
+  Compiled compile(SuiteBuild.Part part) throws IOException {
+    List<String> command = command(List.of("-w"), part);
+    if (build.cpp() && !part.cpp()) {
+      command.addAll(List.of("-x", "c"));
+    }
+    command.addAll(List.of("-c", part.source()));
+    // The suites of functions stand in OUT/FUNCTION/tests, so their relative paths are the same.
+    String from = folder.toAbsolutePath().resolve("../..").normalize().toString();
+    Path kept = scratch.resolve("other-" + new ContentHash().add(from).add(command) + ".o");
+    if (Files.exists(kept)) {
+      return new Compiled(new ToolRun(0, ""), kept.toString());
+    }
+    Files.createDirectories(folder);
+    Path work = Files.createTempDirectory(scratch, "other");
+    command.addAll(List.of("-o", work.resolve("other.o").toString()));
+    ToolRun run =
+        ToolRun.run(
+            command, folder, Path.of("/dev/null"), work.resolve("log"), NativeBuild.TIMEOUT_MILLIS);
+    if (run.succeeded()) {
+      Files.move(work.resolve("other.o"), kept, StandardCopyOption.ATOMIC_MOVE);
+    }
+    return new Compiled(run, kept.toString());
+  }
+
+  /** The object that puts a program into the container. */
+  String container() {
+    String file =
+        variant == Variant.FRAMEWORK
+            ? ReplayRuntime.FRAMEWORK_TRIAL_FILE
+            : ReplayRuntime.TRIAL_FILE;
+    return ReplayRuntime.object(file, toolchain.clang(), build.widthFlags(), scratch).toString();
+  }
+
+  /** Links objects with the container, the libraries of the build, and further ones. */
+  ToolRun link(List<String> objects, List<String> libraries, Path program) {
+    List<String> all = new ArrayList<>(objects);
+    // Start-up code runs in the order of the objects, and that of mutants never returns.
+    all.add(variant == Variant.MUTANTS ? 0 : all.size(), container());
+    all.addAll(build.libraries());
+    all.addAll(libraries);
+    if (variant == Variant.RECORDER) {
+      all.addAll(RECORDER_LINK_FLAGS);
+    }
+    if (build.cpp()) {
+      all.add("-lstdc++");
+    }
+    return new LinkCommand(toolchain, build.widthFlags())
+        .run(all, program, program.resolveSibling("link.log"));
+  }
+}
