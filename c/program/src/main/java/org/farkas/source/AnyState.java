@@ -9,21 +9,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class AnyState {
-  private static final String PREFIX = "__farkas_state_";
+  static final String PREFIX = "__farkas_state_";
 
   private AnyState() {}
 
   /** The name of a function's entry. */
   public static String nameOf(String function) {
     return PREFIX + function;
-  }
-
-  public static boolean isEntry(String name) {
-    return name.startsWith(PREFIX);
-  }
-
-  /** The function that an entry runs; any other name itself. */
-  public static String runBy(String name) {
-    return isEntry(name) ? name.substring(PREFIX.length()) : name;
   }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param calls how often, at least 2
  * @param repeated whether each call is a step of {@link RepeatedCalls}
  */
-public record CallSequence(String function, int calls, boolean repeated) {
+public record CallSequence(String function, int calls, boolean repeated) implements EntryKind {
   /** More calls than anybody can read are no test. */
   public static final int MOST_CALLS = 32;
 
@@ -33,8 +33,7 @@ public record CallSequence(String function, int calls, boolean repeated) {
   /** What names in the added text begin with; no program has such. */
   private static final String OWN = "__farkas_";
 
-  private static final String PREFIX = OWN + "calls_";
-  private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d+)_(.+)");
+  static final String PREFIX = OWN + "calls_";
   private static final Pattern ALL_NAME = Pattern.compile("__farkas_all_\\d+_(.+)");
 
   /** Parts a parameter's name from the number of its call; it stands in no name of portable C. */
@@ -52,41 +51,9 @@ public record CallSequence(String function, int calls, boolean repeated) {
     this(function, calls, false);
   }
 
-  /**
-   * The sequence that is the function of this name, with {@linkplain VolatileReads values} for
-   * volatile objects or without; empty for the user's functions.
-   */
-  public static Optional<CallSequence> named(String name) {
-    if (RepeatedCalls.isEntry(name)) {
-      return Optional.of(
-          new CallSequence(
-              name.substring(RepeatedCalls.PREFIX.length()), RepeatedCalls.STEPS, true));
-    }
-    Matcher matcher = NAME.matcher(VolatileReads.runBy(name));
-    return matcher.matches()
-        ? Optional.of(new CallSequence(matcher.group(2), Integer.parseInt(matcher.group(1))))
-        : Optional.empty();
-  }
-
-  /**
-   * Whether a function is no code of the program but stands for tests that call one: a sequence, or
-   * an entry for {@linkplain VolatileReads reads}.
-   */
-  public static boolean isEntry(String name) {
-    return named(name).isPresent() || VolatileReads.isEntry(name) || PreparedEntry.isEntry(name);
-  }
-
   /** The name of a function that calls another so often: its own for one call. */
   public static String nameOf(String function, int calls) {
     return calls == 1 ? function : PREFIX + calls + "_" + function;
-  }
-
-  /** The user's function that is called. */
-  public static String unitOf(String name) {
-    return named(name)
-        .map(CallSequence::function)
-        .or(() -> PreparedEntry.named(name).map(PreparedEntry::unit))
-        .orElse(AnyState.runBy(VolatileReads.runBy(name)));
   }
 
   /**
@@ -101,11 +68,6 @@ public record CallSequence(String function, int calls, boolean repeated) {
   public static String preconditionOf(String name) {
     Matcher matcher = ALL_NAME.matcher(name);
     return matcher.matches() ? matcher.group(1) : name;
-  }
-
-  /** How often the user's function is called. */
-  public static int callsOf(String name) {
-    return named(name).map(CallSequence::calls).orElse(1);
   }
 
   /** What a parameter is called in one call of a sequence. */
@@ -126,7 +88,12 @@ public record CallSequence(String function, int calls, boolean repeated) {
         : text;
   }
 
-  /** Its name in the program. */
+  @Override
+  public String unit() {
+    return function;
+  }
+
+  @Override
   public String name() {
     return repeated ? RepeatedCalls.nameOf(function) : nameOf(function, calls);
   }
@@ -407,7 +374,7 @@ public record CallSequence(String function, int calls, boolean repeated) {
     void add(Optional<String> definition, FunctionInfo info) {
       if (definition.isPresent()) {
         text.append(functions.isEmpty() ? HEAD : "");
-        text.append("\n# 1 \"%s%s\"\n".formatted(OWNER, unitOf(info.name())))
+        text.append("\n# 1 \"%s%s\"\n".formatted(OWNER, EntryKind.of(info.name()).unit()))
             .append(definition.get());
         functions.add(info);
       }

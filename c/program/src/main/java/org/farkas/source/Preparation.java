@@ -107,7 +107,7 @@ public record Preparation(
 
   /** The calls of the function of this name; empty if that is no prepared entry. */
   public static Optional<Preparation> named(String function, SourceModel source) {
-    return PreparedEntry.named(function).flatMap(entry -> of(entry, source));
+    return EntryKind.of(function).prepared().flatMap(entry -> of(entry, source));
   }
 
   /** Whether an entry can call a function. */

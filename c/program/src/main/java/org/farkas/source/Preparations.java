@@ -59,7 +59,7 @@ public record Preparations(
         general,
         own,
         entries,
-        names.stream().flatMap(each -> PreparedEntry.named(each).stream()).toList());
+        names.stream().flatMap(each -> EntryKind.of(each).prepared().stream()).toList());
   }
 
   /** Empty if the function gets no entries. */

@@ -33,10 +33,11 @@ public record PreparedEntry(
     List<String> constructors,
     List<String> operations,
     int steps,
-    boolean automatic) {
+    boolean automatic)
+    implements EntryKind {
   public static final int MAX_STEPS = 8;
 
-  private static final String PREFIX = "__farkas_prepared_";
+  static final String PREFIX = "__farkas_prepared_";
   private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
 
   /** What precedes a word in the name: a letter for its role, and its length. */
@@ -56,17 +57,8 @@ public record PreparedEntry(
     return IDENTIFIER.matcher(name).matches();
   }
 
-  /** Whether a function is such an entry, with values for volatile reads or without. */
-  public static boolean isEntry(String name) {
-    return VolatileReads.runBy(name).startsWith(PREFIX);
-  }
-
-  /** The entry of this name; empty for other functions. */
-  public static Optional<PreparedEntry> named(String name) {
-    if (!isEntry(name)) {
-      return Optional.empty();
-    }
-    String text = VolatileReads.runBy(name).substring(PREFIX.length());
+  /** Reads what follows the prefix of its name; empty if that is damaged. */
+  static Optional<PreparedEntry> parse(String text) {
     Map<String, List<String>> words = new HashMap<>();
     Matcher head = WORD_HEAD.matcher(text);
     int at = 1;
@@ -92,7 +84,7 @@ public record PreparedEntry(
             words.containsKey("a")));
   }
 
-  /** Its name in the program. */
+  @Override
   public String name() {
     return PREFIX
         + steps

@@ -33,10 +33,6 @@ public final class RepeatedCalls {
     return PREFIX + function;
   }
 
-  public static boolean isEntry(String name) {
-    return name.startsWith(PREFIX);
-  }
-
   /** Whether a file has state that only calls can change. */
   static boolean areUseful(SourceModel source) {
     return source.variables().stream()

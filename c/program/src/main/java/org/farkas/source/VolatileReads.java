@@ -28,23 +28,13 @@ public final class VolatileReads {
   /** What readers call that array. */
   public static final String NAME = "volatile read";
 
-  private static final String PREFIX = "__farkas_reads_";
+  static final String PREFIX = "__farkas_reads_";
 
   private VolatileReads() {}
 
   /** The name of the entry that runs a function with values. */
   public static String nameOf(String function) {
     return PREFIX + function;
-  }
-
-  /** Whether such an entry has this name. */
-  public static boolean isEntry(String name) {
-    return name.startsWith(PREFIX);
-  }
-
-  /** The function, or sequence of calls, that an entry runs; others run themselves. */
-  public static String runBy(String name) {
-    return isEntry(name) ? name.substring(PREFIX.length()) : name;
   }
 
   /**
@@ -86,7 +76,7 @@ public final class VolatileReads {
 
   /** How many reads have values of their own in runs of a function. */
   public static int of(String function, SourceModel source) {
-    return isEntry(function)
+    return EntryKind.of(function).readsVolatile()
         ? source.variables().stream()
             .filter(VolatileReads::isArray)
             .mapToInt(each -> (int) (each.type().sizeBytes() / Long.BYTES))

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.source.EntryKind;
 import org.farkas.source.stubs.StubSummaries;
 
 /**
@@ -117,5 +118,9 @@ public record InputLayout(
   public InputLayout with(StubSummaries summaries, boolean faithful) {
     return new InputLayout(
         function, objects, maxStubDepth, openedCapacity, stubCapacities, summaries, faithful);
+  }
+
+  public EntryKind kind() {
+    return EntryKind.of(function);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.source.CType;
+import org.farkas.source.EntryKind;
 import org.farkas.source.stubs.StubSummaries;
 
 /**
@@ -163,5 +164,9 @@ public record InputVector(
     return values.subList(0, objects).stream()
         .flatMap(value -> value.pointers().values().stream())
         .anyMatch(to -> to instanceof PointerTarget.Into into && into.object() >= objects);
+  }
+
+  public EntryKind kind() {
+    return layout.kind();
   }
 }

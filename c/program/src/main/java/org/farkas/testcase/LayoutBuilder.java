@@ -7,11 +7,11 @@ import java.util.Set;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
 import org.farkas.source.PointeeTypes;
 import org.farkas.source.Preparation;
-import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
@@ -98,7 +98,7 @@ public final class LayoutBuilder {
   }
 
   private void lay(FunctionInfo function, Set<String> variables) {
-    boolean program = VolatileReads.runBy(function.name()).equals("main");
+    boolean program = EntryKind.of(function.name()).withoutReads().name().equals("main");
     Optional<Preparation> preparation = Preparation.named(function.name(), source);
     PointerDrafts pointers =
         new PointerDrafts(source, options, guess, drafts, rooms, program, members);
@@ -132,7 +132,7 @@ public final class LayoutBuilder {
                   || VolatileReads.isArray(variable)
                   || variable.irName().equals(RepeatedCalls.TIMES)
                   || variable.irName().equals(InputObject.StandardInput.VALUES)
-                  || !variable.defined() && PreparedEntry.isEntry(function.name()))
+                  || !variable.defined() && EntryKind.of(function.name()).isPrepared())
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
               && !variable.leftToLibrary()
@@ -216,11 +216,11 @@ public final class LayoutBuilder {
   }
 
   private List<PointeeTypes.Container> guesses(FunctionInfo function, int parameter) {
-    int ofOneCall = function.parameters().size() / CallSequence.callsOf(function.name());
+    int ofOneCall = function.parameters().size() / EntryKind.of(function.name()).calls();
     return source
         .pointees()
         .guesses()
-        .of(PointeeGuesses.parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall));
+        .of(PointeeGuesses.parameter(EntryKind.of(function.name()).unit(), parameter % ofOneCall));
   }
 
   private List<PointeeTypes.Container> guesses(Preparation.Input input) {
@@ -237,8 +237,8 @@ public final class LayoutBuilder {
       Preparation.Input input = preparation.get().parameters().get(parameter);
       return source.pointees().parameter(input.owner().name(), input.position());
     }
-    int ofOneCall = function.parameters().size() / CallSequence.callsOf(function.name());
-    return source.pointees().parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall);
+    int ofOneCall = function.parameters().size() / EntryKind.of(function.name()).calls();
+    return source.pointees().parameter(EntryKind.of(function.name()).unit(), parameter % ofOneCall);
   }
 
   private void addEnvironmentVariable(String name) {

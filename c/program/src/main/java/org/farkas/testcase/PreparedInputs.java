@@ -35,7 +35,9 @@ public final class PreparedInputs {
 
   /** The ids of the parameters of calls that a test does not make, and of their pointees. */
   public static Set<Integer> unused(InputVector inputs) {
-    return PreparedEntry.named(inputs.layout().function())
+    return inputs
+        .kind()
+        .prepared()
         .map(entry -> new PreparedInputs(inputs, entry).findUnused())
         .orElse(Set.of());
   }
@@ -71,7 +73,7 @@ public final class PreparedInputs {
 
   /** An input's path without the marks that keep it apart from the user's names. */
   public static String label(InputVector inputs, String path) {
-    Optional<PreparedEntry> entry = PreparedEntry.named(inputs.layout().function());
+    Optional<PreparedEntry> entry = inputs.kind().prepared();
     if (entry.isEmpty()) {
       return path;
     }

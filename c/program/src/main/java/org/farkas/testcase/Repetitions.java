@@ -2,7 +2,6 @@ package org.farkas.testcase;
 
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.farkas.source.CallSequence;
 import org.farkas.source.RepeatedCalls;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,9 +27,7 @@ public final class Repetitions {
 
   /** All calls of a test. */
   public static int calls(InputVector inputs) {
-    return IntStream.range(0, CallSequence.callsOf(inputs.layout().function()))
-        .map(step -> times(inputs, step))
-        .sum();
+    return IntStream.range(0, inputs.kind().calls()).map(step -> times(inputs, step)).sum();
   }
 
   /** The inputs of repeated calls with other numbers. */

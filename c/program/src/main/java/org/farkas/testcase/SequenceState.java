@@ -4,8 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
-import org.farkas.source.CallSequence;
-import org.farkas.source.PreparedEntry;
+import org.farkas.source.EntryKind;
 import org.farkas.source.VariableInfo;
 
 /**
@@ -24,7 +23,7 @@ public final class SequenceState {
    */
   public static boolean startsAsInitialised(
       String function, Collection<VariableInfo> variables, String irName, ShapeOptions options) {
-    if (CallSequence.named(function).isEmpty() && !PreparedEntry.isEntry(function)) {
+    if (EntryKind.of(function).sequence().isEmpty() && !EntryKind.of(function).isPrepared()) {
       return false;
     }
     Optional<VariableInfo> variable =
@@ -43,7 +42,8 @@ public final class SequenceState {
   public static Optional<Assumption> assumption(String function, ShapeOptions options) {
     String state =
         "static locals" + (options.globalsAreInputs() ? "" : " and file-scope variables");
-    return CallSequence.named(function)
+    return EntryKind.of(function)
+        .sequence()
         .map(
             each ->
                 AssumptionTemplate.CALLS.of(String.valueOf(each.calls()), each.function(), state));

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.farkas.base.SourceSpan;
 import org.farkas.source.Preparation;
-import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 
@@ -38,6 +37,6 @@ public record Finding(
   }
 
   private boolean built() {
-    return PreparedEntry.isEntry(inputs.layout().function());
+    return inputs.kind().isPrepared();
   }
 }

@@ -8,8 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
-import org.farkas.source.CallSequence;
-import org.farkas.source.PreparedEntry;
+import org.farkas.source.EntryKind;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.LayoutBuilder;
@@ -63,7 +62,7 @@ final class KeptVariables {
     String entry = test.inputs().layout().function();
     ObjectValue after = test.run().variables().get(large.irName());
     boolean zero = after != null && after.equals(ObjectValue.zero(after.sizeBytes()));
-    boolean fromStart = PreparedEntry.isEntry(entry) || CallSequence.isEntry(entry);
+    boolean fromStart = EntryKind.of(entry).isPrepared() || EntryKind.of(entry).isAdded();
     return !set(test).contains(large.irName()) && (fromStart || !zero);
   }
 

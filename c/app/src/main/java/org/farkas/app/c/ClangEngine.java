@@ -84,14 +84,13 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.sat.CadicalSolver;
 import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
-import org.farkas.source.AnyState;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
-import org.farkas.source.VolatileReads;
 import org.farkas.source.stubs.StubSummaries;
 import org.farkas.strategy.refine.InvariantHints;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
@@ -388,9 +387,9 @@ public final class ClangEngine implements UnitEngine {
   }
 
   private UnitCode run(String function, ShapeOptions shapes, Optional<String> precondition) {
-    if (AnyState.isEntry(function)) {
+    if (EntryKind.of(function).isAnyState()) {
       return units
-          .anyState(AnyState.runBy(function))
+          .anyState(EntryKind.of(function).unit())
           .orElseThrow(
               () ->
                   DiagnosticException.user(
@@ -399,9 +398,9 @@ public final class ClangEngine implements UnitEngine {
                       ""));
     }
     return units.of(
-        CallSequence.unitOf(function),
-        CallSequence.callsOf(function),
-        VolatileReads.isEntry(function),
+        EntryKind.of(function).unit(),
+        EntryKind.of(function).calls(),
+        EntryKind.of(function).readsVolatile(),
         shapes,
         precondition);
   }

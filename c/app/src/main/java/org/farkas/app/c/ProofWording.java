@@ -3,7 +3,7 @@ package org.farkas.app.c;
 import java.util.List;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.ExplorationTree;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Says in words how a certificate argues. */
@@ -12,7 +12,7 @@ final class ProofWording {
   private ProofWording() {}
 
   static String of(Certificate certificate) {
-    String function = CallSequence.unitOf(certificate.function());
+    String function = EntryKind.of(certificate.function()).unit();
     return "No call of %s reaches this target. %s"
         .formatted(function, argument(certificate.argument()));
   }

@@ -36,9 +36,9 @@ import org.farkas.proof.query.Outcome;
 import org.farkas.report.json.ResultJson;
 import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
-import org.farkas.source.AnyState;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.Language;
 import org.farkas.source.MarkRequest;
@@ -208,7 +208,7 @@ public final class CertifyJob {
         refuse(folder, name, "it contains no claims");
         return Optional.empty();
       }
-      String function = CallSequence.unitOf(certificate.function());
+      String function = EntryKind.of(certificate.function()).unit();
 
       if (expected.isPresent() && !expected.get().equals(function)) {
         // What is true of one function's runs says nothing of another one's.
@@ -265,7 +265,7 @@ public final class CertifyJob {
     String function = stored.certificate().function();
     Optional<Postcondition> postcondition =
         ProbeCriterion.postcondition(criterion.get())
-            .map(name -> basis.shapes().postcondition(CallSequence.unitOf(function), name));
+            .map(name -> basis.shapes().postcondition(EntryKind.of(function).unit(), name));
     return Optional.of(
         new Request(
             new SourceRequest(
@@ -280,7 +280,7 @@ public final class CertifyJob {
 
   /** What makes the program have the sequence of calls that a certificate is about. */
   private static EntryRequest entries(String function, CertificateBasis basis) {
-    Optional<CallSequence> sequence = CallSequence.named(function);
+    Optional<CallSequence> sequence = EntryKind.of(function).sequence();
     return new EntryRequest(
         basis.probed(),
         sequence
@@ -321,10 +321,10 @@ public final class CertifyJob {
    */
   private static SourceRequest withOwnEntries(SourceRequest request, List<Stored> certificates) {
     Set<String> functions = new HashSet<>();
-    certificates.forEach(each -> functions.add(CallSequence.unitOf(each.certificate().function())));
+    certificates.forEach(each -> functions.add(EntryKind.of(each.certificate().function()).unit()));
     return Language.of(request.file()).has(Language.Trait.GENERATED_ENTRIES)
             && certificates.stream()
-                .noneMatch(each -> AnyState.isEntry(each.certificate().function()))
+                .noneMatch(each -> EntryKind.of(each.certificate().function()).isAnyState())
         ? request.withEntries(request.entries().only(each -> functions.contains(each.name())))
         : request;
   }

@@ -12,7 +12,7 @@ import org.farkas.criteria.PairTarget;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,7 +49,7 @@ final class ModuleVerdictCheck {
         Set<String> proved =
             own.stream()
                 .filter(each -> StoredVerdicts.bearsOut(each, item))
-                .map(each -> CallSequence.unitOf(each.function()))
+                .map(each -> EntryKind.of(each.function()).unit())
                 .collect(Collectors.toSet());
         if (item.function().filter(proved::contains).isEmpty()) {
           check.pending.put(item, proved);

@@ -17,7 +17,6 @@ import org.farkas.model.RunFault;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,7 +57,7 @@ final class EmissionTests {
   }
 
   private static String functionOf(InputVector inputs) {
-    return CallSequence.unitOf(inputs.layout().function());
+    return inputs.kind().unit();
   }
 
   private static String withoutPlaces(String text) {

@@ -22,8 +22,8 @@ import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
@@ -68,9 +68,10 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
             boolean clean = !unclean.contains(test.id());
             String entry = test.inputs().layout().function();
             int calls = Repetitions.calls(test.inputs());
-            String unit = VolatileReads.runBy(entry);
+            String unit = EntryKind.of(entry).withoutReads().name();
             Optional<FunctionInfo> run =
-                source.function(VolatileReads.isEntry(entry) ? VolatileReads.nameOf(unit) : unit);
+                source.function(
+                    EntryKind.of(entry).readsVolatile() ? VolatileReads.nameOf(unit) : unit);
             if (run.isEmpty()) {
               messages.add(
                   "stored test %s of %s is left out: %s"
@@ -80,7 +81,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
                           source.function(unit).isPresent()
                               ? "it sets values for volatile reads, but --volatile-reads is not"
                                   + " given"
-                              : PreparedEntry.isEntry(entry)
+                              : EntryKind.of(entry).isPrepared()
                                   ? "its setup function or the API of its handles has changed"
                                   : "it makes %d calls, more than --calls allows"
                                       .formatted(calls)));

@@ -12,7 +12,6 @@ import org.farkas.emit.request.OracleCheck;
 import org.farkas.frontend.clang.Program;
 import org.farkas.model.OracleVerdict;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.CallSequence;
 import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.OracleBinding;
@@ -85,10 +84,7 @@ public record SuiteOrder(
   /** The functions that the tests call. */
   public List<String> functions() {
     return function.isEmpty()
-        ? tests.stream()
-            .map(test -> CallSequence.unitOf(test.inputs().layout().function()))
-            .distinct()
-            .toList()
+        ? tests.stream().map(test -> test.inputs().kind().unit()).distinct().toList()
         : List.of(function);
   }
 }

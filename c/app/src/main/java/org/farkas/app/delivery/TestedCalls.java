@@ -68,8 +68,7 @@ public final class TestedCalls {
   private TestedCalls(SourceModel source, Candidate test) {
     this.source = source;
     this.test = test;
-    this.unit =
-        source.function(CallSequence.unitOf(test.inputs().layout().function())).orElseThrow();
+    this.unit = source.function(test.inputs().kind().unit()).orElseThrow();
     this.spellings = new InputSpellings(source, source.constants(), test.inputs());
     this.skipped = Masks.of(test.unknown());
   }
@@ -113,7 +112,7 @@ public final class TestedCalls {
       return result(entry.get(), returned);
     }
     CType type = unit.type().result();
-    int last = CallSequence.callsOf(test.inputs().layout().function()) - 1;
+    int last = test.inputs().kind().calls() - 1;
     while (last > 0 && Repetitions.times(test.inputs(), last) == 0) {
       last--;
     }

@@ -19,7 +19,6 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -97,9 +96,7 @@ public final class SearchResults {
 
   private static int drawback(Candidate test) {
     boolean built =
-        PreparedEntry.named(test.inputs().layout().function())
-            .filter(each -> !each.constructors().isEmpty())
-            .isPresent();
+        test.inputs().kind().prepared().filter(each -> !each.constructors().isEmpty()).isPresent();
     return (test.faithful() ? 0 : UNFAITHFUL_STUB)
         + (isSilent(test.inputs(), test.run()) ? SILENT : 0)
         + (built ? 0 : ASSIGNED_STATE);

@@ -33,12 +33,11 @@ import org.farkas.replay.store.SuiteStore;
 import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.MarkRequest;
 import org.farkas.source.Preparations;
-import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
@@ -123,7 +122,7 @@ public final class ReplayJob {
           layout.objects().stream()
               .filter(each -> each.origin() instanceof InputObject.Parameter)
               .count();
-      if (PreparedEntry.isEntry(layout.function())
+      if (layout.kind().isPrepared()
           && source
               .function(layout.function())
               .filter(each -> each.parameters().size() == stored)
@@ -163,9 +162,9 @@ public final class ReplayJob {
             .map(test -> test.inputs().layout().function())
             .mapToInt(
                 entry ->
-                    RepeatedCalls.isEntry(entry)
+                    EntryKind.of(entry).repeats()
                         ? RepeatedCalls.MOST_CALLS
-                        : CallSequence.callsOf(entry))
+                        : EntryKind.of(entry).calls())
             .max()
             .orElse(1);
     String variadic = suite.settings().getOrDefault(InputsFile.VARIADIC, "");
@@ -178,7 +177,7 @@ public final class ReplayJob {
         reads(suite),
         Preparations.of(
             suite.tests().stream()
-                .flatMap(test -> PreparedEntry.named(test.inputs().layout().function()).stream())
+                .flatMap(test -> test.inputs().kind().prepared().stream())
                 .distinct()
                 .toList()));
   }

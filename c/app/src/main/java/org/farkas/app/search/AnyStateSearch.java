@@ -17,7 +17,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.search.portfolio.Strategy;
-import org.farkas.source.AnyState;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
@@ -92,7 +92,7 @@ public final class AnyStateSearch implements Route {
 
   /** Adds proofs about the function's own targets to the ledger, and returns their certificates. */
   public StrategyResult prove(UnitTask outer) {
-    String name = AnyState.runBy(code.function().name());
+    String name = EntryKind.of(code.function().name()).unit();
     String function = code.source().function(name).flatMap(FunctionInfo::template).orElse(name);
     Ledger ledger = outer.ledger();
     Ledger own =

@@ -30,7 +30,6 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
-import org.farkas.source.VolatileReads;
 import org.farkas.strategy.calls.CallSearch;
 import org.farkas.strategy.calls.FaultProbes;
 import org.farkas.testcase.InputVector;
@@ -78,7 +77,7 @@ final class PreparedRounds {
 
   /** Whether a test runs this entry. */
   static boolean runs(InputVector inputs, Preparation entry) {
-    return VolatileReads.runBy(inputs.layout().function()).equals(entry.entry().name());
+    return inputs.kind().withoutReads().name().equals(entry.entry().name());
   }
 
   /** Searches; the ledger then has the verdicts. */
@@ -142,15 +141,13 @@ final class PreparedRounds {
 
   private List<Finding> assignedFindings() {
     return gathered.findings().stream()
-        .filter(each -> !PreparedEntry.isEntry(each.inputs().layout().function()))
+        .filter(each -> !each.inputs().kind().isPrepared())
         .filter(each -> !each.kind().equals(Faults.FAILING_ASSERTION))
         .toList();
   }
 
   private List<InputVector> directSeeds() {
-    return task.seeds().stream()
-        .filter(each -> !setup && !PreparedEntry.isEntry(each.layout().function()))
-        .toList();
+    return task.seeds().stream().filter(each -> !setup && !each.kind().isPrepared()).toList();
   }
 
   private List<InputVector> seedsOf(Preparation entry) {
@@ -159,7 +156,7 @@ final class PreparedRounds {
 
   private List<Candidate> builtTests() {
     return gathered.cleanTests().stream()
-        .filter(each -> PreparedEntry.isEntry(each.inputs().layout().function()))
+        .filter(each -> each.inputs().kind().isPrepared())
         .toList();
   }
 

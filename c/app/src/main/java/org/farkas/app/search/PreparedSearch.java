@@ -2,10 +2,10 @@ package org.farkas.app.search;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.expr.Simplifier;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.source.Preparation;
-import org.farkas.source.PreparedEntry;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,7 +39,6 @@ record PreparedSearch(UnitEntries unit, List<Preparation> entries) implements Ro
               .with(Route.share(task.budget(), 1, used.size() - i + 1));
       result = next.simplify(own, result, inputs -> PreparedRounds.runs(inputs, entry));
     }
-    return next.simplify(
-        task, result, inputs -> !PreparedEntry.isEntry(inputs.layout().function()));
+    return next.simplify(task, result, inputs -> !inputs.kind().isPrepared());
   }
 }

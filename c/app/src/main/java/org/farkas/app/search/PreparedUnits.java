@@ -6,12 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
-import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
-import org.farkas.source.VolatileReads;
 import org.farkas.testcase.ShapeOptions;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,8 +28,8 @@ public final class PreparedUnits {
   public static List<Preparation> of(String unit, SourceModel source) {
     return source.sequences().stream()
         .map(FunctionInfo::name)
-        .filter(name -> !VolatileReads.isEntry(name) && name.contains(unit))
-        .flatMap(name -> PreparedEntry.named(name).stream())
+        .filter(name -> !EntryKind.of(name).readsVolatile() && name.contains(unit))
+        .flatMap(name -> EntryKind.of(name).prepared().stream())
         .filter(entry -> entry.unit().equals(unit))
         .flatMap(entry -> Preparation.of(entry, source).stream())
         .toList();

@@ -72,7 +72,7 @@ public final class ReadSearch implements Route {
 
   /** Whether a test gives values to reads, so that only the instrumented text can run it. */
   public static boolean needsValues(InputVector inputs) {
-    return VolatileReads.isEntry(inputs.layout().function());
+    return inputs.kind().readsVolatile();
   }
 
   private String howMany() {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
+import org.farkas.expr.Simplifier;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
@@ -77,6 +78,6 @@ record RepeatingSearch(UnitCode repeated, Criterion criterion, int most) impleme
   }
 
   private static boolean repeats(InputVector inputs) {
-    return RepeatedCalls.isEntry(inputs.layout().function());
+    return inputs.kind().repeats();
   }
 }

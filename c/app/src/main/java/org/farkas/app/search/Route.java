@@ -5,8 +5,7 @@ import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
-import org.farkas.source.CallSequence;
-import org.farkas.source.VolatileReads;
+import org.farkas.source.EntryKind;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,7 +45,7 @@ interface Route {
 
   /** Whether a task is for this route. By default, those for the entry of another route are not. */
   default boolean accepts(UnitTask task) {
-    return !CallSequence.isEntry(VolatileReads.runBy(task.function().name()));
+    return !EntryKind.of(task.function().name()).withoutReads().isAdded();
   }
 
   /** Searches; the task's ledger then has the verdicts. */

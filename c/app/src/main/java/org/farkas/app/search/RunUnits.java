@@ -23,10 +23,10 @@ import org.farkas.search.Precondition;
 import org.farkas.search.UnitCode;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.farkas.source.Preparation;
-import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
@@ -64,7 +64,7 @@ public final class RunUnits {
     kept.removeIf(name -> name.startsWith("_Z")); // the bodies of C++ functions
     program.source().sequences().stream()
         .map(FunctionInfo::name)
-        .filter(PreparedEntry::isEntry)
+        .filter(entry -> EntryKind.of(entry).isPrepared())
         .forEach(kept::remove);
     return new ModuleSlicer(module, graph, kept);
   }
@@ -143,7 +143,7 @@ public final class RunUnits {
 
   private UnitCode of(
       FunctionInfo unit, FunctionInfo entry, ShapeOptions shapes, Optional<String> precondition) {
-    int number = CallSequence.callsOf(entry.name());
+    int number = EntryKind.of(entry.name()).calls();
     Optional<Precondition> meant =
         precondition
             .map(name -> Precondition.checked(source(), unit, name))
@@ -151,7 +151,7 @@ public final class RunUnits {
     UnitReach reach = reach(entry.name());
     Set<String> variables = new LinkedHashSet<>(reach.variables());
     meant.ifPresent(each -> variables.addAll(reach(each.name()).variables()));
-    if (!VolatileReads.isEntry(entry.name())) {
+    if (!EntryKind.of(entry.name()).readsVolatile()) {
       variables.remove(VolatileReads.VALUES);
     }
     ShapeOptions promised =
@@ -252,7 +252,7 @@ public final class RunUnits {
                         "volatile-reads-not-possible",
                         run.where(),
                         "'%s' has a parameter or return type without a usable name, so"
-                                .formatted(CallSequence.unitOf(run.name()))
+                                .formatted(EntryKind.of(run.name()).unit())
                             + " Farkas cannot supply values for its volatile reads",
                         "remove --volatile-reads for this function")));
   }

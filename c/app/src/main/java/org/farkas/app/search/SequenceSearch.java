@@ -20,7 +20,6 @@ import org.farkas.model.Remedy;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
-import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputVector;
 
 /**
@@ -171,6 +170,6 @@ final class SequenceSearch implements Route {
   }
 
   private static int calls(InputVector inputs) {
-    return CallSequence.callsOf(inputs.layout().function());
+    return inputs.kind().calls();
   }
 }

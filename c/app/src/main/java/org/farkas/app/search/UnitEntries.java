@@ -8,8 +8,8 @@ import org.farkas.ir.Module;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.source.CallCounts;
+import org.farkas.source.EntryKind;
 import org.farkas.source.Preparation;
-import org.farkas.source.VolatileReads;
 import org.jspecify.annotations.NullMarked;
 
 /** The entry functions of one unit, with the user's options, as the searches take them. */
@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 record UnitEntries(RunUnits units, String function, GenerateOptions options, CallCounts counts) {
   /** Whether a task's entry gives values to reads of volatile objects. */
   static boolean withValues(UnitTask task) {
-    return VolatileReads.isEntry(task.function().name());
+    return EntryKind.of(task.function().name()).readsVolatile();
   }
 
   /** So many calls of the unit. */

@@ -19,8 +19,8 @@
  *
  * <ol>
  *   <li>Implement {@code Route}, and list its factory in {@code Routes.ALL}. If it needs a new
- *       entry function, {@code CallSequence.isEntry} must know its name, and {@code UnitEntries}
- *       makes its code. Later routes then skip its tasks, unless they accept every entry.
+ *       entry function, {@code EntryKind} must know its name, and {@code UnitEntries} makes its
+ *       code. Later routes then skip its tasks, unless they accept every entry.
  *   <li>Give each search a ledger from {@code Gathered.account}, and a part of the budget.
  *   <li>Collect a result with {@code Gathered.addTests}. Use {@code addTestsAndProofs} only if the
  *       search ranged over every input.

@@ -28,7 +28,7 @@ import org.farkas.proof.value.Datum;
 import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Unrepresented;
 import org.farkas.solve.TextSolver;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.SharedChoices;
@@ -262,7 +262,7 @@ public final class Attempt {
     Set<Assumption.Kind> result = EnumSet.of(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR);
     result.addAll(formula.assumed());
 
-    if (CallSequence.named(unit.function().name()).isPresent()) {
+    if (EntryKind.of(unit.function().name()).sequence().isPresent()) {
       result.add(Assumption.Kind.CALLS);
     }
     if (formula.assumed().contains(Assumption.Kind.EFFECTIVE_TYPES)

@@ -23,7 +23,7 @@ import org.farkas.proof.value.Datum;
 import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Place;
 import org.farkas.proof.value.Unrepresented;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 
 /**
  * Goes through functions where they are called: through bodies, through what a model speaks of and
@@ -221,7 +221,7 @@ final class CalledFunctions {
       for (int i = 0; i < own; i++) {
         entry.registers[i] = arguments.get(i);
       }
-      boolean said = arguments.size() > own || !CallSequence.isEntry(here.function());
+      boolean said = arguments.size() > own || !EntryKind.of(here.function()).isAdded();
       if (function.variadic() && said) {
         entry.passed = passed(entry, call, arguments, own);
       }

@@ -13,8 +13,7 @@ import org.farkas.exec.memory.ValueSlot;
 import org.farkas.exec.observe.PrintFormat;
 import org.farkas.ir.Type;
 import org.farkas.source.CType;
-import org.farkas.source.CallSequence;
-import org.farkas.source.PreparedEntry;
+import org.farkas.source.EntryKind;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
 
@@ -144,14 +143,14 @@ final class CallObserver {
   private boolean inSetUp() {
     Frame entry = x.state.frame(0);
     String name = entry.code.function().name();
-    return PreparedEntry.isEntry(name)
+    return EntryKind.of(name).isPrepared()
         && Arrays.stream(entry.code.operations())
             .skip(entry.position)
             .anyMatch(
                 each ->
                     each instanceof Op.Call call
                         && call.callee() != null
-                        && call.callee().name().equals(CallSequence.unitOf(name)));
+                        && call.callee().name().equals(EntryKind.of(name).unit()));
   }
 
   private ValueSlot slot(Op.Call op, int argument) {

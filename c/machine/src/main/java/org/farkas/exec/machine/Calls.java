@@ -11,7 +11,7 @@ import org.farkas.exec.memory.SymbolicPointer;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.ir.Function;
 import org.farkas.ir.Type;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 
 /** Calls and returns. */
@@ -221,7 +221,7 @@ final class Calls {
     if (function.variadic()) {
       String name = caller.code.function().name();
       boolean entry =
-          CallSequence.isEntry(name)
+          EntryKind.of(name).isAdded()
               || x.program.source().function(name).flatMap(FunctionInfo::cpp).isPresent();
       boolean said = !entry || op.arguments().length > count;
       callee.variableArguments = said ? VariableArguments.of(caller, op, count, entry) : null;

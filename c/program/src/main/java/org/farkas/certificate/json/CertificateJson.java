@@ -15,10 +15,8 @@ import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.ExplorationTree;
 import org.farkas.model.Assumption;
-import org.farkas.source.AnyState;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FurtherArguments;
-import org.farkas.source.VolatileReads;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
 
@@ -49,14 +47,14 @@ public final class CertificateJson {
           json.writeNumberField("format", FORMAT);
           json.writeStringField("id", certificate.id());
           json.writeStringField("file", certificate.file());
-          json.writeStringField("function", CallSequence.unitOf(certificate.function()));
-          if (CallSequence.named(certificate.function()).isPresent()) {
-            json.writeNumberField("calls", CallSequence.callsOf(certificate.function()));
+          json.writeStringField("function", EntryKind.of(certificate.function()).unit());
+          if (EntryKind.of(certificate.function()).sequence().isPresent()) {
+            json.writeNumberField("calls", EntryKind.of(certificate.function()).calls());
           }
-          if (AnyState.isEntry(certificate.function())) {
+          if (EntryKind.of(certificate.function()).isAnyState()) {
             json.writeBooleanField("anyState", true);
           }
-          if (VolatileReads.isEntry(certificate.function())) {
+          if (EntryKind.of(certificate.function()).readsVolatile()) {
             json.writeBooleanField("instrumented", true);
           }
           basis(json, basis);

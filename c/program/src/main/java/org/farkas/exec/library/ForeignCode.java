@@ -9,9 +9,9 @@ import org.farkas.ir.Module;
 import org.farkas.ir.Value;
 import org.farkas.model.NamedAssumption;
 import org.farkas.model.NamedAssumption.Name;
-import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
@@ -40,7 +40,7 @@ public final class ForeignCode {
       Module module, SourceModel source, FunctionInfo entry, Surroundings surroundings) {
     this.module = module;
     this.source = source;
-    this.unit = source.function(CallSequence.unitOf(entry.name())).orElse(entry);
+    this.unit = source.function(EntryKind.of(entry.name()).unit()).orElse(entry);
     this.surroundings = surroundings;
     this.regions = new MemoryRegions(module);
   }
@@ -61,7 +61,7 @@ public final class ForeignCode {
 
   /** Whether a function of the IR is the unit, or an entry that only calls it. */
   public boolean isUnit(String function) {
-    return CallSequence.unitOf(function).equals(unit.name())
+    return EntryKind.of(function).unit().equals(unit.name())
         || unit.cpp().map(CppFunction::symbol).filter(function::equals).isPresent();
   }
 

@@ -8,12 +8,12 @@ import org.farkas.cfg.LiveCalls;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.search.UnitCode;
-import org.farkas.source.AnyState;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -63,7 +63,7 @@ final class CppAssumptions {
           new Assumption(
               Assumption.Kind.OBJECTS, "", "those of library types overlap no other input", false));
     }
-    if (AnyState.isEntry(unit.name())) {
+    if (EntryKind.of(unit.name()).isAnyState()) {
       unit.parameters().stream()
           .filter(
               each ->

@@ -25,6 +25,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CompilerChoices;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.SourceModel;
@@ -133,7 +134,7 @@ public final class VerdictAssumptions {
                         alias.one(),
                         "is the same pointer as " + CallSequence.withoutNumbers(alias.other()))));
     source
-        .function(CallSequence.unitOf(function))
+        .function(EntryKind.of(function).unit())
         .filter(unit -> !FurtherArguments.of(unit).isEmpty())
         .ifPresent(
             unit ->

@@ -10,7 +10,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Value;
 import org.farkas.search.UnitTask;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,7 +46,7 @@ public final class NullChecks {
   /** Whether a fault is the dereference of such a parameter, in the function that checks it. */
   static boolean contradict(UnitTask task, PathEnd.Undefined fault) {
     Optional<FunctionInfo> unit =
-        task.source().function(CallSequence.unitOf(task.function().name()));
+        task.source().function(EntryKind.of(task.function().name()).unit());
     if (unit.isEmpty() || fault.kind() != UndefinedKind.NULL_DEREFERENCE) {
       return false;
     }

@@ -15,7 +15,7 @@ import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.ShapeGuess;
 
@@ -58,7 +58,7 @@ public final class MeantInputs {
     return DiagnosticException.user(
         "nothing-to-test",
         "no input of '%s' satisfies '%s': there is nothing to test"
-            .formatted(CallSequence.unitOf(task.function().name()), name),
+            .formatted(EntryKind.of(task.function().name()).unit(), name),
         "check '%s' and the given ranges and lengths".formatted(name));
   }
 }

@@ -21,7 +21,6 @@ import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.Preparation;
-import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -105,9 +104,7 @@ public final class CallSearch {
    *     stalled
    */
   public void run(List<InputVector> known, Set<SourceSpan> suspects, int patience) {
-    known.stream()
-        .filter(each -> !PreparedEntry.isEntry(each.layout().function()))
-        .forEach(mutations::learnFrom);
+    known.stream().filter(each -> !each.kind().isPrepared()).forEach(mutations::learnFrom);
     int between = Math.min(RUNS_BETWEEN_FLIPS, patience);
     for (int i = 0;
         !task.budget().exhausted() && (i < known.size() || !hasStalled(suspects, patience));

@@ -16,7 +16,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.NullChecks;
 import org.farkas.source.CType;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.farkas.source.Preparation;
@@ -69,7 +69,7 @@ public final class FaultProbes {
     if (task.source().language() != Language.C
         || unit.fileLocal()
         || unit.name().equals("main")
-        || CallSequence.isEntry(unit.name())
+        || EntryKind.of(unit.name()).isAdded()
         || described
         || unit.parameters().isEmpty()) {
       return;

@@ -48,7 +48,7 @@ final class UnitCalls {
       Addresses addresses,
       Names names) {
     UnitCalls all = new UnitCalls(function, inputs, objects, addresses);
-    int count = CallSequence.callsOf(inputs.layout().function());
+    int count = inputs.kind().calls();
     boolean nothing = function.type().result() instanceof CType.Void;
     for (int i = 0; i < count; i++) {
       String name = count == 1 ? "result" : CallSequence.resultOf(i + 1);

@@ -10,7 +10,6 @@ import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.model.RunEnd;
 import org.farkas.source.SourceModel;
-import org.farkas.source.VolatileReads;
 import org.farkas.testcase.VerifierFunctions;
 import org.farkas.trace.TraceReader;
 
@@ -69,8 +68,7 @@ public record TestComp() implements SuiteFormat {
       NondetInputs inputs = new NondetInputs(request, test);
       // The validator stops a test that does not end, and counts what it has covered.
       boolean stopped =
-          test.run().end().kind() == RunEnd.Kind.TIMEOUT
-              && !VolatileReads.isEntry(test.inputs().layout().function());
+          test.run().end().kind() == RunEnd.Kind.TIMEOUT && !test.inputs().kind().readsVolatile();
       Optional<String> obstacle = test.obstacle().filter(_ -> !stopped).or(inputs::obstacle);
       if (obstacle.isPresent()) {
         leftOut.add(new EmittedFile.LeftOut(test.id(), test.title(), obstacle.get()));

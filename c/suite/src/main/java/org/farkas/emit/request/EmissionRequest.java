@@ -8,7 +8,6 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.observe.AssertedCalls;
-import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.SourceWords;
@@ -146,7 +145,7 @@ public record EmissionRequest(
 
   /** The function that a test calls, as the source declares it. */
   public FunctionInfo functionInfo(EmissionTest test) {
-    String name = ofModule() ? CallSequence.unitOf(test.inputs().layout().function()) : function;
+    String name = ofModule() ? test.inputs().kind().unit() : function;
     return source
         .function(name)
         .orElseThrow(

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.exec.observe.Observation;
 import org.farkas.model.RunEnd;
-import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObservedCall;
@@ -53,7 +52,7 @@ public record EmissionTest(
 
   /** Why no program can run the test, if that is so. */
   public Optional<String> obstacle() {
-    if (VolatileReads.isEntry(inputs.layout().function())) {
+    if (inputs.kind().readsVolatile()) {
       return Optional.of(
           "it needs volatile objects that change between reads; run it with 'farkas replay'");
     }

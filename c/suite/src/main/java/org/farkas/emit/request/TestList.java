@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
 import java.util.stream.Collectors;
-import org.farkas.source.CallSequence;
 import org.jspecify.annotations.NullMarked;
 
 /** The tests of a suite, with what the writer of each test asks about all of them. Immutable. */
@@ -29,7 +28,7 @@ final class TestList extends AbstractList<EmissionTest> implements RandomAccess 
   }
 
   private static String unitOf(EmissionTest test) {
-    return CallSequence.unitOf(test.inputs().layout().function());
+    return test.inputs().kind().unit();
   }
 
   List<EmissionTest> ofSameUnit(EmissionTest test) {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
-import org.farkas.source.CallSequence;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.farkas.source.Preparation;
@@ -92,7 +92,7 @@ public record InputSpellings(SourceModel source, NamedConstants constants, Input
           .map(input -> ValueSlot.parameter(input.owner().spelling(), input.position()));
     }
     return source
-        .function(CallSequence.unitOf(entry))
+        .function(EntryKind.of(entry).unit())
         .filter(unit -> unit.cpp().isEmpty() && !unit.parameters().isEmpty())
         .map(unit -> ValueSlot.parameter(unit.spelling(), index % unit.parameters().size()));
   }

@@ -15,11 +15,11 @@ import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.AbiTypes;
-import org.farkas.source.AnyState;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.Language.Trait;
@@ -85,7 +85,7 @@ final class HarnessWriter {
       }
     }
     source.sequences().stream()
-        .filter(each -> !AnyState.isEntry(each.name()))
+        .filter(each -> !EntryKind.of(each.name()).isAnyState())
         .forEach(this::writeCall);
     SortedMap<String, CType.Function> pointerTypes = FunctionPointerTypes.in(source, stubNames);
     for (String name : stubNames) {
@@ -151,7 +151,7 @@ final class HarnessWriter {
       call.append(i == 0 ? "" : ", ")
           .append("*(%s *)farkas_arguments[%d]".formatted(spelling.get(), i));
     }
-    boolean entry = CallSequence.isEntry(function.name()); // has the parameters that it passes on
+    boolean entry = EntryKind.of(function.name()).isAdded(); // has the parameters that it passes on
     if (function.type().variadic() && !entry && FurtherArguments.of(function).isEmpty()) {
       // Who reads arguments that nobody gives finds these, not an address left in a register, such
       // as that of the trace, where a write would go unnoticed.

@@ -8,10 +8,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
-import org.farkas.source.CallSequence;
-import org.farkas.source.PreparedEntry;
-import org.farkas.source.RepeatedCalls;
-import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -162,7 +158,7 @@ final class SuiteToJson {
     ObjectNode node =
         NODES
             .objectNode()
-            .put("function", CallSequence.unitOf(layout.function()))
+            .put("function", layout.kind().unit())
             .put("maxStubDepth", layout.maxStubDepth())
             .put("openedCapacity", layout.openedCapacity());
     if (!layout.stubCapacities().isEmpty()) {
@@ -175,15 +171,17 @@ final class SuiteToJson {
     if (layout.faithfulStubs()) {
       node.put("faithfulStubs", true);
     }
-    if (CallSequence.named(layout.function()).isPresent()) {
-      node.put("calls", CallSequence.callsOf(layout.function()));
+    if (layout.kind().sequence().isPresent()) {
+      node.put("calls", layout.kind().calls());
     }
-    PreparedEntry.named(layout.function())
+    layout
+        .kind()
+        .prepared()
         .ifPresent(entry -> node.set("preparation", PreparationJson.write(entry)));
-    if (RepeatedCalls.isEntry(layout.function())) {
+    if (layout.kind().repeats()) {
       node.put("repeated", true);
     }
-    if (VolatileReads.isEntry(layout.function())) {
+    if (layout.kind().readsVolatile()) {
       node.put("instrumented", true);
     }
     ArrayNode objects = node.putArray("objects");

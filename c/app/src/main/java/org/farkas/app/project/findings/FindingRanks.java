@@ -16,7 +16,6 @@ import org.farkas.report.InputValue;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
-import org.farkas.source.CallSequence;
 import org.farkas.source.Constructor;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
@@ -63,8 +62,7 @@ public final class FindingRanks {
 
   private Rank rank(Finding finding) {
     InputVector inputs = finding.inputs();
-    FunctionInfo unit =
-        engine.source().function(CallSequence.unitOf(inputs.layout().function())).orElseThrow();
+    FunctionInfo unit = engine.source().function(inputs.kind().unit()).orElseThrow();
     if (finding.kind().equals(Postcondition.VIOLATED)) {
       return Rank.FAULT; // the user has said what is right
     }

@@ -24,7 +24,6 @@ import org.farkas.search.Finding;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.PreparedEntry;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -80,7 +79,7 @@ record FunctionResult(
   FunctionResult withoutProofsOfSequences(Ledger scope) {
     Ledger ledger = scope.fresh();
     tests.stream()
-        .filter(test -> PreparedEntry.isEntry(test.inputs().layout().function()))
+        .filter(test -> test.inputs().kind().isPrepared())
         .forEach(test -> test.creditTo(ledger));
     Map<Target, Verdict> kept = new HashMap<>(verdicts);
     Set<String> covered = new HashSet<>();

@@ -11,8 +11,8 @@ import org.farkas.criteria.Target;
 import org.farkas.job.project.SearchTime;
 import org.farkas.search.Candidate;
 import org.farkas.search.confirm.Faults;
+import org.farkas.source.EntryKind;
 import org.farkas.source.Preparation;
-import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,7 +34,7 @@ final class SequencePass {
   static long shareOf(long millis, OpenModule module) {
     boolean any =
         module.engine.source().sequences().stream()
-            .anyMatch(each -> PreparedEntry.isEntry(each.name()));
+            .anyMatch(each -> EntryKind.of(each.name()).isPrepared());
     return any ? millis / DIVISOR : 0;
   }
 
@@ -97,6 +97,6 @@ final class SequencePass {
   }
 
   private static boolean isSequence(InputVector inputs) {
-    return PreparedEntry.isEntry(inputs.layout().function());
+    return inputs.kind().isPrepared();
   }
 }

@@ -22,7 +22,6 @@ import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.confirm.BoundaryMutants;
-import org.farkas.source.CallSequence;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
@@ -113,6 +112,6 @@ final class SuiteSelection {
   }
 
   static String functionOf(InputVector inputs) {
-    return CallSequence.unitOf(inputs.layout().function());
+    return inputs.kind().unit();
   }
 }

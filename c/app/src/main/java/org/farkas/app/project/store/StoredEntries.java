@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.replay.store.SuiteStore;
-import org.farkas.source.PreparedEntry;
+import org.farkas.source.EntryKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the prepared entries that the stored tests of a module run. */
@@ -35,7 +35,7 @@ public final class StoredEntries {
     try {
       return SuiteStore.read(suite).tests().stream()
           .map(test -> test.inputs().layout().function())
-          .filter(PreparedEntry::isEntry);
+          .filter(entry -> EntryKind.of(entry).isPrepared());
     } catch (DiagnosticException _) {
       return Stream.of();
     }
