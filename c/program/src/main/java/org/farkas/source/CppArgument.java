@@ -19,6 +19,9 @@ public sealed interface CppArgument {
   /** The bound of an argument that the unit's own container gives it. */
   String OTHER_POSITION = "an iterator or handle that the container does not return by itself";
 
+  /** The type of the selectors of entries and stubs. */
+  CType.Int SELECTOR = new CType.Int("unsigned char", Byte.SIZE, false, CType.IntKind.OTHER, 1);
+
   /** The form of a pointer that its owner gives away. */
   String RELEASED = "$0.release()";
 

@@ -8,6 +8,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.base.reduce.Reducer;
 import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.generate.Numbers;
 import org.farkas.jvm.names.SuitableStrings;
@@ -217,12 +218,11 @@ final class Shrinker {
         () ->
             current().steps().get(index).arguments().size()
                 / current().steps().get(index).elementWidth();
-    for (int count = size.getAsInt() / 2; count > 0; count /= 2) {
-      for (int end = size.getAsInt(); end >= count && size.getAsInt() > count; end -= count) {
-        attempt(
-            current().with(index, current().steps().get(index).withoutElements(end - count, end)));
-      }
-    }
+    Reducer.removeFromEnd(
+        size,
+        1,
+        (from, to) ->
+            attempt(current().with(index, current().steps().get(index).withoutElements(from, to))));
   }
 
   private void simplify(int index, int position) {
@@ -271,13 +271,15 @@ final class Shrinker {
     if (text.matches("[a-zA-Z]{0,5}|\\d{1,4}") || works.test("abc")) {
       return;
     }
-    String kept = text;
-    for (int count = text.length() / 2; count > 0; count /= 2) {
-      for (int end = kept.length(); end >= count && kept.length() - count >= 3; end -= count) {
-        String shorter = kept.substring(0, end - count) + kept.substring(end);
-        kept = works.test(shorter) ? shorter : kept;
-      }
-    }
+    StringBuilder kept = new StringBuilder(text);
+    Reducer.removeFromEnd(
+        kept::length,
+        3,
+        (from, to) -> {
+          boolean removed = works.test(kept.substring(0, from) + kept.substring(to));
+          kept.delete(from, removed ? to : from);
+          return removed;
+        });
   }
 
   private static List<Object> plainer(Object value) {

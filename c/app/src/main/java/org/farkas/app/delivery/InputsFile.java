@@ -25,6 +25,7 @@ import org.farkas.report.Remark;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.scenario.Scenario;
 
 /** The suite as data, so that it runs again without any search. */
 public final class InputsFile {
@@ -133,6 +134,7 @@ public final class InputsFile {
     StoredSuite suite =
         new StoredSuite(
             delivery.function(), paths.file(), engine.sourceHash(), paths.flags(), settings, tests);
-    return OutputFile.text(PATH, SuiteStore.text(suite), false);
+    return OutputFile.text(
+        PATH, SuiteStore.text(suite, inputs -> Scenario.of(inputs, source)), false);
   }
 }

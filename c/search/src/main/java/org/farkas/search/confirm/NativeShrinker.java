@@ -1,10 +1,12 @@
 package org.farkas.search.confirm;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.farkas.base.reduce.Reducer;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
@@ -13,6 +15,7 @@ import org.farkas.search.Finding;
 import org.farkas.search.UnitTask;
 import org.farkas.search.shrink.EntryParameters;
 import org.farkas.search.shrink.EntryShrinker;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.source.CType;
@@ -20,8 +23,6 @@ import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.ScalarCell;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
@@ -71,17 +72,15 @@ public final class NativeShrinker {
             .or(() -> confirmed(shortest(before.inputs(), clean, MOST_CHECKED_TRIALS), before))
             .orElse(before);
     InputVector inputs = simple.inputs();
-    return confirmed(distinct(inputs, zeros(inputs), 0, allowed(clean)), simple).orElse(simple);
+    return confirmed(distinct(inputs, zeros(inputs), allowed(clean)), simple).orElse(simple);
   }
 
   private InputVector shortest(InputVector inputs, Predicate<InputVector> holds, int trials) {
     return shrinker(holds).withoutPointlessCalls(shrunk(inputs, holds, trials));
   }
 
-  private record Zero(int object, ScalarCell cell) {}
-
   /** The arguments that are numbers other than characters and truth values, and are zero. */
-  private List<Zero> zeros(InputVector inputs) {
+  private List<InputCell> zeros(InputVector inputs) {
     EntryParameters parameters = new EntryParameters(task.source(), inputs);
     return inputs.layout().objects().stream()
         .filter(
@@ -94,47 +93,30 @@ public final class NativeShrinker {
                 it.elementType() instanceof CType.Floating
                     || (it.elementType() instanceof CType.Int type
                         && type.kind() == CType.IntKind.OTHER))
-        .flatMap(
-            it ->
-                ScalarCell.of(it).stream()
-                    .limit(MOST_ELEMENTS)
-                    .map(cell -> new Zero(it.id(), cell)))
-        .filter(
-            it ->
-                it.cell().bitWidth() <= Long.SIZE
-                    && it.cell().get(inputs.values().get(it.object())) == 0)
+        .flatMap(it -> InputCell.of(it).limit(MOST_ELEMENTS))
+        .filter(it -> it.cell().bitWidth() <= Long.SIZE && it.bits(inputs) == 0)
         .limit(DISTINCT.length)
         .toList();
   }
 
-  /** Gives all of them other values at once, or each half by itself. */
   private static InputVector distinct(
-      InputVector inputs, List<Zero> zeros, int first, Predicate<InputVector> holds) {
-    InputVector all = inputs;
-    for (int i = 0; i < zeros.size(); i++) {
-      Zero zero = zeros.get(i);
-      long number = DISTINCT[first + i];
-      ObjectValue value = all.values().get(zero.object());
-      byte[] bytes = value.bytes();
-      zero.cell()
-          .put(
-              bytes,
-              zero.cell().type() instanceof CType.Floating
-                  ? PlainValues.bits(zero.cell(), number / 2.0)
-                  : number);
-      all = all.withValue(zero.object(), new ObjectValue(bytes, value.pointers()));
-    }
-    if (zeros.isEmpty() || holds.test(all)) {
-      return all;
-    }
-    int half = zeros.size() / 2;
-    return half == 0
-        ? inputs
-        : distinct(
-            distinct(inputs, zeros.subList(0, half), first, holds),
-            zeros.subList(half, zeros.size()),
-            first + half,
-            holds);
+      InputVector inputs, List<InputCell> zeros, Predicate<InputVector> holds) {
+    List<InputVector> kept = new ArrayList<>(List.of(inputs));
+    Reducer.inHalves(
+        zeros,
+        some -> {
+          InputVector changed =
+              InputCell.with(
+                  kept.getLast(),
+                  some,
+                  i -> {
+                    InputCell zero = some.get(i);
+                    long number = DISTINCT[zeros.indexOf(zero)];
+                    return zero.floating() ? zero.encode(number / 2.0) : number;
+                  });
+          return holds.test(changed) && kept.add(changed);
+        });
+    return kept.getLast();
   }
 
   /** A finding with simpler inputs, if a sanitizer reports it; else the same. */

@@ -2,6 +2,7 @@ package org.farkas.search.shrink;
 
 import java.util.List;
 import java.util.function.Predicate;
+import org.farkas.base.reduce.Reducer;
 import org.farkas.source.CallHistory;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputVector;
@@ -50,13 +51,11 @@ public final class HistoryShrinker {
 
   /** Long parts go first. Pairs go at any position, because one call may undo another. */
   private void dropCalls() {
-    for (int part = best.size(); part > 0; part = part == 3 ? 2 : part / 2) {
-      for (int from = 0; from + part <= best.size(); ) {
-        if (!attempt(best.without(from, from + part))) {
-          from += part == 2 ? 1 : part;
-        }
-      }
-    }
+    Reducer.removeFromStart(
+        () -> best.size(),
+        best.size(),
+        /* everyPair= */ true,
+        (from, to) -> attempt(best.without(from, to)));
   }
 
   /** Turns a call into repetitions of the last earlier one of the same method. */
@@ -80,13 +79,8 @@ public final class HistoryShrinker {
     }
     attempt(withTimes(best, position, count(position)));
     int sign = Integer.signum(best.times(position));
-    int fails = 1;
-    while (count(position) - fails > 1) {
-      int middle = (fails + count(position)) / 2;
-      if (!attempt(withTimes(best, position, sign * middle))) {
-        fails = middle;
-      }
-    }
+    Reducer.least(
+        1, count(position), times -> attempt(withTimes(best, position, sign * (int) times)));
   }
 
   private int count(int position) {

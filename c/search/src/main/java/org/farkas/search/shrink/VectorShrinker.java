@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.farkas.base.reduce.Reducer;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
 import org.farkas.testcase.InputObject;
@@ -35,7 +36,7 @@ public final class VectorShrinker {
 
   private final PlainValues plain;
   private final Predicate<InputVector> holds;
-  private List<Place> places = List.of();
+  private List<InputCell> places = List.of();
 
   /** Pointers for which nothing simpler did. */
   private final Set<Pointer> needed = new HashSet<>();
@@ -48,9 +49,6 @@ public final class VectorShrinker {
   private boolean improved;
 
   private record Pointer(int object, long offsetBytes) {}
-
-  /** A scalar within the vector. */
-  private record Place(int object, ScalarCell cell, Optional<Long> plainest) {}
 
   /**
    * @param holds of the vector, and of what is made of it
@@ -91,7 +89,7 @@ public final class VectorShrinker {
     simplifyPointers();
     places = places();
     makePlain(complicated());
-    List<Place> left = complicated();
+    List<InputCell> left = complicated();
     if (left.size() <= FEW_VALUES) {
       left.forEach(this::simplify);
     }
@@ -224,14 +222,13 @@ public final class VectorShrinker {
       InputObject object = best.object(id);
       if (object.terminated() && object.guessedCount() && object.slots().isEmpty()) {
         int count = Math.toIntExact(Math.min(object.count(), LONGEST_TEXT));
-        for (int part = count / 2; part > 0; part /= 2) {
-          for (int from = 0; from + part < count && trials > 0; ) {
-            Optional<InputVector> without = Shortening.without(best, id, from, part);
-            if (without.isEmpty() || !attempt(without.get())) {
-              from += part;
-            }
-          }
-        }
+        int text = id;
+        Reducer.removeFromStart(
+            () -> trials > 0 ? count - 1 : 0,
+            count / 2,
+            false,
+            (from, to) ->
+                Shortening.without(best, text, from, to - from).filter(this::attempt).isPresent());
       }
     }
   }
@@ -243,16 +240,7 @@ public final class VectorShrinker {
       if (!object.guessedCount() || object.count() < 2 || shorten(id, 1)) {
         continue;
       }
-      long fails = 1;
-      long does = object.count();
-      while (does - fails > 1) {
-        long middle = (fails + does) / 2;
-        if (shorten(id, middle)) {
-          does = middle;
-        } else {
-          fails = middle;
-        }
-      }
+      Reducer.least(1, object.count(), count -> shorten(object.id(), count));
     }
   }
 
@@ -261,16 +249,15 @@ public final class VectorShrinker {
     return shorter.isPresent() && attempt(shorter.get());
   }
 
-  private List<Place> places() {
-    List<Place> all = new ArrayList<>();
+  private List<InputCell> places() {
+    List<InputCell> all = new ArrayList<>();
     for (int id = 0; id < best.objectCount(); id++) {
       InputObject object = best.object(id);
       boolean calls = CallHistory.firstGiven(object.elementType()).isPresent(); // HistoryShrinker
       if (!calls && !(object.origin() instanceof InputObject.InitialVariable)) {
-        int number = id;
-        ScalarCell.of(object).stream()
-            .filter(cell -> cell.bitWidth() <= Long.SIZE || cell.extended())
-            .forEach(cell -> all.add(new Place(number, cell, plain.plainest(cell))));
+        InputCell.of(object)
+            .filter(it -> it.cell().bitWidth() <= Long.SIZE || it.cell().extended())
+            .forEach(all::add);
       }
     }
     return all;
@@ -325,46 +312,29 @@ public final class VectorShrinker {
     return places.isEmpty();
   }
 
-  private List<Place> complicated() {
+  private List<InputCell> complicated() {
     return places.stream()
-        .filter(place -> !hidden(place))
-        .filter(place -> place.plainest().filter(v -> v != bits(place)).isPresent())
+        .filter(place -> !place.isHidden(best))
+        .filter(place -> plain.plainest(place.cell()).filter(v -> v != bits(place)).isPresent())
         .toList();
   }
 
-  /** Whether a pointer stands there instead. */
-  private boolean hidden(Place place) {
-    ObjectValue contents = best.values().get(place.object());
-    return best.object(place.object()).slots().stream()
-        .anyMatch(slot -> slot.hides(place.cell(), contents) && slot.mayBeNumber());
-  }
-
-  private long bits(Place place) {
-    return place.cell().get(best.values().get(place.object()));
+  private long bits(InputCell place) {
+    return place.bits(best);
   }
 
   /** All to their plainest values at once, or each half by itself. */
-  private void makePlain(List<Place> several) {
-    if (several.isEmpty() || trials <= 0) {
-      return;
-    }
-    SortedMap<Integer, byte[]> changed = new TreeMap<>();
-    for (Place place : several) {
-      byte[] bytes =
-          changed.computeIfAbsent(place.object(), object -> best.values().get(object).bytes());
-      place.cell().put(bytes, place.plainest().orElseThrow());
-    }
-    List<ObjectValue> values = new ArrayList<>(best.values());
-    changed.forEach(
-        (object, bytes) ->
-            values.set(object, new ObjectValue(bytes, values.get(object).pointers())));
-    if (!attempt(best.withValues(values)) && several.size() > 1) {
-      makePlain(several.subList(0, several.size() / 2));
-      makePlain(several.subList(several.size() / 2, several.size()));
-    }
+  private void makePlain(List<InputCell> all) {
+    Reducer.inHalves(
+        all,
+        some ->
+            trials <= 0
+                || attempt(
+                    InputCell.with(
+                        best, some, i -> plain.plainest(some.get(i).cell()).orElseThrow())));
   }
 
-  private void simplify(Place place) {
+  private void simplify(InputCell place) {
     List<Long> easier = plain.easierThan(place.cell(), bits(place));
     for (long value : easier.subList(Math.min(1, easier.size()), easier.size())) {
       if (nearerToZero(place.cell(), value, bits(place)) && attempt(place, value)) {
@@ -401,7 +371,7 @@ public final class VectorShrinker {
     };
   }
 
-  private void makePrintable(Place place, int mark) {
+  private void makePrintable(InputCell place, int mark) {
     long now = bits(place) ^ mark;
     for (int c = ' '; c <= '~' && (now < ' ' || now > '~'); c++) {
       if (attempt(place, c | mark)) {
@@ -413,7 +383,7 @@ public final class VectorShrinker {
   /**
    * Searches for the least magnitude between zero, which does not do, and the value, which does.
    */
-  private void bisect(Place place) {
+  private void bisect(InputCell place) {
     BigInteger value = PlainValues.integer(place.cell(), bits(place));
     if (value.signum() < 0 && attempt(place, value.negate().longValue())) {
       value = value.negate();
@@ -432,7 +402,7 @@ public final class VectorShrinker {
   }
 
   /** Whole numbers first, then few digits. */
-  private void round(Place place) {
+  private void round(InputCell place) {
     double value = PlainValues.real(place.cell(), bits(place));
     if (Double.isNaN(value) || Double.isInfinite(value)) {
       attemptReal(place, value); // the usual NaN instead of another
@@ -454,7 +424,7 @@ public final class VectorShrinker {
     }
   }
 
-  private void bisectWhole(Place place, double value) {
+  private void bisectWhole(InputCell place, double value) {
     double fails = 0;
     double does = Math.abs(value);
     for (int i = 0; i < MAX_BISECTIONS && does - fails > 1; i++) {
@@ -470,23 +440,15 @@ public final class VectorShrinker {
     }
   }
 
-  private boolean attemptReal(Place place, double value) {
+  private boolean attemptReal(InputCell place, double value) {
     return attempt(place, PlainValues.bits(place.cell(), value));
   }
 
-  private boolean attempt(Place place, long value) {
+  private boolean attempt(InputCell place, long value) {
     long stored = value & PlainValues.mask(place.cell().valueBits());
     if (stored == bits(place) || !plain.allowed(place.cell(), stored)) {
       return false;
     }
-    return attempt(
-        best.withValue(
-            place.object(), put(best.values().get(place.object()), place.cell(), stored)));
-  }
-
-  private static ObjectValue put(ObjectValue object, ScalarCell cell, long bits) {
-    byte[] bytes = object.bytes();
-    cell.put(bytes, bits);
-    return new ObjectValue(bytes, object.pointers());
+    return attempt(place.with(best, stored));
   }
 }

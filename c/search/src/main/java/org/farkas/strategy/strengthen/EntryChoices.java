@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.search.shrink.EntryParameters;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppStub;

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.strategy.strengthen.Judge.Fate;

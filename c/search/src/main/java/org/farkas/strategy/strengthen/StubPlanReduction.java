@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.base.reduce.Reducer;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.UnplannedObjects;
 import org.farkas.source.CType;
 import org.farkas.source.CppStub;
@@ -48,10 +50,9 @@ final class StubPlanReduction {
 
   /** Kills take many runs to check, so each part is checked for them only if all together fail. */
   void run() {
-    List<Part> idle = removable(List.of(), parts(), this::isAlike);
+    List<Part> idle = removable(parts(), this::isAlike);
     if (!idle.isEmpty() && !replace(idle)) {
-      List<Part> fewer =
-          removable(List.of(), idle, each -> isAlike(each) && suite.keeps(test, each));
+      List<Part> fewer = removable(idle, each -> isAlike(each) && suite.keeps(test, each));
       if (!fewer.isEmpty()) {
         replace(fewer);
       }
@@ -86,22 +87,16 @@ final class StubPlanReduction {
             .toList();
   }
 
-  /** The removed parts, and those of some more that can go too: all at once, or each half. */
-  private List<Part> removable(List<Part> removed, List<Part> more, Predicate<InputVector> holds) {
-    if (more.isEmpty() || budget.exhausted()) {
-      return removed;
-    }
-    List<Part> all = Stream.concat(removed.stream(), more.stream()).toList();
-    if (holds.test(without(all))) {
-      return all;
-    }
-    int half = more.size() / 2;
-    return half == 0
-        ? removed
-        : removable(
-            removable(removed, more.subList(0, half), holds),
-            more.subList(half, more.size()),
-            holds);
+  /** Those of the parts that can go. */
+  private List<Part> removable(List<Part> parts, Predicate<InputVector> holds) {
+    List<Part> removed = new ArrayList<>();
+    Reducer.inHalves(
+        parts,
+        more ->
+            budget.exhausted()
+                || (holds.test(without(Stream.concat(removed.stream(), more.stream()).toList()))
+                    && removed.addAll(more)));
+    return removed;
   }
 
   private boolean isAlike(InputVector other) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.farkas.base.Budget;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.strategy.strengthen.Variations.Variation;
 import org.farkas.testcase.InputVector;

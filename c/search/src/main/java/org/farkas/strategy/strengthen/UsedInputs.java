@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.strengthen.Judge.Baseline;

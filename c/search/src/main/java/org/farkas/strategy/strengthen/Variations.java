@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.farkas.search.random.ProgramConstants;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -16,6 +18,7 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.scenario.Scenario;
 
 /** Builds the JSON of one suite. Layouts and types are listed once and referred to by index. */
 final class SuiteToJson {
@@ -25,10 +28,14 @@ final class SuiteToJson {
   private final TypesToJson types = new TypesToJson();
   private final List<InputLayout> layouts = new ArrayList<>();
 
-  ObjectNode suite(StoredSuite suite) {
+  ObjectNode suite(StoredSuite suite, Function<InputVector, Optional<Scenario>> scenarios) {
     ArrayNode tests = NODES.arrayNode();
     for (StoredTest test : suite.tests()) {
-      tests.add(test(test));
+      ObjectNode node = test(test);
+      scenarios
+          .apply(test.inputs())
+          .ifPresent(each -> node.set("scenario", ScenarioJson.write(each)));
+      tests.add(node);
     }
     ArrayNode layoutNodes = NODES.arrayNode();
     for (InputLayout layout : layouts) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.evolve.fitness.Gene;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.source.CType;
 import org.farkas.testcase.DistanceRunner;
 import org.farkas.testcase.InputObject;
@@ -15,6 +16,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.Stop;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,7 +29,7 @@ final class Genome {
 
   private final InputVector base;
   private final List<DistanceRunner.Cell> cells = new ArrayList<>();
-  private final List<ScalarCell> scalars = new ArrayList<>();
+  private final List<InputCell> scalars = new ArrayList<>();
   private final List<Gene> genes = new ArrayList<>();
 
   Genome(InputVector base, ShapeOptions options) {
@@ -53,7 +55,7 @@ final class Genome {
                 cells.add(
                     new DistanceRunner.Cell(
                         object.id(), cell.bitOffset() / Byte.SIZE, cell.bitWidth() / Byte.SIZE));
-                scalars.add(cell);
+                scalars.add(new InputCell(object.id(), cell));
                 genes.add(gene(cell, options.rangeAt(cell.path())));
               });
     }
@@ -111,7 +113,7 @@ final class Genome {
     for (int i = 0; i < candidate.length; i++) {
       int id = cells.get(i).object();
       boolean alike = id < test.objectCount() && test.object(id).equals(base.object(id));
-      candidate[i] = fromBits(i, scalars.get(i).get((alike ? test : base).values().get(id)));
+      candidate[i] = fromBits(i, scalars.get(i).bits(alike ? test : base));
     }
     return candidate;
   }
@@ -120,9 +122,9 @@ final class Genome {
   long fromBits(int index, long bits) {
     Gene gene = genes.get(index);
     if (gene.kind() == Gene.Kind.INTEGER) {
-      int unused = Long.SIZE - scalars.get(index).valueBits();
+      int unused = Long.SIZE - scalars.get(index).cell().valueBits();
       long value =
-          scalars.get(index).signed() ? bits << unused >> unused : bits << unused >>> unused;
+          scalars.get(index).cell().signed() ? bits << unused >> unused : bits << unused >>> unused;
       return Math.clamp(value, gene.least(), gene.greatest());
     }
     double number =
@@ -145,13 +147,6 @@ final class Genome {
 
   InputVector test(long[] candidate) {
     long[] bits = bits(candidate);
-    List<ObjectValue> values = new ArrayList<>(base.values());
-    for (int i = 0; i < bits.length; i++) {
-      ScalarCell cell = scalars.get(i);
-      int id = cells.get(i).object();
-      values.set(id, values.get(id).withBits(cell.bitOffset(), cell.bitWidth(), bits[i]));
-    }
-    return new InputVector(
-        base.layout(), base.dynamicObjects(), values, base.stubCalls(), base.failingAllocations());
+    return InputCell.with(base, scalars, i -> bits[i]).with(Stop.NONE);
   }
 }

@@ -54,6 +54,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.farkas.source.CppOptions;
 import org.farkas.source.DataModel;
 import org.jspecify.annotations.NullMarked;
@@ -67,8 +68,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PlainTypes {
   public static final CType BOOL = new CType.Int("bool", 8, false, CType.IntKind.BOOL, 1);
 
-  public static final CType SELECTOR =
-      new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
+  public static final CType SELECTOR = CppArgument.SELECTOR;
 
   private final TranslationUnit unit;
   private final CTypeReader numbers;

@@ -1,0 +1,205 @@
+package org.farkas.testcase.scenario;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppFunction;
+import org.farkas.testcase.HistoryInputs;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.scenario.Scenario.Form;
+import org.farkas.testcase.scenario.Scenario.Operation;
+import org.jspecify.annotations.NullMarked;
+
+/** Lists the calls that an input vector selects in a {@link CppEntry}. */
+@NullMarked
+final class CppOperations {
+  private final CppFunction function;
+  private final CppEntry entry;
+  private final InputVector inputs;
+  private final NamedValues values;
+  private final List<Operation> operations = new ArrayList<>();
+
+  /** The names of the objects that were built, by the ids of their instances. */
+  private final Map<Integer, String> objects = new HashMap<>();
+
+  CppOperations(CppFunction function, InputVector inputs, NamedValues values) {
+    this.function = function;
+    this.entry = function.entry().orElseThrow();
+    this.inputs = inputs;
+    this.values = values;
+  }
+
+  List<Operation> all() {
+    CppCall unit = entry.unit();
+    unit.inOrder().forEach(this::build);
+    // The entry of a constructor or destructor has only the object.
+    if (unit.form() != CppCall.Form.VALUE || function.qualifiedName().contains("~")) {
+      operations.add(
+          new Operation(
+              Form.CALL,
+              function.qualifiedName(),
+              arguments(unit, this::value),
+              Optional.empty(),
+              1));
+    }
+    return operations;
+  }
+
+  private void build(CppArgument argument) {
+    argument.parts(selected(argument.selector())).forEach(this::build);
+    if (argument instanceof Instance object && !objects.containsKey(object.id())) {
+      object.chosen(selected(object.selector())).ifPresent(recipe -> build(object, recipe));
+    }
+  }
+
+  private void build(Instance object, CppArgument.Recipe recipe) {
+    CppCall construction =
+        chosen(recipe.construction()).orElse(recipe.construction().choices().getFirst());
+    construction.inOrder().forEach(this::build);
+    String name = values.fresh(object.name());
+    objects.put(object.id(), name);
+    String callee =
+        construction.form() == CppCall.Form.VALUE ? recipe.type() : construction.callee();
+    operations.add(
+        new Operation(
+            form(construction),
+            callee,
+            arguments(construction, this::value),
+            Optional.of(name),
+            1));
+    for (CppArgument.Step step : recipe.preparation()) {
+      Optional<HistoryInputs> history = HistoryInputs.of(step, inputs);
+      if (history.isPresent()) {
+        history
+            .get()
+            .made()
+            .forEach(
+                made ->
+                    add(
+                        made.call(),
+                        made.times(),
+                        (each, key) -> inHistory(history.get().history(), made, each, key)));
+      } else {
+        chosen(step).ifPresent(call -> add(call, 1, this::value));
+      }
+    }
+  }
+
+  private void add(CppCall call, int times, BiFunction<CppArgument, String, ScenarioValue> value) {
+    if (!entry.omitted().contains(call.id())) {
+      call.inOrder().forEach(this::build);
+      operations.add(
+          new Operation(
+              form(call), call.callee(), arguments(call, value), Optional.empty(), times));
+    }
+  }
+
+  private static Form form(CppCall call) {
+    return switch (call.form()) {
+      case CONSTRUCTOR, BRACES, VALUE -> Form.CONSTRUCT;
+      case ASSIGNMENT, UNION_ASSIGNMENT -> Form.ASSIGN;
+      default -> Form.CALL;
+    };
+  }
+
+  /** An entry has the names of the unit's parameters only. */
+  private SequencedMap<String, ScenarioValue> arguments(
+      CppCall call, BiFunction<CppArgument, String, ScenarioValue> value) {
+    SequencedMap<String, ScenarioValue> arguments = new LinkedHashMap<>();
+    int position = call.hasReceiver() ? 0 : 1;
+    for (CppArgument each : call.arguments()) {
+      String key = position == 0 ? Scenario.RECEIVER : String.valueOf(position);
+      if (position++ > 0 && call.id() == entry.unit().id()) {
+        key =
+            each instanceof Instance object
+                ? object.name()
+                : each.parameter() < 0 ? key : parameter(each.parameter()).name();
+      }
+      arguments.put(key, value.apply(each, key));
+    }
+    return arguments;
+  }
+
+  private ScenarioValue inHistory(
+      CallHistory history, HistoryInputs.Made made, CppArgument argument, String name) {
+    CType type = history.rows().get(argument.parameter());
+    if (type == null) {
+      return value(argument, name);
+    } else if (made.counting()
+        && history.counter(made.call()).equals(Optional.of(argument.parameter()))) {
+      return new ScenarioValue.Counter();
+    }
+    return values.at(
+        parameter(argument.parameter()).id(), type, made.position() * type.sizeBytes(), name);
+  }
+
+  private ScenarioValue value(CppArgument argument, String key) {
+    String name = Character.isDigit(key.charAt(0)) ? "argument" : key;
+    long selected = selected(argument.selector());
+    long count =
+        argument.selector() < 0
+            ? argument.alternatives() - 1
+            : Math.min(selected, argument.alternatives() - 1);
+    return switch (argument) {
+      case CppArgument.Value _, CppArgument.Reference _, CppArgument.Text _ ->
+          values.of(parameter(argument.parameter()).id(), name);
+      case CppArgument.Length _ -> new ScenarioValue.Scalar(Long.toString(count));
+      case CppArgument.Listed list ->
+          new ScenarioValue.Composed(
+              list.type() + "($0, $0 + $1)",
+              new TreeMap<>(
+                  Map.of(
+                      0L,
+                      values.of(parameter(list.parameter()).id(), name),
+                      1L,
+                      new ScenarioValue.Scalar(Long.toString(count)))));
+      case CppArgument.Composite it -> {
+        SortedMap<Long, ScenarioValue> parts = new TreeMap<>();
+        it.composed()
+            .used(selected)
+            .forEach(index -> parts.put((long) index, value(it.parts().get(index), name)));
+        yield new ScenarioValue.Composed(it.composed().form(selected), parts);
+      }
+      case CppArgument.Callback it ->
+          selected == 1 ? new ScenarioValue.Null() : new ScenarioValue.Callback(it.stub().owner());
+      case CppArgument.Shared it -> made(it.instance(), false);
+      case CppArgument.Self it -> made(it.instance(), false);
+      case Instance it ->
+          made(
+              it.same() >= 0 && selected == Instance.SAME ? it.same() : it.id(),
+              it.passing().use() == CppArgument.Use.ADDRESS);
+    };
+  }
+
+  private ScenarioValue made(int instance, boolean address) {
+    String name = objects.get(instance);
+    return name == null ? new ScenarioValue.Null() : new ScenarioValue.Made(name, address);
+  }
+
+  private Optional<CppCall> chosen(CppArgument.Step step) {
+    return step.chosen(selected(step.selector()))
+        .filter(call -> !entry.omitted().contains(call.id()));
+  }
+
+  private long selected(int selector) {
+    return selector < 0 ? 0 : inputs.values().get(parameter(selector).id()).bits(0, Byte.SIZE);
+  }
+
+  private InputObject parameter(int index) {
+    return HistoryInputs.parameter(inputs, index);
+  }
+}

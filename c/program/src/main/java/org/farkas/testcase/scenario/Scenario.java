@@ -1,0 +1,72 @@
+package org.farkas.testcase.scenario;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import org.farkas.source.SourceModel;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Stop;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a test does, in the names of the user's code. It has no offsets, and no indices into
+ * generated code.
+ *
+ * @param operations in order; the last ones call the unit
+ * @param variables those with static storage that the test sets
+ * @param surroundings standard input, environment variables, device registers and volatile reads
+ * @param objects what the {@linkplain ScenarioValue.Address pointers} point to
+ * @param failingAllocations numbered from 0
+ */
+@NullMarked
+public record Scenario(
+    List<Operation> operations,
+    SequencedMap<String, ScenarioValue> variables,
+    SequencedMap<String, ScenarioValue> surroundings,
+    SequencedMap<String, ScenarioValue> objects,
+    List<StubAnswer> stubs,
+    List<Integer> failingAllocations,
+    Stop stop) {
+  /** The name of the argument on which a method or an assignment works. */
+  public static final String RECEIVER = "this";
+
+  /** What an operation's name stands for. */
+  public enum Form {
+    /** A function, or a method of the {@link #RECEIVER}. */
+    CALL,
+    /** A type whose object is made from the arguments. */
+    CONSTRUCT,
+    /** A member of the {@link #RECEIVER}, or else a variable. It gets the last argument. */
+    ASSIGN
+  }
+
+  /**
+   * One step.
+   *
+   * @param arguments by the name of the parameter, or by its position from 1 if the name is unknown
+   * @param result the name by which later steps {@linkplain ScenarioValue.Made use} what it makes
+   */
+  public record Operation(
+      Form form,
+      String name,
+      SequencedMap<String, ScenarioValue> arguments,
+      Optional<String> result,
+      int times) {}
+
+  /**
+   * What one call of a stub does.
+   *
+   * @param call its number among the calls of this function, from 0
+   * @param outputs by the name of the parameter, or {@code errno}
+   */
+  public record StubAnswer(
+      String function,
+      int call,
+      Optional<ScenarioValue> result,
+      SequencedMap<String, ScenarioValue> outputs) {}
+
+  /** Converts the inputs of any kind of entry; empty if the source does not have that entry. */
+  public static Optional<Scenario> of(InputVector inputs, SourceModel source) {
+    return new ScenarioConverter(inputs, source).convert();
+  }
+}

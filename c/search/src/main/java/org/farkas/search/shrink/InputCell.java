@@ -1,0 +1,120 @@
+package org.farkas.search.shrink;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntToLongFunction;
+import java.util.stream.Stream;
+import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppArgument;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ScalarCell;
+import org.jspecify.annotations.NullMarked;
+
+/** One number among the inputs of a test. Shrinkers and searches edit numbers through it. */
+@NullMarked
+public record InputCell(int object, ScalarCell cell) {
+  public boolean floating() {
+    return cell.type() instanceof CType.Floating;
+  }
+
+  public boolean truth() {
+    return cell.valueBits() == 1;
+  }
+
+  /** Whether readers take it for a character rather than for a byte. */
+  public boolean character() {
+    return cell.type() instanceof CType.Int integer
+        && integer.kind() == CType.IntKind.CHAR
+        && integer.spelling().matches("(const |volatile )*char");
+  }
+
+  public List<Long> enumerators() {
+    return cell.type() instanceof CType.Enumeration enumeration
+        ? enumeration.constants().stream().map(CType.EnumConstant::value).toList()
+        : List.of();
+  }
+
+  /** Whether these inputs have it; a shorter object may not. */
+  public boolean in(InputVector inputs) {
+    return object < inputs.objectCount()
+        && cell.bitOffset() + cell.bitWidth()
+            <= inputs.values().get(object).sizeBytes() * (long) Byte.SIZE;
+  }
+
+  /** Whether it means the same in other inputs. */
+  public boolean isAlike(InputVector own, InputVector other) {
+    return in(other) && own.object(object).name().equals(other.object(object).name());
+  }
+
+  public long bits(InputVector inputs) {
+    return cell.get(inputs.values().get(object));
+  }
+
+  /** Its value, rounded towards zero if it is a floating one. */
+  public long integer(InputVector inputs) {
+    return floating() ? (long) real(inputs) : PlainValues.integer(cell, bits(inputs)).longValue();
+  }
+
+  public double real(InputVector inputs) {
+    return floating() ? PlainValues.real(cell, bits(inputs)) : integer(inputs);
+  }
+
+  /** The bits that hold a number. */
+  public long encode(double value) {
+    return floating() ? PlainValues.bits(cell, value) : encode((long) value);
+  }
+
+  public long encode(long value) {
+    return floating()
+        ? PlainValues.bits(cell, (double) value)
+        : value & PlainValues.mask(cell.valueBits());
+  }
+
+  public InputVector with(InputVector inputs, long bits) {
+    return with(inputs, List.of(this), _ -> bits);
+  }
+
+  /** The inputs with other bits in several cells. Each object is copied once. */
+  public static InputVector with(
+      InputVector inputs, List<InputCell> cells, IntToLongFunction bitsByIndex) {
+    Map<Integer, byte[]> changed = new HashMap<>();
+    for (int i = 0; i < cells.size(); i++) {
+      byte[] bytes =
+          changed.computeIfAbsent(cells.get(i).object, id -> inputs.values().get(id).bytes());
+      cells.get(i).cell.put(bytes, bitsByIndex.applyAsLong(i));
+    }
+    List<ObjectValue> values = new ArrayList<>(inputs.values());
+    changed.forEach(
+        (id, bytes) -> values.set(id, new ObjectValue(bytes, values.get(id).pointers())));
+    return inputs.withValues(values);
+  }
+
+  /** The cells of an object. */
+  public static Stream<InputCell> of(InputObject object) {
+    return ScalarCell.of(object).stream().map(cell -> new InputCell(object.id(), cell));
+  }
+
+  /** Whether a pointer of a union stands in its place. */
+  public boolean isHidden(InputVector inputs) {
+    ObjectValue contents = inputs.values().get(object);
+    return inputs.object(object).slots().stream().anyMatch(slot -> slot.hides(cell, contents));
+  }
+
+  /**
+   * Whether it may tell a C++ entry which calls to make. The bytes that a {@code void *} points to
+   * have the same type, but are neither parameters nor results.
+   */
+  public boolean mayBeSelector(InputVector inputs) {
+    InputObject owner = inputs.object(object);
+    boolean passed =
+        owner.origin() instanceof InputObject.Parameter
+            || owner.origin() instanceof InputObject.StubResult;
+    return CallHistory.firstGiven(owner.elementType()).isPresent()
+        || (passed && cell.type().equals(CppArgument.SELECTOR));
+  }
+}
