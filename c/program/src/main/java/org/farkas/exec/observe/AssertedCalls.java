@@ -10,6 +10,7 @@ import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.source.CType;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.StubCall;
@@ -92,5 +93,15 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
             output ->
                 output.getKey() > 0
                     || !(inputs.object(output.getValue()).elementType() instanceof CType.Record));
+  }
+
+  /**
+   * Suites check the arguments of so many calls of each stub. That of C++ is also in recorder.cpp.
+   */
+  public static int checkedCalls(Language language) {
+    return switch (language) {
+      case C -> 16;
+      case CPP -> 8;
+    };
   }
 }

@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 /** Compares the run of a mutant with the original one, in what a written test asserts. */
 @NullMarked
 final class AssertedResults {
-  /** Tests check the arguments of so many calls of each stub. */
-  private static final int CHECKED_CALLS = 8;
 
   private final AssertedCalls calls;
+  private final int checkedCalls;
   private final Set<String> variables;
 
   AssertedResults(SourceModel source, AssertedCalls calls) {
     this.calls = calls;
+    this.checkedCalls = AssertedCalls.checkedCalls(source.language());
     this.variables =
         source.variables().stream()
             .filter(
@@ -98,7 +98,7 @@ final class AssertedResults {
 
   private boolean callsDiffer(
       InputVector inputs, String stub, List<ObservedCall> before, List<ObservedCall> after) {
-    int checked = Math.min(before.size(), CHECKED_CALLS);
+    int checked = Math.min(before.size(), checkedCalls);
     if (calls.isCommand(stub, inputs)) {
       return (calls.all() || !CppStub.isDebugOutput(stub, inputs.layout().function()))
           && (before.size() != after.size()

@@ -6,7 +6,9 @@ import java.util.Optional;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.source.CType;
+import org.farkas.source.Language;
 
 /**
  * What an emitted stub records of its first calls: the arguments, and some of what they point to.
@@ -14,7 +16,7 @@ import org.farkas.source.CType;
  */
 final class StubRecord {
   /** So many calls are recorded; more are only counted. */
-  static final int CALLS = 16;
+  static final int CALLS = AssertedCalls.checkedCalls(Language.C);
 
   private static final int MAX_STRUCTURE_BYTES = 128;
 

@@ -41,6 +41,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The search of one function of a module. An entry point is searched for its own targets and for
  * those of its helpers that are still uncovered. A helper is called directly only for what is left.
+ *
+ * <p>It is long because every stage changes its one result, under the same guard against failures.
  */
 @NullMarked
 final class FunctionSearch implements GreedyPasses.Unit {

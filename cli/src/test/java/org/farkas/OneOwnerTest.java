@@ -1,0 +1,75 @@
+package org.farkas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.testing.Modules;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each of these mechanisms has one owner, and no other class of the product builds it again. */
+class OneOwnerTest {
+  private static final Map<String, String> SOURCES = new HashMap<>();
+
+  @BeforeAll
+  static void readSources() throws IOException {
+    for (Path file : Modules.files("src/main/java")) {
+      SOURCES.merge(
+          file.getFileName().toString().replace(".java", ""),
+          Files.readString(file),
+          String::concat);
+    }
+  }
+
+  static Stream<Arguments> mechanisms() {
+    return Stream.of(
+        Arguments.of(
+            "a pattern for #include",
+            "#(\\\\\\\\[sh]|\\[ \\\\\\\\t])\\*\\+?(\\(\\?:)?include",
+            "\"#\\\\s*include\"",
+            List.of()),
+        Arguments.of(
+            "a pattern for TAP",
+            "\"(\\(\\?m\\)\\^)?\\(not \\)\\?ok ",
+            "\"(not )?ok 1\"",
+            List.of("TapVerdict")),
+        Arguments.of(
+            "a reader of entry names",
+            "With\\((VolatileReads|AnyState|RepeatedCalls|PreparedEntry)\\.PREFIX",
+            "startsWith(AnyState.PREFIX)",
+            List.of("EntryNames")),
+        Arguments.of(
+            "a cast to the real engine",
+            "instanceof ClangEngine|\\(ClangEngine\\)",
+            "(ClangEngine) engine",
+            List.of()),
+        Arguments.of(
+            "the start of strengthening",
+            "new SuiteStrengthener\\.Request",
+            "new SuiteStrengthener.Request()",
+            List.of("FunctionSteps")),
+        Arguments.of(
+            "a choice of a run by its language", "\\bisCpp\\(", "module.isCpp()", List.of()));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("mechanisms")
+  void onlyItsOwnerHasIt(String mechanism, String sign, String example, List<String> owners) {
+    Predicate<String> has = Pattern.compile(sign).asPredicate();
+
+    assertThat(example).matches(has);
+    assertThat(SOURCES.keySet().stream().filter(name -> has.test(SOURCES.get(name))))
+        .as(mechanism)
+        .containsExactlyInAnyOrderElementsOf(owners);
+  }
+}
