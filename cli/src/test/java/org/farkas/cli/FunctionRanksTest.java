@@ -22,6 +22,6 @@ class FunctionRanksTest extends CommandLineFixture {
     assertThat(said()).contains("Less likely faults").doesNotContain("Faults found");
     assertThat(result("last").get("findings"))
         .isNotEmpty()
-        .allSatisfy(each -> assertThat(each.get("message").asText()).contains("(needs "));
+        .allSatisfy(each -> assertThat(each.path("rank").asInt()).isGreaterThan(1));
   }
 }

@@ -33,7 +33,7 @@ class ScratchFolderTest {
   @InTier(Tier.GATE)
   void theFolderOfAnotherRunIsDeletedOnlyAfterThatRunWasKilled() throws Exception {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classes = location(ScratchFolder.class) + ":" + location(Holder.class);
+    String classes = System.getProperty("java.class.path");
     Process run =
         new ProcessBuilder(java, "-cp", classes, Holder.class.getName(), parent.toString()).start();
     try {
@@ -60,9 +60,5 @@ class ScratchFolderTest {
       ScratchFolder.createIn(parent).close();
       assertThat(List.of(checkout, lock, link, open.path())).allMatch(Files::exists);
     }
-  }
-
-  private static Path location(Class<?> type) throws Exception {
-    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 }

@@ -16,6 +16,7 @@ import org.farkas.criteria.pairs.Coupling;
 import org.farkas.model.Assumption;
 import org.farkas.model.OracleVerdict;
 import org.farkas.report.InputValue;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
@@ -50,7 +51,8 @@ public final class ResultJson {
       json.writeBooleanField("minimalSuite", true);
     }
     paths(report.paths());
-    array("findings", report.findings(), this::finding);
+    boolean java = report.header().language().equals("java");
+    array("findings", report.findings(), each -> finding(each, java));
     array("requiredPreconditions", report.requiredPreconditions(), this::precondition);
     array("replayMismatches", report.replayMismatches(), this::mismatch);
     effort(report.effort());
@@ -351,13 +353,14 @@ public final class ResultJson {
     json.writeNumberField("confirmationMillis", found.confirmationMillis());
   }
 
-  private void finding(Report.FindingEntry finding) throws IOException {
-    CommonMembers.finding(
-        json,
-        finding.kind(),
-        finding.where(),
-        finding.rank().marked(finding.message()),
-        finding.test());
+  /** Released results of Java have the rank in the message. */
+  private void finding(Report.FindingEntry finding, boolean java) throws IOException {
+    String message = java ? finding.rank().marked(finding.message()) : finding.message();
+    CommonMembers.finding(json, finding.kind(), finding.where(), message, finding.test());
+    if (finding.rank() != ModuleReport.Rank.FAULT) {
+      json.writeNumberField("rank", finding.rank().number());
+      json.writeStringField("needs", finding.rank().needs());
+    }
   }
 
   private void precondition(Report.PreconditionEntry precondition) throws IOException {

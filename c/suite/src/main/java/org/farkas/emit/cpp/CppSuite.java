@@ -288,7 +288,7 @@ public record CppSuite(
   }
 
   private static String helpersOf(String bodies) {
-    Set<String> words = WordsOfText.of(bodies.replaceAll("(?m)^//.*", ""));
+    Set<String> words = WordsOfText.of(bodies);
     return HELPERS.entrySet().stream()
         .filter(each -> words.contains(each.getKey()))
         .map(each -> "\n" + resource(each.getValue()))

@@ -28,6 +28,7 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testing.Modules;
 import org.farkas.testing.Sampled;
 import org.farkas.trace.TraceReader;
 import org.farkas.trace.TraceWord;
@@ -149,8 +150,7 @@ class ProgramReplayTest {
   }
 
   static Stream<Path> ownPrograms() throws IOException {
-    Path root = Path.of("").toAbsolutePath();
-    Path checkout = Files.exists(root.resolve("examples")) ? root : root.getParent();
+    Path checkout = Modules.ROOT.toAbsolutePath().normalize();
     try (Stream<Path> files =
         Stream.concat(
             Files.walk(checkout.resolve("examples")),

@@ -45,7 +45,8 @@ record Declaration(List<String> head, boolean braces) {
       char first = token.text().charAt(0);
       if (token.directive() >= 0) {
         continue;
-      } else if (first == '}') {
+      }
+      if (first == '}') {
         // Branches of #if may open more braces than they close.
         depth = text.startsWith("\n", token.start() - 1) ? 0 : Math.max(0, depth - 1);
       } else if (depth > 0) {
