@@ -49,7 +49,7 @@ class ContractTest extends CommandLineFixture {
     assertThat(code).as(said()).isZero();
     assertThat(out.toString())
         .contains("for inputs that satisfy 'heap_ok'", "precondition: heap_ok does")
-        .doesNotContain("Required preconditions", "left out", "Faults found");
+        .doesNotContain("Required preconditions", "left out", "Faults found", "Less likely faults");
     JsonNode result = result("push");
     assertThat(result.get("precondition").asText()).isEqualTo("heap_ok");
     assertThat(result.get("tests").findValuesAsText("program")).containsOnly("compared");
@@ -119,7 +119,8 @@ class ContractTest extends CommandLineFixture {
             "c->path && strlen(c->path) > 3 true",
             "c->items[i].w < 0 || c->items[i].flags > 5 true",
             "c->items[2].w != 7 true");
-    assertThat(out.toString()).doesNotContain("Faults found", "Required preconditions", "left out");
+    assertThat(out.toString())
+        .doesNotContain("Faults found", "Less likely faults", "Required preconditions", "left out");
     for (String value : suite("total").split("\\.items = ")) {
       assertThat(value).doesNotContain(".w = -");
     }
@@ -159,7 +160,7 @@ class ContractTest extends CommandLineFixture {
     }
     // q->v, which p may be, gets any value of *r; nothing else can break what is said of p.
     assertThat(verdicts).containsExactly("!p->next true");
-    assertThat(out.toString()).doesNotContain("Faults found");
+    assertThat(out.toString()).doesNotContain("Faults found", "Less likely faults");
   }
 
   private static final String SHARING =
@@ -192,7 +193,7 @@ class ContractTest extends CommandLineFixture {
     generate(SHARING, options[0], options[1], options[2], "--alias=to,table", "--strategy=explore");
     assertThat(notCovered(result("move"))).isEmpty();
     assertThat(out.toString())
-        .contains("Faults found", "signed integer overflow")
+        .contains("Less likely faults", "signed integer overflow")
         .doesNotContain("must not alias another input");
     assertThat(suite("move")).contains("table");
   }

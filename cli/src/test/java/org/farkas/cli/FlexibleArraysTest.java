@@ -55,7 +55,7 @@ class FlexibleArraysTest extends CommandLineFixture {
                 """))
         .as(said())
         .isEmpty();
-    assertThat(said()).doesNotContain("Faults found");
+    assertThat(said()).doesNotContain("Faults found", "Less likely faults");
     assertThat(suite("sum")).contains("static struct table t = {.n = 1, .v = {");
   }
 

@@ -168,7 +168,7 @@ class MiddlePointersTest extends CommandLineFixture {
         .as(said())
         .contains("hidden: ((struct outer *)raw)->v == 4 true open")
         .noneMatch(target -> target.endsWith("infeasible"));
-    assertThat(out.toString()).doesNotContain("Faults found");
+    assertThat(out.toString()).doesNotContain("Faults found", "Less likely faults");
   }
 
   /** Functions of any type may be behind a pointer to functions. */
@@ -204,6 +204,6 @@ class MiddlePointersTest extends CommandLineFixture {
             "member: s && s->cb && s->kind == 2 && ((int (*)(int, int))s->cb)(1, 2) == 7 true open",
             "parameter: g && ((int (*)(int))g)(x) == 5 true open",
             "untyped: p && ((int (*)(int))p)(3) == 5 true open");
-    assertThat(out.toString()).doesNotContain("Faults found");
+    assertThat(out.toString()).doesNotContain("Faults found", "Less likely faults");
   }
 }

@@ -149,7 +149,7 @@ class OtherFilesTest extends CommandLineFixture {
     assertThat(generateStep("other.c")).isEqualTo(1);
     assertThat(out.toString().replaceAll("\\s+", " "))
         .contains("type 'struct device', which is defined only in another file")
-        .doesNotContain("Faults found");
+        .doesNotContain("Faults found", "Less likely faults");
   }
 
   @Test
