@@ -27,7 +27,6 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.scenario.ScenarioValue.Address;
 import org.farkas.testcase.scenario.ScenarioValue.Bytes;
-import org.farkas.testcase.scenario.ScenarioValue.Callback;
 import org.farkas.testcase.scenario.ScenarioValue.Elements;
 import org.farkas.testcase.scenario.ScenarioValue.Members;
 import org.farkas.testcase.scenario.ScenarioValue.Null;
@@ -187,7 +186,7 @@ final class NamedValues {
     }
     return switch (target) {
       case PointerTarget.Into into -> address(into, type.pointee(), name);
-      case PointerTarget.Function function -> new Callback(function.name());
+      case PointerTarget.Function function -> new ScenarioValue.Callback(function.name());
       case PointerTarget.Variable it ->
           new Address(
               variableName(it.irName()),
