@@ -25,7 +25,7 @@ class ScenariosTest extends CommandLineFixture {
     return scenario
         .get("operations")
         .valueStream()
-        .map(each -> each.path("call").asText() + each.path("construct").asText())
+        .map(each -> each.path("call").asText())
         .toList();
   }
 

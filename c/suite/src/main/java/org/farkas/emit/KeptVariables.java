@@ -62,7 +62,7 @@ final class KeptVariables {
     String entry = test.inputs().layout().function();
     ObjectValue after = test.run().variables().get(large.irName());
     boolean zero = after != null && after.equals(ObjectValue.zero(after.sizeBytes()));
-    boolean fromStart = EntryKind.of(entry).isPrepared() || EntryKind.of(entry).isAdded();
+    boolean fromStart = EntryKind.of(entry).isAdded();
     return !set(test).contains(large.irName()) && (fromStart || !zero);
   }
 

@@ -9,8 +9,8 @@ import org.farkas.testcase.Stop;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a test does, in the names of the user's code. It has no offsets, and no indices into
- * generated code.
+ * What a test does, in the names of the user's code. C++ stubs keep their generated names, and the
+ * path of a pointer may have an offset in bytes.
  *
  * @param operations in order; the last ones call the unit
  * @param variables those with static storage that the test sets
