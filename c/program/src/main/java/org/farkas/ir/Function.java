@@ -74,6 +74,11 @@ public record Function(
         .findFirst();
   }
 
+  /** The instructions of all blocks, in order. */
+  public Stream<Instruction> instructions() {
+    return blocks.stream().flatMap(block -> block.instructions().stream());
+  }
+
   public boolean declaration() {
     return blocks.isEmpty();
   }

@@ -47,6 +47,27 @@ public record InputVector(
     this(layout, dynamicObjects, values, stubCalls, failingAllocations, Stop.NONE);
   }
 
+  /** Inputs without stub calls, in which all allocations succeed. */
+  public static InputVector of(InputLayout layout, List<ObjectValue> values) {
+    return new InputVector(layout, List.of(), values, List.of(), List.of());
+  }
+
+  /** The same with another plan for the calls of stubs, over the same objects. */
+  public InputVector withStubCalls(List<StubCall> others) {
+    return new InputVector(layout, dynamicObjects, values, others, failingAllocations, stop);
+  }
+
+  /** The same with other allocations that fail. */
+  public InputVector withFailingAllocations(List<Integer> others) {
+    return new InputVector(layout, dynamicObjects, values, stubCalls, others, stop);
+  }
+
+  /** The same with more or fewer elements in an object without pointers; new ones are zero. */
+  public InputVector resized(int id, long count) {
+    InputObject object = object(id).withCount(count, List.of());
+    return with(object, values.get(id).resized(object.sizeBytes()));
+  }
+
   /** The same with another end. */
   public InputVector with(Stop other) {
     return new InputVector(layout, dynamicObjects, values, stubCalls, failingAllocations, other);

@@ -107,6 +107,11 @@ public final class ObjectValue {
     bytes[index] = (byte) (set ? bytes[index] | mask : bytes[index] & ~mask);
   }
 
+  /** This value cut off, or filled up with zeros. Its pointers stay. */
+  public ObjectValue resized(long sizeBytes) {
+    return new ObjectValue(Arrays.copyOf(bytes, Math.toIntExact(sizeBytes)), pointers);
+  }
+
   /** This value with one pointer replaced. */
   public ObjectValue withPointer(long offset, PointerTarget target) {
     TreeMap<Long, PointerTarget> copy = new TreeMap<>(pointers);

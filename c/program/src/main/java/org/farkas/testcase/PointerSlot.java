@@ -3,6 +3,7 @@ package org.farkas.testcase;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.source.CType;
@@ -25,6 +26,19 @@ public record PointerSlot(
     boolean nullGuessed) {
   public PointerSlot {
     choices = List.copyOf(choices);
+  }
+
+  /** The same with other choices. */
+  public PointerSlot withChoices(List<PointerTarget> others) {
+    return new PointerSlot(offsetBytes, path, type, others, nullGuessed);
+  }
+
+  /** The first choice that is an object or a function. */
+  public Optional<PointerTarget> firstValid() {
+    return choices.stream()
+        .filter(
+            each -> each instanceof PointerTarget.Into || each instanceof PointerTarget.Function)
+        .findFirst();
   }
 
   /** Whether a union holds it, and may hold a number instead. */

@@ -1,12 +1,12 @@
 package org.farkas.search;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -41,37 +41,25 @@ public final class SuspectPointers {
 
   private SuspectPointers() {}
 
-  /** One such pointer, with the object that holds it. */
-  public record Suspect(InputObject owner, PointerSlot slot) {}
-
   /**
    * Each pointer inside a union that may hold another member: its object has the type of the member
    * that we chose, so what goes wrong when memory is accessed need not be the unit's fault.
    *
    * @param kind of what goes wrong
    */
-  public static List<Suspect> ofUnion(String kind, InputVector inputs) {
+  public static List<InputPointer> ofUnion(String kind, InputVector inputs) {
     if (!ACCESS_FAULTS.contains(kind)) {
       return List.of();
     }
-    List<Suspect> suspects = new ArrayList<>();
-    for (InputObject object : inputs.layout().objects()) {
-      for (PointerSlot slot : object.slots()) {
-        boolean varied =
-            slot.choices().stream()
-                .anyMatch(
-                    c -> c instanceof PointerTarget.Into || c instanceof PointerTarget.Function);
-        boolean others =
-            slot.choices().stream()
-                .anyMatch(
-                    c -> c instanceof PointerTarget.Beyond || c instanceof PointerTarget.Number);
-        PointerTarget target = slot.in(inputs.values().get(object.id()));
-        if (varied && others && !(target instanceof PointerTarget.Null)) {
-          suspects.add(new Suspect(object, slot));
-        }
-      }
-    }
-    return suspects;
+    return ofLayout(inputs)
+        .filter(each -> each.slot().firstValid().isPresent() && !each.isNull(inputs))
+        .filter(
+            each ->
+                each.slot().choices().stream()
+                    .anyMatch(
+                        c ->
+                            c instanceof PointerTarget.Beyond || c instanceof PointerTarget.Number))
+        .toList();
   }
 
   /**
@@ -80,25 +68,19 @@ public final class SuspectPointers {
    *
    * @param kind of what goes wrong
    */
-  public static List<Suspect> ofSeveralTypes(String kind, InputVector inputs) {
+  public static List<InputPointer> ofSeveralTypes(String kind, InputVector inputs) {
     if (!JUNK_FAULTS.contains(kind)) {
       return List.of();
     }
-    List<Suspect> suspects = new ArrayList<>();
-    for (InputObject object : inputs.layout().objects()) {
-      for (PointerSlot slot : object.slots()) {
-        if (slot.in(inputs.values().get(object.id())) instanceof PointerTarget.Into
-            && inputs.layout().own(object, slot).size() > 1) {
-          suspects.add(new Suspect(object, slot));
-        }
-      }
-    }
-    return suspects;
+    return ofLayout(inputs)
+        .filter(each -> each.in(inputs) instanceof PointerTarget.Into)
+        .filter(each -> inputs.layout().own(inputs.object(each.object()), each.slot()).size() > 1)
+        .toList();
   }
 
   /** All pointers that alias another input although the user does not say that they may. */
-  public static List<Suspect> aliasing(InputVector inputs, ShapeOptions options) {
-    return undeclared(inputs, options).map(each -> new Suspect(each.owner(), each.slot())).toList();
+  public static List<InputPointer> aliasing(InputVector inputs, ShapeOptions options) {
+    return undeclared(inputs, options).map(Sharing::pointer).toList();
   }
 
   /**
@@ -132,14 +114,14 @@ public final class SuspectPointers {
 
   private static boolean declared(Sharing sharing, InputVector inputs, ShapeOptions options) {
     InputObject object = inputs.object(sharing.into().object());
-    String path = sharing.slot().path();
+    String path = sharing.pointer().slot().path();
     String name = object.name();
     return Aliases.mayShare(options, path, name.startsWith("*") ? name.substring(1) : name);
   }
 
   /** A pointer of the inputs that leads into an object that is not its own. */
   static Optional<String> shared(InputVector inputs) {
-    return sharing(inputs).findFirst().map(each -> each.slot().path());
+    return sharing(inputs).findFirst().map(each -> each.pointer().slot().path());
   }
 
   /** Whether it is the place in one of the pointer's own objects that was laid out for it. */
@@ -162,21 +144,23 @@ public final class SuspectPointers {
     return true;
   }
 
-  private record Sharing(InputObject owner, PointerSlot slot, PointerTarget.Into into) {}
+  private record Sharing(InputPointer pointer, PointerTarget.Into into) {}
 
   private static Stream<Sharing> sharing(InputVector inputs) {
-    List<Sharing> result = new ArrayList<>();
-    for (InputObject object : inputs.layout().objects()) {
-      for (PointerSlot slot : object.slots()) {
-        PointerTarget target = inputs.values().get(object.id()).pointers().get(slot.offsetBytes());
-        if (target instanceof PointerTarget.Into into
-            && into.object() < inputs.layout().objects().size()
-            && !leadsFirst(slot, into)
-            && !isOwn(inputs.layout(), object, slot, into)) {
-          result.add(new Sharing(object, slot, into));
-        }
-      }
-    }
-    return result.stream();
+    return ofLayout(inputs)
+        .mapMulti(
+            (each, found) -> {
+              if (each.in(inputs) instanceof PointerTarget.Into into
+                  && into.object() < inputs.layout().objects().size()
+                  && !leadsFirst(each.slot(), into)
+                  && !isOwn(inputs.layout(), inputs.object(each.object()), each.slot(), into)) {
+                found.accept(new Sharing(each, into));
+              }
+            });
+  }
+
+  private static Stream<InputPointer> ofLayout(InputVector inputs) {
+    return InputPointer.of(inputs)
+        .takeWhile(each -> each.object() < inputs.layout().objects().size());
   }
 }

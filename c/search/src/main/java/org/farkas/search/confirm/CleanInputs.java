@@ -7,20 +7,19 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.farkas.base.reduce.Reducer;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.model.RunEnd;
 import org.farkas.search.UnitTask;
-import org.farkas.source.CType;
+import org.farkas.search.shrink.InputCell;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -90,28 +89,26 @@ final class CleanInputs {
     }
 
     void apply(List<UnaryOperator<InputVector>> changes) {
-      if (changes.isEmpty() || failures == 0 || runs++ >= MAX_RUNS) {
-        return;
-      }
+      Reducer.inHalves(changes, some -> failures == 0 || runs++ >= MAX_RUNS || attempt(some));
+    }
+
+    /** Returns whether the changed inputs cover enough. */
+    private boolean attempt(List<UnaryOperator<InputVector>> changes) {
       InputVector changed = best;
       for (UnaryOperator<InputVector> change : changes) {
         changed = change.apply(changed);
       }
-      Optional<NativeRun> run =
-          Optional.of(changed)
-              .filter(each -> ContractWalk.keeps(each, task.options()) && valid.test(each))
-              .map(runner)
-              .filter(this::coversEnough);
-      if (run.isPresent()) {
-        // Changes that do not help are dropped, since the machine might find fault with them.
-        if (run.get().undefinedOperations() < failures) {
-          best = changed;
-          failures = run.get().undefinedOperations();
-        }
-      } else if (changes.size() > 1) {
-        apply(changes.subList(0, changes.size() / 2));
-        apply(changes.subList(changes.size() / 2, changes.size()));
+      if (!ContractWalk.keeps(changed, task.options()) || !valid.test(changed)) {
+        return false;
       }
+      NativeRun run = runner.apply(changed);
+      boolean covers = coversEnough(run);
+      // Changes that do not help are dropped, since the machine might find fault with them.
+      if (covers && run.undefinedOperations() < failures) {
+        best = changed;
+        failures = run.undefinedOperations();
+      }
+      return covers;
     }
   }
 
@@ -124,13 +121,12 @@ final class CleanInputs {
       if (object.origin() instanceof InputObject.InitialVariable || object.holdsInput()) {
         continue;
       }
-      for (ScalarCell cell : ScalarCell.of(object)) {
-        long value = cell.get(inputs.values().get(id));
-        long low = value & ((1L << bits) - 1);
-        if (!(cell.type() instanceof CType.Floating)
-            && low != value
-            && !addresses.contains(cell.path())) {
-          changes.add(change(object, old -> old.withBits(cell.bitOffset(), cell.bitWidth(), low)));
+      for (InputCell cell : InputCell.of(object).toList()) {
+        long low = cell.bits(inputs) & ((1L << bits) - 1);
+        if (!cell.floating()
+            && low != cell.bits(inputs)
+            && !addresses.contains(cell.cell().path())) {
+          changes.add(old -> cell.with(old, low));
         }
       }
     }
@@ -140,22 +136,12 @@ final class CleanInputs {
   /** For each null pointer that may point to an object, the change that makes it do so. */
   private static List<UnaryOperator<InputVector>> pointers(InputVector inputs) {
     List<UnaryOperator<InputVector>> changes = new ArrayList<>();
-    for (int id = 0; id < inputs.objectCount(); id++) {
-      InputObject object = inputs.object(id);
-      for (PointerSlot slot : object.slots()) {
-        if (slot.in(inputs.values().get(id)) instanceof PointerTarget.Null) {
-          slot.choices().stream()
-              .filter(PointerTarget.Into.class::isInstance)
-              .findFirst()
-              .ifPresent(target -> changes.add(change(object, old -> slot.set(old, target))));
-        }
-      }
+    for (InputPointer pointer : InputPointer.of(inputs).filter(it -> it.isNull(inputs)).toList()) {
+      pointer.slot().choices().stream()
+          .filter(PointerTarget.Into.class::isInstance)
+          .findFirst()
+          .ifPresent(target -> changes.add(old -> pointer.with(old, target)));
     }
     return changes;
-  }
-
-  private static UnaryOperator<InputVector> change(
-      InputObject object, UnaryOperator<ObjectValue> change) {
-    return inputs -> inputs.with(object, change.apply(inputs.values().get(object.id())));
   }
 }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.PathEnd;
@@ -17,13 +16,13 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.ConsoleInput;
 import org.farkas.source.Language;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.PointerSlot;
-import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.SanitizedRun;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
@@ -209,12 +208,9 @@ public final class NativeCheck {
         || fault.kind() != UndefinedKind.NULL_DEREFERENCE) {
       return end;
     }
-    return IntStream.range(0, inputs.objectCount())
-        .boxed()
-        .flatMap(
-            id ->
-                inputs.object(id).slots().stream()
-                    .filter(slot -> slot.in(inputs.values().get(id)) instanceof PointerTarget.Null))
+    return InputPointer.of(inputs)
+        .filter(each -> each.isNull(inputs))
+        .map(InputPointer::slot)
         .filter(PointerSlot::nullGuessed)
         .map(PointerSlot::path)
         .limit(MOST_NULL_POINTERS)

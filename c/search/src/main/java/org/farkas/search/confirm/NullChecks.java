@@ -34,8 +34,7 @@ public final class NullChecks {
       return false;
     }
     Value parameter = body.parameters().get(position);
-    return body.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
+    return body.instructions()
         .anyMatch(
             each ->
                 each instanceof Instruction.Compare compare

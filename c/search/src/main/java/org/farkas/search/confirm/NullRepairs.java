@@ -4,10 +4,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.PointerSlot;
-import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -42,22 +40,9 @@ final class NullRepairs {
   }
 
   static Optional<InputVector> withPointer(InputVector inputs, String path) {
-    for (int id = 0; id < inputs.objectCount(); id++) {
-      ObjectValue value = inputs.values().get(id);
-      for (PointerSlot slot : inputs.object(id).slots()) {
-        Optional<PointerTarget> target =
-            slot.path().equals(path) && slot.in(value) instanceof PointerTarget.Null
-                ? slot.choices().stream().filter(NullRepairs::isValid).findFirst()
-                : Optional.empty();
-        if (target.isPresent()) {
-          return Optional.of(inputs.withValue(id, slot.set(value, target.get())));
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static boolean isValid(PointerTarget target) {
-    return target instanceof PointerTarget.Into || target instanceof PointerTarget.Function;
+    return InputPointer.of(inputs)
+        .filter(each -> each.slot().path().equals(path) && each.isNull(inputs))
+        .flatMap(each -> each.slot().firstValid().map(to -> each.with(inputs, to)).stream())
+        .findFirst();
   }
 }

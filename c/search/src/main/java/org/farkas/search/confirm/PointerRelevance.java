@@ -4,17 +4,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Effort;
-import org.farkas.search.SuspectPointers.Suspect;
 import org.farkas.search.UnitTask;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +40,7 @@ final class PointerRelevance {
    *
    * @param fault identifies what goes wrong in the run, and where
    */
-  Optional<String> firstUsed(List<Suspect> suspects, String fault, InputVector inputs) {
+  Optional<String> firstUsed(List<InputPointer> suspects, String fault, InputVector inputs) {
     Optional<String> earlier =
         suspects.stream()
             .map(suspect -> suspect.slot().path())
@@ -53,8 +50,9 @@ final class PointerRelevance {
       return earlier;
     }
     Outcome original = outcome(inputs);
-    for (Suspect suspect : suspects) {
-      if (!outcome(withNull(suspect, inputs)).equals(original)) {
+    for (InputPointer suspect : suspects) {
+
+      if (!outcome(suspect.with(inputs, new PointerTarget.Null())).equals(original)) {
         known.add(new Use(fault, suspect.slot().path()));
         return Optional.of(suspect.slot().path());
       }
@@ -71,12 +69,5 @@ final class PointerRelevance {
     ConcreteRun run = machine.runConcretely(inputs, Confirmer.MAX_INSTRUCTIONS);
     task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
     return new Outcome(run.end(), run.instructions());
-  }
-
-  private static InputVector withNull(Suspect suspect, InputVector inputs) {
-    ObjectValue value = inputs.values().get(suspect.owner().id());
-    SortedMap<Long, PointerTarget> pointers = new TreeMap<>(value.pointers());
-    pointers.put(suspect.slot().offsetBytes(), new PointerTarget.Null());
-    return inputs.with(suspect.owner(), new ObjectValue(value.bytes(), pointers));
   }
 }

@@ -3,7 +3,6 @@ package org.farkas.search.confirm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -27,7 +26,8 @@ final class RegisterAccess {
     RegisterAccess registers = new RegisterAccess(module);
     List<Boolean> accesses = new ArrayList<>();
     for (Function function : module.functions().values()) {
-      for (Instruction each : code(function).filter(it -> it.where().equals(where)).toList()) {
+      for (Instruction each :
+          function.instructions().filter(it -> it.where().equals(where)).toList()) {
         if (each instanceof Instruction.Load load) {
           registers.classify(load.address(), function, 0).ifPresent(accesses::add);
         } else if (each instanceof Instruction.Store store) {
@@ -62,7 +62,7 @@ final class RegisterAccess {
   private boolean getsRegisters(Function callee, int parameter, int depth) {
     List<Boolean> passed = new ArrayList<>();
     for (Function caller : module.functions().values()) {
-      for (Instruction each : code(caller).toList()) {
+      for (Instruction each : caller.instructions().toList()) {
         if (each instanceof Instruction.Call call
             && call.callee().equals(new Value.FunctionAddress(callee.name()))
             && parameter < call.arguments().size()) {
@@ -86,10 +86,9 @@ final class RegisterAccess {
   }
 
   private static Optional<Instruction> source(Value value, Function function) {
-    return code(function).filter(each -> each.defines().equals(Optional.of(value))).findFirst();
-  }
-
-  private static Stream<Instruction> code(Function function) {
-    return function.blocks().stream().flatMap(block -> block.instructions().stream());
+    return function
+        .instructions()
+        .filter(each -> each.defines().equals(Optional.of(value)))
+        .findFirst();
   }
 }

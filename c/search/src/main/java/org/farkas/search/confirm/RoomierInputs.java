@@ -1,6 +1,5 @@
 package org.farkas.search.confirm;
 
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.farkas.exec.machine.ConcreteRun;
@@ -14,7 +13,6 @@ import org.farkas.source.Language;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.ObjectValue;
 
 /**
  * Inputs with more room: what a run needs of an object whose size is only guessed is known when it
@@ -93,7 +91,7 @@ final class RoomierInputs {
     return IntStream.range(0, inputs.objectCount())
         .filter(id -> inputs.object(id).name().equals(exceeded.subject()))
         .filter(id -> mayGrow(inputs.object(id)))
-        .mapToObj(id -> grown(inputs, id))
+        .mapToObj(id -> inputs.resized(id, 2 * inputs.object(id).count()))
         .findFirst();
   }
 
@@ -105,13 +103,5 @@ final class RoomierInputs {
         && !object.elementType().containsPointer()
         && object.elementType().sizeBytes() > 0
         && 2 * object.count() * object.elementType().sizeBytes() <= MOST_BYTES;
-  }
-
-  private static InputVector grown(InputVector inputs, int id) {
-    InputObject object = inputs.object(id);
-    InputObject larger = object.withCount(2 * object.count(), object.slots());
-    ObjectValue value = inputs.values().get(id);
-    byte[] bytes = Arrays.copyOf(value.bytes(), Math.toIntExact(larger.sizeBytes()));
-    return inputs.with(larger, new ObjectValue(bytes, value.pointers()));
   }
 }

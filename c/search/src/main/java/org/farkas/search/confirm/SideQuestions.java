@@ -1,18 +1,21 @@
 package org.farkas.search.confirm;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.WorkLimit;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.expr.Term;
+import org.farkas.expr.eval.Assignment;
 import org.farkas.model.Assumption;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
@@ -28,6 +31,17 @@ public final class SideQuestions {
   private static final int PER_PLACE = 4;
   private static final long TIMEOUT_MILLIS = 300;
   private static final long LEAST_TIMEOUT_MILLIS = 50;
+
+  /** The shapes that callers must see to. All others are bounds of ours. */
+  private static final Set<Assumption.Kind> OF_CALLERS =
+      EnumSet.of(
+          Assumption.Kind.CAPACITY,
+          Assumption.Kind.OBJECT_START,
+          Assumption.Kind.STRING_CAPACITY,
+          Assumption.Kind.NO_SHARING,
+          Assumption.Kind.NOT_NULL,
+          Assumption.Kind.RANGE,
+          Assumption.Kind.DECLARED_ARRAY);
 
   /** A place and what may go wrong there. */
   private record Key(SourceSpan where, String what) {}
@@ -48,49 +62,13 @@ public final class SideQuestions {
   /** Notes a side on which behaviour is undefined or a guessed shape is left. */
   public void ask(Alternative alternative) {
     if (alternative.kind() == Alternative.Kind.BOUND
-        && onlyOurs(alternative.assumption().orElseThrow())) {
+        && !OF_CALLERS.contains(alternative.assumption().orElseThrow().kind())) {
       return;
     }
     Key key = new Key(alternative.where(), alternative.message());
     if (asked.merge(key, 1, Integer::sum) <= PER_PLACE) {
       waiting.computeIfAbsent(key, _ -> new ArrayList<>()).add(alternative);
     }
-  }
-
-  /** Whether a shape is a bound of ours rather than something that callers must see to. */
-  private static boolean onlyOurs(Assumption assumption) {
-    return switch (assumption.kind()) {
-      case CAPACITY, OBJECT_START, STRING_CAPACITY, NO_SHARING, NOT_NULL, RANGE, DECLARED_ARRAY ->
-          false;
-      case POINTER_DEPTH,
-          SHARING,
-          UNION_MEMBER,
-          INITIAL_STATE,
-          VARIABLE_ARGUMENTS,
-          CALLS,
-          EFFECTIVE_TYPES,
-          BIT_FIELDS,
-          ENUMERATORS,
-          EVALUATION_ORDER,
-          PADDING,
-          WEAK_DEFINITIONS,
-          STUB_EFFECTS,
-          STUB_SUMMARY,
-          POINTER_VALUES,
-          VOLATILE,
-          ENVIRONMENT,
-          OBJECTS,
-          IMPLEMENTATION,
-          LOCALE,
-          DATA_MODEL,
-          PRECONDITION,
-          NO_UNDEFINED_BEHAVIOUR,
-          APPROXIMATION,
-          STUB_OUTPUT,
-          ACCEPTED,
-          ADDRESS ->
-          true;
-    };
   }
 
   /** Asks what is waiting, as long as the budget allows. */
@@ -122,10 +100,8 @@ public final class SideQuestions {
       timeoutMillis = Math.max(LEAST_TIMEOUT_MILLIS, timeoutMillis / 2);
     }
     if (answer instanceof Answer.Sat sat) {
-      InputVector inputs =
-          alternative
-              .resume(alternative.model().overriddenBy(sat.model()))
-              .inputs(alternative.model().overriddenBy(sat.model()));
+      Assignment model = alternative.model().overriddenBy(sat.model());
+      InputVector inputs = alternative.resume(model).inputs(model);
       if (alternative.guessedSubject().isPresent()) {
         if (confirmer.faults().mayMisname(alternative.guessedSubject().get(), inputs)) {
           return false;

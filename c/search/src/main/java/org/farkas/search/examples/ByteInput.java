@@ -164,13 +164,7 @@ record ByteInput(
           value = slot.set(value, now);
           choices = Stream.concat(choices, Stream.of(now));
         }
-        slots.add(
-            new PointerSlot(
-                slot.offsetBytes(),
-                slot.path(),
-                slot.type(),
-                choices.distinct().toList(),
-                slot.nullGuessed()));
+        slots.add(slot.withChoices(choices.distinct().toList()));
       }
       if (!slots.equals(owner.slots()) || !value.equals(inputs.values().get(id))) {
         result = result.with(owner.withCount(owner.count(), slots), value);

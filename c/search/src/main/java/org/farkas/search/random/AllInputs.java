@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -94,13 +95,10 @@ final class AllInputs {
     for (Varying each : varying) {
       long value = each.least().longValue() + rest % each.count();
       rest /= each.count();
-      ScalarCell cell = each.cell();
-      long mask = -1L >>> (Long.SIZE - cell.valueBits());
-      ObjectValue.putBits(
-          bytes.get(each.object()), cell.bitOffset(), cell.bitWidth(), value & mask);
+      each.cell().put(bytes.get(each.object()), value & PlainValues.mask(each.cell().valueBits()));
     }
     List<ObjectValue> values =
         bytes.stream().map(each -> new ObjectValue(each, new TreeMap<>())).toList();
-    return new InputVector(layout, List.of(), values, List.of(), List.of());
+    return InputVector.of(layout, values);
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.farkas.exec.library.LibraryNames;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
@@ -55,15 +54,13 @@ final class Numerals {
     boolean decimals = false;
     for (Function function : module.functions().values()) {
       if (functions.contains(function.name())) {
-        for (Block block : function.blocks()) {
-          for (Instruction instruction : block.instructions()) {
-            if (instruction instanceof Instruction.Call call
-                && call.callee() instanceof Value.FunctionAddress callee) {
-              String name = LibraryNames.spelled(callee.name());
-              decimals |= OF_DECIMALS.contains(name);
-              if (OF_INTEGERS.contains(name) && call.arguments().size() == 3) {
-                bases.add(base(call.arguments().get(2)));
-              }
+        for (Instruction instruction : function.instructions().toList()) {
+          if (instruction instanceof Instruction.Call call
+              && call.callee() instanceof Value.FunctionAddress callee) {
+            String name = LibraryNames.spelled(callee.name());
+            decimals |= OF_DECIMALS.contains(name);
+            if (OF_INTEGERS.contains(name) && call.arguments().size() == 3) {
+              bases.add(base(call.arguments().get(2)));
             }
           }
         }

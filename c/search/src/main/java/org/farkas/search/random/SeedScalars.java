@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
@@ -33,10 +34,10 @@ final class SeedScalars {
     long value =
         switch (index) {
           case 0 -> 0;
-          case 1 -> floating ? one(cell.bitWidth()) : 1;
-          case 2 -> floating ? one(cell.bitWidth()) : mask(cell.valueBits()) >>> 1;
-          case 3 -> floating ? 0 : mask(cell.valueBits());
-          default -> floating ? randomFloat(cell.bitWidth()) : randomInteger(cell, smallOnly);
+          case 1 -> floating ? PlainValues.bits(cell, 1) : 1;
+          case 2 -> floating ? PlainValues.bits(cell, 1) : PlainValues.mask(cell.valueBits()) >>> 1;
+          case 3 -> floating ? 0 : PlainValues.mask(cell.valueBits());
+          default -> floating ? randomFloat(cell) : randomInteger(cell, smallOnly);
         };
     recent.computeIfAbsent(cell.bitWidth(), _ -> new ArrayList<>()).add(value);
     return value;
@@ -71,7 +72,8 @@ final class SeedScalars {
     return random.nextLong() >>> random.nextInt(64);
   }
 
-  private long randomFloat(int width) {
+  private long randomFloat(ScalarCell cell) {
+    int width = cell.bitWidth();
     List<Long> known = constants.floats().getOrDefault(width, List.of());
     List<Long> earlier = recent.getOrDefault(width, List.of());
     int choice = random.nextInt(100);
@@ -92,13 +94,7 @@ final class SeedScalars {
           case 10 -> random.nextDouble(-1e6, 1e6);
           default -> random.nextDouble(-1, 1) * Math.scalb(1.0, random.nextInt(-60, 61));
         };
-    return width == 32
-        ? Float.floatToIntBits((float) value) & 0xffff_ffffL
-        : Double.doubleToLongBits(value);
-  }
-
-  private static long one(int width) {
-    return width == 32 ? Float.floatToIntBits(1f) : Double.doubleToLongBits(1.0);
+    return PlainValues.bits(cell, value);
   }
 
   long character(ScalarCell cell) {
@@ -131,10 +127,7 @@ final class SeedScalars {
 
   long clamped(ScalarCell cell, long bits, ShapeOptions.Range range) {
     if (cell.type() instanceof CType.Floating) {
-      return cell.bitWidth() == 32
-          ? Float.floatToRawIntBits((float) clamped(Float.intBitsToFloat((int) bits), range))
-              & 0xffff_ffffL
-          : Double.doubleToRawLongBits(clamped(Double.longBitsToDouble(bits), range));
+      return PlainValues.bits(cell, clamped(PlainValues.real(cell, bits), range));
     }
     BigInteger low = range.lowInteger().max(cell.least());
     BigInteger span = range.highInteger().min(cell.greatest()).subtract(low).add(BigInteger.ONE);
@@ -153,9 +146,5 @@ final class SeedScalars {
       case 1 -> high;
       default -> Math.clamp(low + (high - low) * random.nextDouble(), low, high);
     };
-  }
-
-  static long mask(int bits) {
-    return bits >= 64 ? -1L : (1L << bits) - 1;
   }
 }

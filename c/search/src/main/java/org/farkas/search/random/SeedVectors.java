@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.farkas.search.UnitTask;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
 import org.farkas.testcase.Aliases;
@@ -211,9 +212,7 @@ public final class SeedVectors {
       PointerTarget target = from.slot().in(values.get(from.object()));
       values.set(to.object(), to.slot().set(values.get(to.object()), target));
     }
-    InputVector vector =
-        streams.with(
-            new InputVector(layout, List.of(), values, List.of(), List.of()), this::contents);
+    InputVector vector = streams.with(InputVector.of(layout, values), this::contents);
     return MainArguments.of(layout)
         .map(arguments -> arguments.with(vector, index == 0 ? 1 : random.nextInt(MOST_ARGUMENTS)))
         .orElseGet(() -> withFewCalls(vector, Math.min(index / CANDIDATES_PER_CALL, MOST_CALLS)));
@@ -279,7 +278,7 @@ public final class SeedVectors {
       }
       bits = clampToRange(cell, bits);
       bits = addresses.isEmpty() ? bits : addresses.getOrDefault(cell.path(), bits);
-      cell.put(bytes, bits & SeedScalars.mask(cell.valueBits()));
+      cell.put(bytes, bits & PlainValues.mask(cell.valueBits()));
     }
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
     for (int i = 0; i < object.slots().size(); i++) {

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.machine.StubObjects;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Literals;
@@ -63,12 +62,10 @@ public final class StreamSeeds {
     for (String name : task.functions()) {
       Function function = task.module().functions().get(name);
       if (function != null && !function.declaration()) {
-        for (Block block : function.blocks()) {
-          for (Instruction instruction : block.instructions()) {
-            if (instruction instanceof Instruction.Call call
-                && call.callee() instanceof Value.FunctionAddress callee) {
-              calls.computeIfAbsent(callee.name(), _ -> new ArrayList<>()).add(call);
-            }
+        for (Instruction instruction : function.instructions().toList()) {
+          if (instruction instanceof Instruction.Call call
+              && call.callee() instanceof Value.FunctionAddress callee) {
+            calls.computeIfAbsent(callee.name(), _ -> new ArrayList<>()).add(call);
           }
         }
       }
@@ -136,7 +133,8 @@ public final class StreamSeeds {
         boolean opened = random.nextInt(16) > 0;
         for (InputObject object : made) {
           String text = object.isStream() && opened ? contents.next() : "";
-          InputObject roomy = object.isStream() ? withRoom(object, text.length()) : object;
+          long room = Math.max(object.count(), text.length() + 1L);
+          InputObject roomy = object.isStream() ? object.withCount(room, object.slots()) : object;
           objects.add(roomy);
           values.add(value(roomy, text, opened));
         }
@@ -159,19 +157,5 @@ public final class StreamSeeds {
       value = value.withPointer(object.slots().getFirst().offsetBytes(), stream);
     }
     return value;
-  }
-
-  /** A stream that holds at least so many characters, and its end. */
-  private static InputObject withRoom(InputObject stream, int characters) {
-    return new InputObject(
-        stream.id(),
-        stream.origin(),
-        stream.name(),
-        stream.elementType(),
-        Math.max(stream.count(), characters + 1L),
-        stream.guessedCount(),
-        stream.terminated(),
-        stream.terminatorGuessed(),
-        stream.slots());
   }
 }

@@ -33,8 +33,8 @@ public final class TextSeeds {
   private static final WeakIdentityCache<Function, List<String>> NAMED =
       new WeakIdentityCache<>(
           function ->
-              function.blocks().stream()
-                  .flatMap(block -> block.instructions().stream())
+              function
+                  .instructions()
                   .flatMap(instruction -> Operands.of(instruction).stream())
                   .flatMap(Operands::variablesIn)
                   .distinct()

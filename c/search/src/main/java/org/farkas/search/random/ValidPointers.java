@@ -42,12 +42,7 @@ public final class ValidPointers {
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
     if (!(object.origin() instanceof InputObject.InitialVariable)) {
       for (PointerSlot slot : object.slots()) {
-        slot.choices().stream()
-            .filter(
-                each ->
-                    each instanceof PointerTarget.Into || each instanceof PointerTarget.Function)
-            .findFirst()
-            .ifPresent(target -> pointers.put(slot.offsetBytes(), target));
+        slot.firstValid().ifPresent(target -> pointers.put(slot.offsetBytes(), target));
       }
     }
     return new ObjectValue(new byte[Math.toIntExact(object.sizeBytes())], pointers);

@@ -11,6 +11,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.Stop;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the inputs of a {@link ScannedUnit} on the real program, whose runner it does not close. */
@@ -70,12 +71,7 @@ record PrintingRunner(NativeRunner real, ScannedUnit unit) implements NativeRunn
                 .get(cell.object())
                 .withBits(cell.offsetBytes() * Byte.SIZE, cell.sizeBytes() * Byte.SIZE, bits[i]));
       }
-      return new InputVector(
-          base.layout(),
-          base.dynamicObjects(),
-          values,
-          base.stubCalls(),
-          base.failingAllocations());
+      return base.withValues(values).with(Stop.NONE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.farkas.search.shrink;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,12 @@ public record InputCell(int object, ScalarCell cell) {
 
   /** Its value, rounded towards zero if it is a floating one. */
   public long integer(InputVector inputs) {
-    return floating() ? (long) real(inputs) : PlainValues.integer(cell, bits(inputs)).longValue();
+    return floating() ? (long) real(inputs) : number(inputs).longValue();
+  }
+
+  /** The exact value of an integer. */
+  public BigInteger number(InputVector inputs) {
+    return PlainValues.integer(cell, bits(inputs));
   }
 
   public double real(InputVector inputs) {

@@ -77,13 +77,7 @@ public final class PlainValues {
           }
         }
       }
-      case CType.Void _,
-          CType.Pointer _,
-          CType.Array _,
-          CType.Function _,
-          CType.Record _,
-          CType.Opaque _ ->
-          values.add(0L);
+      default -> values.add(0L);
     }
     Optional<ShapeOptions.Range> range = options.rangeAt(cell.path());
     if (range.isPresent()) {

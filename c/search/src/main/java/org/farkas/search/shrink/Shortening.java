@@ -1,6 +1,5 @@
 package org.farkas.search.shrink;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -56,16 +55,7 @@ final class Shortening {
     }
     System.arraycopy(bytes, to, bytes, from * element, bytes.length - to);
     Arrays.fill(bytes, bytes.length - characters * element, bytes.length, (byte) 0);
-    List<ObjectValue> values = new ArrayList<>(vector.values());
-    values.set(id, new ObjectValue(bytes, value.pointers()));
-    return Optional.of(
-        new InputVector(
-            vector.layout(),
-            vector.dynamicObjects(),
-            values,
-            vector.stubCalls(),
-            vector.failingAllocations(),
-            vector.stop()));
+    return Optional.of(vector.withValue(id, new ObjectValue(bytes, value.pointers())));
   }
 
   /** Whether a pointer leads behind so many bytes of an object. Asked for each length of each. */

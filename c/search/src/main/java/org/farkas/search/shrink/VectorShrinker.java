@@ -113,14 +113,7 @@ public final class VectorShrinker {
     for (Integer allocation : best.failingAllocations().reversed()) {
       List<Integer> others = new ArrayList<>(best.failingAllocations());
       others.remove(allocation);
-      attempt(
-          new InputVector(
-              best.layout(),
-              best.dynamicObjects(),
-              best.values(),
-              best.stubCalls(),
-              others,
-              best.stop()));
+      attempt(best.withFailingAllocations(others));
     }
   }
 
@@ -350,13 +343,7 @@ public final class VectorShrinker {
           makePrintable(place, CType.IntKind.INPUT_CHARACTER);
       case CType.Int _ -> bisect(place);
       case CType.Floating _ -> round(place);
-      case CType.Enumeration _,
-          CType.Void _,
-          CType.Pointer _,
-          CType.Array _,
-          CType.Function _,
-          CType.Record _,
-          CType.Opaque _ -> {}
+      default -> {}
     }
   }
 
@@ -384,7 +371,7 @@ public final class VectorShrinker {
    * Searches for the least magnitude between zero, which does not do, and the value, which does.
    */
   private void bisect(InputCell place) {
-    BigInteger value = PlainValues.integer(place.cell(), bits(place));
+    BigInteger value = place.number(best);
     if (value.signum() < 0 && attempt(place, value.negate().longValue())) {
       value = value.negate();
     }
@@ -403,7 +390,7 @@ public final class VectorShrinker {
 
   /** Whole numbers first, then few digits. */
   private void round(InputCell place) {
-    double value = PlainValues.real(place.cell(), bits(place));
+    double value = place.real(best);
     if (Double.isNaN(value) || Double.isInfinite(value)) {
       attemptReal(place, value); // the usual NaN instead of another
       return;

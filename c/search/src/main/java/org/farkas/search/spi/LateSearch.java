@@ -2,13 +2,11 @@ package org.farkas.search.spi;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.schedule.RefinementCounts;
 import org.farkas.search.StrategyResult;
-import org.farkas.search.UnitTask;
-import org.farkas.search.confirm.Confirmer;
-import org.farkas.solve.chain.SolverStatistics;
 
 /**
  * A search that joins when others have had some time: what they decide quickly costs it nothing,
@@ -17,29 +15,18 @@ import org.farkas.solve.chain.SolverStatistics;
 public final class LateSearch implements Search {
   private final long joinsAfterMillis;
 
-  private final Factory factory;
-  private final UnitTask task;
-  private final Confirmer confirmer;
-  private final SolverStatistics statistics;
+  private final Supplier<Search> opening;
   private Optional<Search> inner = Optional.empty();
 
-  private LateSearch(
-      long joinsAfterMillis,
-      Factory factory,
-      UnitTask task,
-      Confirmer confirmer,
-      SolverStatistics statistics) {
+  private LateSearch(long joinsAfterMillis, Supplier<Search> opening) {
     this.joinsAfterMillis = joinsAfterMillis;
-    this.factory = factory;
-    this.task = task;
-    this.confirmer = confirmer;
-    this.statistics = statistics;
+    this.opening = opening;
   }
 
   /** Makes searches that join when the others have stalled for so long. */
   public static Factory after(long millis, Factory factory) {
     return (task, confirmer, statistics) ->
-        new LateSearch(millis, factory, task, confirmer, statistics);
+        new LateSearch(millis, () -> factory.open(task, confirmer, statistics));
   }
 
   @Override
@@ -50,7 +37,7 @@ public final class LateSearch implements Search {
   @Override
   public boolean advance(Budget budget) {
     if (inner.isEmpty()) {
-      inner = Optional.of(factory.open(task, confirmer, statistics));
+      inner = Optional.of(opening.get());
     }
     return inner.get().advance(budget);
   }

@@ -55,11 +55,6 @@ record BufferArguments(int pointer, int length) {
         : Optional.empty();
   }
 
-  /** The length as an unsigned number. */
-  long lengthIn(InputVector inputs) {
-    return inputs.values().get(length).bits(0, widthBits(inputs));
-  }
-
   InputVector withLength(InputVector inputs, long value) {
     return inputs.withValue(
         length, inputs.values().get(length).withBits(0, widthBits(inputs), value));

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.farkas.search.UnitTask;
@@ -79,7 +78,7 @@ final class CallMutations {
   /** Constructors and the unit with new arguments, and no operations. */
   InputVector fresh() {
     InputVector inputs =
-        new InputVector(layout, List.of(), valuesOf(donor()), List.of(), List.of());
+        InputVector.of(layout, donor().values().subList(0, layout.objects().size()));
     for (Step step : preparation.steps()) {
       inputs = step.times().isPresent() ? withTimes(inputs, step, 0) : chosen(inputs, step);
     }
@@ -302,7 +301,7 @@ final class CallMutations {
     ObjectValue value = given;
     for (PointerSlot slot : object.slots()) {
       if (!slot.mayBeNumber()) {
-        value = slot.set(value, ownTarget(slot).orElse(slot.in(given)));
+        value = slot.set(value, slot.firstValid().orElse(slot.in(given)));
       }
     }
     return value;
@@ -320,24 +319,13 @@ final class CallMutations {
       PointerTarget before =
           slot.offsetBytes() < earlier.sizeBytes() ? slot.in(earlier) : slot.in(own);
       boolean same = !(before instanceof PointerTarget.Into) && slot.choices().contains(before);
-      value = slot.set(value, same ? before : ownTarget(slot).orElse(slot.in(own)));
+      value = slot.set(value, same ? before : slot.firstValid().orElse(slot.in(own)));
     }
     return value;
   }
 
-  private static Optional<PointerTarget> ownTarget(PointerSlot slot) {
-    return slot.choices().stream()
-        .filter(
-            each -> each instanceof PointerTarget.Into || each instanceof PointerTarget.Function)
-        .findFirst();
-  }
-
   private List<InputObject> familyOf(Input argument) {
     return families.getOrDefault(argument.index(), List.of());
-  }
-
-  private List<ObjectValue> valuesOf(InputVector inputs) {
-    return inputs.values().subList(0, layout.objects().size());
   }
 
   private InputVector donor() {

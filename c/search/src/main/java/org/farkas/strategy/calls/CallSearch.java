@@ -226,13 +226,7 @@ public final class CallSearch {
     int count =
         machine.observe(inputs, MAX_INSTRUCTIONS).end().map(end -> end.allocations()).orElse(0);
     for (int i = Math.max(0, count - MAX_FAILING_ALLOCATIONS); i < count; i++) {
-      InputVector failing =
-          new InputVector(
-              inputs.layout(),
-              inputs.dynamicObjects(),
-              inputs.values(),
-              inputs.stubCalls(),
-              List.of(i));
+      InputVector failing = inputs.withFailingAllocations(List.of(i));
       Machine.Course run = course(failing);
       if (returns(run)) {
         confirm(failing, run);

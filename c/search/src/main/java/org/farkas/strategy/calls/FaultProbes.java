@@ -15,6 +15,7 @@ import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.NullChecks;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
@@ -111,8 +112,9 @@ public final class FaultProbes {
       if (NullChecks.exist(task.module(), unit, i)) {
         for (PointerSlot slot : argument.slots()) {
           if (slot.choices().contains(new PointerTarget.Null())) {
-            ObjectValue none = slot.set(test.values().get(id), new PointerTarget.Null());
-            attempt(test.withValue(id, none), UndefinedKind.NULL_DEREFERENCE);
+            attempt(
+                new InputPointer(id, slot).with(test, new PointerTarget.Null()),
+                UndefinedKind.NULL_DEREFERENCE);
           }
         }
       }
@@ -138,9 +140,7 @@ public final class FaultProbes {
               false,
               false,
               List.of());
-      ObjectValue cut =
-          new ObjectValue(
-              Arrays.copyOf(contents.bytes(), (int) exact.sizeBytes()), contents.pointers());
+      ObjectValue cut = contents.resized(exact.sizeBytes());
       // A string with a length may still be meant to have its terminator.
       InputVector inputs =
           pair.withLength(test.with(exact, cut), buffer.terminated() ? length - 1 : length);

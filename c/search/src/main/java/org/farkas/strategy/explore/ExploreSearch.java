@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Function;
@@ -19,7 +20,6 @@ import java.util.stream.Collectors;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
-import org.farkas.criteria.Label;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
@@ -27,6 +27,7 @@ import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.search.Blocker;
 import org.farkas.search.Candidate;
+import org.farkas.search.OpenLabels;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.assume.VerdictAssumptions;
@@ -225,29 +226,19 @@ public final class ExploreSearch implements Search {
         && rounds.size() * blocks < MAX_BLOCKS) {
       Target target = unfocused.get().poll();
       if (open.contains(target)) {
+        OptionalInt decision = OpenLabels.decision(task.source(), target.label());
         Set<Target> together =
-            open.stream()
-                .filter(
-                    each ->
-                        each.equals(target)
-                            || (decision(each).isPresent()
-                                && decision(each).equals(decision(target))))
-                .collect(Collectors.toSet());
+            decision.isEmpty()
+                ? Set.of(target)
+                : open.stream()
+                    .filter(
+                        each -> OpenLabels.decision(task.source(), each.label()).equals(decision))
+                    .collect(Collectors.toSet());
         unfocused.get().removeAll(together);
         return Optional.of(together);
       }
     }
     return Optional.empty();
-  }
-
-  private Optional<Integer> decision(Target target) {
-    return switch (target.label()) {
-      case Label.ConditionOutcome each ->
-          Optional.of(task.source().conditions().get(each.condition()).decision());
-      case Label.DecisionOutcome each -> Optional.of(each.decision());
-      case Label.Row each -> Optional.of(each.row().decision());
-      case Label.SwitchCase _ -> Optional.empty();
-    };
   }
 
   /** Rounds about a target that somebody has decided keep their states no longer. */

@@ -81,7 +81,7 @@ final class FuzzedInputs {
     InputVector first = guesses.next();
     List<ObjectValue> values = new ArrayList<>(first.values().subList(0, layout.objects().size()));
     arguments.ifPresent(each -> values.set(each.strings().id(), allArguments(each.strings())));
-    this.base = new InputVector(layout, List.of(), values, List.of(), List.of());
+    this.base = InputVector.of(layout, values);
     addNumberStubs();
     this.histories = CallHistory.of(task.function());
     Set<Integer> ofCalls =

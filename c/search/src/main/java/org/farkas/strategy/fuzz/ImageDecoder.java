@@ -3,7 +3,6 @@ package org.farkas.strategy.fuzz;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.MainArguments;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.fuzz.Field;
@@ -130,10 +128,7 @@ final class ImageDecoder {
         IntStream.range(0, base.objectCount()).mapToObj(base::object).map(resized).toList();
     List<ObjectValue> cut = new ArrayList<>();
     for (InputObject object : objects) {
-      ObjectValue value = values.get(object.id());
-      cut.add(
-          new ObjectValue(
-              Arrays.copyOf(value.bytes(), (int) object.sizeBytes()), value.pointers()));
+      cut.add(values.get(object.id()).resized(object.sizeBytes()));
     }
     int own = base.layout().objects().size();
     InputLayout layout =
@@ -156,21 +151,13 @@ final class ImageDecoder {
     return object.withCount(
         object.count(),
         object.slots().stream()
-            .map(
-                slot ->
-                    new PointerSlot(
-                        slot.offsetBytes(),
-                        slot.path(),
-                        slot.type(),
-                        slot.choices().stream().filter(exists).toList(),
-                        slot.nullGuessed()))
+            .map(slot -> slot.withChoices(slot.choices().stream().filter(exists).toList()))
             .toList());
   }
 
   private InputVector withCalls(InputVector all) {
     List<ObjectValue> own = all.values().subList(0, all.layout().objects().size());
-    PlannedCalls plan =
-        new PlannedCalls(new InputVector(all.layout(), List.of(), own, List.of(), List.of()));
+    PlannedCalls plan = new PlannedCalls(InputVector.of(all.layout(), own));
     for (StubCall call : format.base().stubCalls()) {
       if (call.call() < made.getOrDefault(call.function(), 0)) {
         plan.copy(all, call, object -> object);

@@ -1,25 +1,20 @@
 package org.farkas.strategy.fuzz;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.farkas.exec.machine.StubObjects;
+import org.farkas.search.shrink.Renumbering;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.PointerSlot;
-import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
 import org.jspecify.annotations.NullMarked;
 
@@ -80,49 +75,12 @@ final class PlannedCalls {
         ids.put(object.id(), values.size() + ids.size());
       }
     }
+    Renumbering renumbering = new Renumbering(ids);
     for (int id : ids.keySet()) {
-      InputObject object = resized.apply(renumbered(from.object(id), ids));
-      ObjectValue value = from.values().get(id);
-      SortedMap<Long, PointerTarget> pointers = new TreeMap<>(value.pointers());
-      pointers.replaceAll((_, to) -> renumbered(to, ids).orElse(new PointerTarget.Null()));
+      InputObject object = resized.apply(renumbering.of(from.object(id)));
       objects.add(object);
-      values.add(new ObjectValue(Arrays.copyOf(value.bytes(), (int) object.sizeBytes()), pointers));
+      values.add(renumbering.of(from.values().get(id)).resized(object.sizeBytes()));
     }
-    SortedMap<Integer, Integer> outputs = new TreeMap<>(call.outputs());
-    outputs.replaceAll((_, id) -> Objects.requireNonNull(ids.get(id)));
-    calls.add(new StubCall(call.function(), call.call(), call.result().map(ids::get), outputs));
-  }
-
-  private static InputObject renumbered(InputObject object, Map<Integer, Integer> ids) {
-    return new InputObject(
-        Objects.requireNonNull(ids.get(object.id())),
-        object.origin() instanceof InputObject.Pointee(int owner, long offset)
-            ? new InputObject.Pointee(Objects.requireNonNull(ids.get(owner)), offset)
-            : object.origin(),
-        object.name(),
-        object.elementType(),
-        object.count(),
-        object.guessedCount(),
-        object.terminated(),
-        object.terminatorGuessed(),
-        object.slots().stream()
-            .map(
-                slot ->
-                    new PointerSlot(
-                        slot.offsetBytes(),
-                        slot.path(),
-                        slot.type(),
-                        slot.choices().stream()
-                            .flatMap(to -> renumbered(to, ids).stream())
-                            .toList(),
-                        slot.nullGuessed()))
-            .toList(),
-        object.sparse());
-  }
-
-  private static Optional<PointerTarget> renumbered(PointerTarget to, Map<Integer, Integer> ids) {
-    return to instanceof PointerTarget.Into(int object, long offset)
-        ? Optional.ofNullable(ids.get(object)).map(id -> new PointerTarget.Into(id, offset))
-        : Optional.of(to);
+    calls.add(renumbering.of(call));
   }
 }

@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.farkas.search.shrink.Renumbering;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -64,16 +62,14 @@ record Steps(InputVector arguments, List<Answer> answers) {
                         List.of()));
                 values.add(answer.test().values().get(id));
               });
-      SortedMap<Integer, Integer> outputs = new TreeMap<>(answer.call().outputs());
-      outputs.replaceAll((_, id) -> Objects.requireNonNull(ids.get(id)));
-      String stub = answer.call().function();
+      StubCall call = new Renumbering(ids).of(answer.call());
       for (int i = 0; i < times[answer.step()] * answer.perCall(); i++) {
         plan.add(
             new StubCall(
-                stub,
-                planned.merge(stub, 1, Integer::sum) - 1,
-                answer.call().result().map(ids::get),
-                outputs));
+                call.function(),
+                planned.merge(call.function(), 1, Integer::sum) - 1,
+                call.result(),
+                call.outputs()));
       }
     }
     return Repetitions.with(new InputVector(layout, objects, values, plan, List.of()), times);

@@ -160,12 +160,8 @@ public final class SuiteSimplifier {
     boolean isIn(PathEnd other, Observations seen) {
       return sameEnd(end, other)
           && shown
-              .map(s -> same(s.rows(), seen.rows()) && same(s.selections(), seen.selections()))
+              .map(s -> s.rows().equals(seen.rows()) && s.selections().equals(seen.selections()))
               .orElse(true);
-    }
-
-    private static boolean same(Set<?> one, Set<?> other) {
-      return one.size() == other.size() && one.containsAll(other);
     }
 
     private static boolean sameEnd(PathEnd one, PathEnd other) {
@@ -271,17 +267,7 @@ public final class SuiteSimplifier {
       return before;
     }
     String message =
-        switch (run.end()) {
-          case PathEnd.Undefined undefined -> undefined.message();
-          case PathEnd.Returned _,
-              PathEnd.Exited _,
-              PathEnd.Aborted _,
-              PathEnd.Unsupported _,
-              PathEnd.Bound _,
-              PathEnd.Approximate _,
-              PathEnd.Cut _ ->
-              before.message();
-        };
+        run.end() instanceof PathEnd.Undefined fault ? fault.message() : before.message();
     boolean ofCheck = before.kind().equals(Postcondition.VIOLATED);
     return new Finding(
         before.kind(), before.where(), ofCheck ? before.message() : message, simpler, confirmed);

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.search.shrink.InputCell;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
@@ -96,12 +96,13 @@ final class DistinctValues {
       if (object.origin() instanceof InputObject.Parameter
           && object.elementType() instanceof CType.Pointer pointer
           && UsedInputs.isNumber(pointer.pointee())) {
-        ObjectValue value = best.values().get(object.id());
+
         for (PointerSlot slot : object.slots()) {
-          if (slot.in(value) instanceof PointerTarget.Null
+          InputPointer parameter = new InputPointer(object.id(), slot);
+          if (parameter.isNull(best)
               && slot.choices().size() > 1
               && slot.choices().get(1) instanceof PointerTarget.Into own) {
-            attempt(best.withValue(object.id(), slot.set(value, own)));
+            attempt(parameter.with(best, own));
           }
         }
       }
@@ -111,9 +112,9 @@ final class DistinctValues {
   /** A pointer that the function merely returns or copies points to something. */
   private void giveCopiedPointers() {
     Optional<Baseline> start = judge.baseline(best);
-    List<UsedInputs.Pointer> pointers = start.map(used::nullPointers).orElse(List.of());
+    List<InputPointer> pointers = start.map(used::nullPointers).orElse(List.of());
     long addresses = start.map(DistinctValues::addresses).orElse(0L);
-    for (UsedInputs.Pointer pointer : pointers.stream().limit(MAX_POINTERS).toList()) {
+    for (InputPointer pointer : pointers.stream().limit(MAX_POINTERS).toList()) {
       if (pointer.object() < best.objectCount() && !entry.task.budget().exhausted()) {
         InputVector filled = pointer.filled(best);
         long more = judge.baseline(filled).map(DistinctValues::addresses).orElse(0L);

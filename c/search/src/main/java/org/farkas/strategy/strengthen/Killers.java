@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.search.shrink.InputCell;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.strategy.strengthen.Judge.Fate;
@@ -189,7 +190,7 @@ final class Killers {
     }
     InputVector root = sample.root().get();
     InputVector best = sample.run().inputs;
-    for (UsedInputs.Pointer pointer : UsedInputs.setSince(best, root)) {
+    for (InputPointer pointer : UsedInputs.setSince(best, root)) {
       InputVector undone = pointer.with(best, new PointerTarget.Null());
       best = kills.test(undone) ? undone : best;
     }

@@ -121,12 +121,6 @@ final class StubPlanReduction {
       rest.values().removeAll(outputs);
       calls.add(new StubCall(call.function(), call.call(), call.result(), rest));
     }
-    return new InputVector(
-        result.layout(),
-        result.dynamicObjects(),
-        result.values(),
-        calls,
-        result.failingAllocations(),
-        result.stop());
+    return result.withStubCalls(calls);
   }
 }

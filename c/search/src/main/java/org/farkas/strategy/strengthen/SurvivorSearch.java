@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.farkas.base.Budget;
 import org.farkas.search.shrink.InputCell;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.strategy.strengthen.Variations.Variation;
 import org.farkas.testcase.InputVector;
@@ -120,7 +121,7 @@ final class SurvivorSearch {
       return;
     }
     Baseline filled = start;
-    for (UsedInputs.Pointer pointer : used.nullPointers(start)) {
+    for (InputPointer pointer : used.nullPointers(start)) {
       if (!part.exhausted()) {
         filled =
             Optional.of(pointer.filled(filled.original.planned()))

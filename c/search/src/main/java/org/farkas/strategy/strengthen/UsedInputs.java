@@ -1,12 +1,12 @@
 package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import org.farkas.search.shrink.InputCell;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.strengthen.Judge.Baseline;
@@ -29,22 +29,6 @@ final class UsedInputs {
 
   /** Of a structure that is passed or returned whole, only the first numbers count as used. */
   private static final int MAX_PASSED_CELLS = 16;
-
-  /** A pointer among the inputs. */
-  record Pointer(int object, PointerSlot slot) {
-    PointerTarget in(InputVector inputs) {
-      return slot.in(inputs.values().get(object));
-    }
-
-    /** The inputs in which it has its first choice after NULL. */
-    InputVector filled(InputVector inputs) {
-      return with(inputs, slot.choices().get(1));
-    }
-
-    InputVector with(InputVector inputs, PointerTarget target) {
-      return inputs.withValue(object, slot.set(inputs.values().get(object), target));
-    }
-  }
 
   private final IdentityHashMap<InputObject, List<ScalarCell>> cellsOf = new IdentityHashMap<>();
   private final SourceModel source;
@@ -119,9 +103,9 @@ final class UsedInputs {
   }
 
   /** The pointers that have a choice. */
-  List<Pointer> pointers(Baseline test) {
+  List<InputPointer> pointers(Baseline test) {
     InputVector inputs = test.original.planned();
-    List<Pointer> used = new ArrayList<>();
+    List<InputPointer> used = new ArrayList<>();
     Set<Integer> unused = PreparedInputs.unused(inputs);
     for (int id = 0; id < inputs.objectCount(); id++) {
       InputObject object = inputs.object(id);
@@ -130,7 +114,7 @@ final class UsedInputs {
         if (slot.choices().size() > 1
             && !unused.contains(id)
             && (isPassed(object) || accessed.get(Math.toIntExact(slot.offsetBytes())))) {
-          used.add(new Pointer(id, slot));
+          used.add(new InputPointer(id, slot));
         }
       }
     }
@@ -138,27 +122,21 @@ final class UsedInputs {
   }
 
   /** The used pointers that are NULL, and could lead to an object of their own or to a function. */
-  List<Pointer> nullPointers(Baseline test) {
+  List<InputPointer> nullPointers(Baseline test) {
     return pointers(test).stream()
-        .filter(each -> each.in(test.original.planned()) instanceof PointerTarget.Null)
+        .filter(each -> each.isNull(test.original.planned()))
         .filter(each -> !(each.slot().choices().get(1) instanceof PointerTarget.Beyond))
         .toList();
   }
 
   /** The pointers that are NULL only in the earlier inputs. */
-  static List<Pointer> setSince(InputVector inputs, InputVector earlier) {
-    List<Pointer> set = new ArrayList<>();
-    for (int id = 0; id < inputs.objectCount(); id++) {
-      for (PointerSlot slot : inputs.object(id).slots()) {
-        Pointer pointer = new Pointer(id, slot);
-        if (slot.choices().contains(new PointerTarget.Null())
-            && !(pointer.in(inputs) instanceof PointerTarget.Null)
-            && (id >= earlier.objectCount() || pointer.in(earlier) instanceof PointerTarget.Null)) {
-          set.add(pointer);
-        }
-      }
-    }
-    return set;
+  static List<InputPointer> setSince(InputVector inputs, InputVector earlier) {
+    return InputPointer.of(inputs)
+        .filter(
+            each ->
+                each.slot().choices().contains(new PointerTarget.Null()) && !each.isNull(inputs))
+        .filter(each -> each.object() >= earlier.objectCount() || each.isNull(earlier))
+        .toList();
   }
 
   /** The inputs with room for so many elements in each array of numbers whose size is a guess. */
@@ -166,7 +144,7 @@ final class UsedInputs {
     InputVector grown = inputs;
     for (int id = 0; id < inputs.objectCount(); id++) {
       if (isResizable(inputs.object(id)) && inputs.object(id).count() < count) {
-        grown = resized(grown, id, count);
+        grown = grown.resized(id, count);
       }
     }
     return grown;
@@ -190,7 +168,7 @@ final class UsedInputs {
                 ? Math.max(used, filled + 1)
                 : Math.max(filled, used > 1 ? used + 1 : used);
         trimmed =
-            resized(trimmed, id, Math.clamp(count, earlier.object(id).count(), object.count()));
+            trimmed.resized(id, Math.clamp(count, earlier.object(id).count(), object.count()));
       }
     }
     return trimmed;
@@ -206,13 +184,6 @@ final class UsedInputs {
 
   static boolean isNumber(CType type) {
     return type instanceof CType.Int || type instanceof CType.Floating;
-  }
-
-  private static InputVector resized(InputVector inputs, int id, long count) {
-    InputObject object = inputs.object(id).withCount(count, List.of());
-    ObjectValue value = inputs.values().get(id);
-    byte[] bytes = Arrays.copyOf(value.bytes(), Math.toIntExact(object.sizeBytes()));
-    return inputs.with(object, new ObjectValue(bytes, value.pointers()));
   }
 
   private static BitSet accessed(Baseline test, int id) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.farkas.search.random.ProgramConstants;
 import org.farkas.search.shrink.InputCell;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;
@@ -94,11 +95,11 @@ final class Variations {
     return new Variation(inputs, steps == 1 ? changed.stream().findFirst() : Optional.empty());
   }
 
-  private InputVector redirected(InputVector inputs, List<UsedInputs.Pointer> pointers) {
+  private InputVector redirected(InputVector inputs, List<InputPointer> pointers) {
     if (pointers.isEmpty()) {
       return inputs;
     }
-    UsedInputs.Pointer pointer = any(pointers);
+    InputPointer pointer = any(pointers);
     // Later choices share memory with other inputs, which a reader does not expect.
     PointerTarget target = pointer.slot().choices().get(random.nextInt(2));
     return target instanceof PointerTarget.Beyond ? inputs : pointer.with(inputs, target);
