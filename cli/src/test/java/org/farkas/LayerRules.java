@@ -44,6 +44,7 @@ final class LayerRules {
           "ir",
           "cfg",
           "exec",
+          "plan",
           "certificate",
           "proof",
           "search",

@@ -138,8 +138,7 @@ public final class ContractWalk {
   }
 
   private boolean pointer(String path, int object, long offset, CType.Pointer type, long pointers) {
-    PointerTarget target =
-        inputs.values().get(object).pointers().getOrDefault(offset, new PointerTarget.Null());
+    PointerTarget target = inputs.values().get(object).targetAt(offset);
     if (!equal(path, target)) {
       return false;
     }

@@ -190,4 +190,14 @@ public record InputVector(
   public EntryKind kind() {
     return layout.kind();
   }
+
+  /** The pointer through which a pointee was found when the inputs were laid out. */
+  public Optional<PointerSlot> ownerSlot(InputObject object) {
+    if (!(object.origin() instanceof InputObject.Pointee pointee)) {
+      return Optional.empty();
+    }
+    return object(pointee.owner()).slots().stream()
+        .filter(slot -> slot.offsetBytes() == pointee.ownerOffset())
+        .findFirst();
+  }
 }

@@ -69,9 +69,7 @@ public record MainArguments(InputObject count, InputObject vector, InputObject s
     }
     ObjectValue value = inputs.values().get(strings.id());
     for (PointerSlot slot : strings.slots()) {
-      boolean isNull =
-          value.pointers().getOrDefault(slot.offsetBytes(), new PointerTarget.Null())
-              instanceof PointerTarget.Null;
+      boolean isNull = value.targetAt(slot.offsetBytes()) instanceof PointerTarget.Null;
       if (isNull != position(slot) >= number) {
         return false;
       }

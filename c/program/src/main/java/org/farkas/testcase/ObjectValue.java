@@ -41,6 +41,11 @@ public final class ObjectValue {
     return pointers;
   }
 
+  /** The target of the pointer at an offset; NULL if none is listed. */
+  public PointerTarget targetAt(long offset) {
+    return pointers.getOrDefault(offset, new PointerTarget.Null());
+  }
+
   /** The {@code bitWidth} bits from {@code bitOffset}, zero-extended; the lowest 64 of more. */
   public long bits(long bitOffset, int bitWidth) {
     long value = 0;

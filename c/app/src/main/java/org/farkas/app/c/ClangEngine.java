@@ -451,7 +451,7 @@ public final class ClangEngine implements UnitEngine {
     Module module = mutated.get(task.progress());
     try (NativeRunner runner = runner()) {
       return new UnitSearches(units, request, solvers, task, runner)
-          .strengthened(found, wanted, module, budget);
+          .strengthened(found, wanted, module, program.doubles().stubs(), budget);
     }
   }
 

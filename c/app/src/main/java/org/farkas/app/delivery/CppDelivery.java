@@ -25,12 +25,14 @@ import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.lowering.UsedDoubles;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
+import org.farkas.plan.TestPlanner;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.source.CppDoubles;
@@ -56,6 +58,7 @@ public final class CppDelivery {
   private final TestStates tests;
   private final CppRecordings recordings;
   private final boolean allCalls;
+  private final TestPlanner planner;
 
   // What the trials have shown so far.
   private final SortedSet<String> quiet = new TreeSet<>();
@@ -110,6 +113,13 @@ public final class CppDelivery {
             builds);
     this.recordings = new CppRecordings(trial);
     this.allCalls = form.allCalls();
+    this.planner =
+        new TestPlanner(
+            program.source(),
+            allCalls
+                ? AssertedCalls.ALL
+                : AssertedCalls.commandsOf(program.module(), program.source()),
+            doubles.stubs());
     Set<String> undefined = words.undefined();
     this.constants =
         program
@@ -374,6 +384,7 @@ public final class CppDelivery {
             doubles.stubs(),
             variables,
             new CppValues(constants, enumerations),
+            planner,
             allCalls);
     return new CppTestBody(test, context, recordings.of(test));
   }

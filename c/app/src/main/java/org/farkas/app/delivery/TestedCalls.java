@@ -156,7 +156,7 @@ public final class TestedCalls {
       return Optional.empty();
     }
     if (type instanceof CType.Pointer) {
-      PointerTarget target = returned.pointers().getOrDefault(offset, new PointerTarget.Null());
+      PointerTarget target = returned.targetAt(offset);
       return Optional.of(target instanceof PointerTarget.Null ? "returns NULL" : "returns pointer");
     }
     return spelled(type, returned, offset * Byte.SIZE, bitsOf(type), spelling)

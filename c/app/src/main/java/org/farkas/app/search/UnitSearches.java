@@ -12,10 +12,10 @@ import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.emit.cpp.CallSummary;
-import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.ir.Module;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
+import org.farkas.plan.TestPlanner;
 import org.farkas.report.Report;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.search.Finding;
@@ -26,6 +26,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.examples.SampleInputs;
 import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.source.CppStub;
 import org.farkas.strategy.allpaths.AllPathsSearch;
 import org.farkas.strategy.boundary.ObservableBoundaries;
 import org.farkas.strategy.calls.FaultProbes;
@@ -127,9 +128,12 @@ public final class UnitSearches {
       StrategyResult found,
       SuiteStrengthener.Request request,
       Module mutated,
+      List<CppStub> cppStubs,
       Supplier<Budget> budget) {
     Map<Integer, UnitTask> tasks = Routes.of(entries).tasksOf(direct, found);
-    AssertedCalls asserted = options.assertedCalls(direct.module(), direct.source());
+    TestPlanner planner =
+        new TestPlanner(
+            direct.source(), options.assertedCalls(direct.module(), direct.source()), cppStubs);
     Set<String> run = new HashSet<>(Set.of(direct.function().name()));
     found.candidates().forEach(test -> run.add(test.inputs().layout().function()));
     for (UnitTask each : tasks.values()) {
@@ -145,7 +149,7 @@ public final class UnitSearches {
                         direct.with(budget.get().slice(strengtheningMillis(task))),
                         test -> Optional.ofNullable(tasks.get(test.number())),
                         slice,
-                        asserted)
+                        planner)
                     .run(found, request))
         .orElse(found);
   }

@@ -13,11 +13,14 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.plan.TestPlan;
+import org.farkas.plan.TestPlanner;
 import org.farkas.search.Effort;
 import org.farkas.search.confirm.RunComparison;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Predicts, by runs in the machine, whether a test fails on a mutant. Not thread-safe. */
 @NullMarked
@@ -59,6 +62,8 @@ final class Judge {
     final InputVector inputs;
     final MutantRuns.Original original;
 
+    private @Nullable TestPlan plan;
+
     private Baseline(InputVector inputs, MutantRuns.Original original) {
       this.inputs = inputs;
       this.original = original;
@@ -82,13 +87,13 @@ final class Judge {
   }
 
   private final MutantRuns runs;
-  private final AssertedResults asserted;
+  private final TestPlanner planner;
   private Budget budget;
 
   /** Creates a judge for a machine that runs the program with all mutants. */
-  Judge(Machine machine, AssertedResults asserted, Budget budget) {
+  Judge(Machine machine, TestPlanner planner, Budget budget) {
     this.runs = new MutantRuns(machine);
-    this.asserted = asserted;
+    this.planner = planner;
     this.budget = budget;
   }
 
@@ -109,11 +114,11 @@ final class Judge {
 
   /** Whether two runs without a mutant give a test the same to assert. */
   boolean assertSame(Baseline one, Baseline other) {
-    return !asserted.differ(one.inputs, withoutCursors(one), withoutCursors(other));
+    return !planner.plan(one.inputs, withoutCursors(one)).failsIn(withoutCursors(other));
   }
 
   /** Tests of C++ do not compare a number that a stub gets by reference, such as an index. */
-  private static MutantRuns.Run withoutCursors(Baseline test) {
+  private static MachineOutcome withoutCursors(Baseline test) {
     MutantRuns.Run run = test.original.run();
     List<ObservedCall> calls = new ArrayList<>();
     for (ObservedCall call : run.calls()) {
@@ -122,7 +127,8 @@ final class Judge {
       calls.add(
           new ObservedCall(call.function(), call.arguments(), call.values(), pointees, false));
     }
-    return new MutantRuns.Run(run.result(), run.reached(), calls, run.printed(), run.end());
+    return new MachineOutcome(
+        new MutantRuns.Run(run.result(), run.reached(), calls, run.printed(), run.end()));
   }
 
   boolean kills(Baseline test, int mutant) {
@@ -144,7 +150,7 @@ final class Judge {
           case PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _ -> false;
           case PathEnd.Cut _ -> true;
           case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
-              asserted.differ(test.inputs, test.original.run(), mutated);
+              planOf(test).failsIn(new MachineOutcome(mutated));
         };
     if (killed) {
       return Fate.KILLED;
@@ -153,7 +159,7 @@ final class Judge {
         after.end() instanceof PathEnd.Undefined undefined
             ? undefined.kind() == UndefinedKind.INDETERMINATE_VALUE
             : RunComparison.isClean(after.end())
-                && (AssertedResults.losesResult(before, after)
+                && (unknownBytes(after) > unknownBytes(before)
                     || unknownBytes(mutated.calls()) > unknownBytes(test.calls()));
     if (garbled) {
       return Fate.GARBLED;
@@ -169,6 +175,17 @@ final class Judge {
     return changed.isEmpty() && RunComparison.isClean(after.end())
         ? Fate.UNNOTICED
         : Fate.DISTURBED;
+  }
+
+  private TestPlan planOf(Baseline test) {
+    if (test.plan == null) {
+      test.plan = planner.plan(test.inputs, new MachineOutcome(test.original.run()));
+    }
+    return test.plan;
+  }
+
+  private static int unknownBytes(ConcreteRun run) {
+    return run.returned().map(result -> result.unknownBytes().cardinality()).orElse(0);
   }
 
   private static int unknownBytes(List<ObservedCall> calls) {

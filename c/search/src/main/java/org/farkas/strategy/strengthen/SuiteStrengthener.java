@@ -17,10 +17,10 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
-import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
 import org.farkas.model.Mutant;
+import org.farkas.plan.TestPlanner;
 import org.farkas.search.Candidate;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StrategyResult;
@@ -73,7 +73,7 @@ public final class SuiteStrengthener {
       UnitTask task,
       Function<Candidate, Optional<UnitTask>> taskOf,
       Module mutated,
-      AssertedCalls asserted) {
+      TestPlanner planner) {
     this.task = task;
     this.taskOf = taskOf;
     this.used = new UsedInputs(task.source());
@@ -82,7 +82,7 @@ public final class SuiteStrengthener {
     this.judge =
         new Judge(
             new Machine(mutated, task.source(), Simplifications.newContext(), options),
-            new AssertedResults(task.source(), asserted),
+            planner,
             task.budget());
     Set<String> scope =
         task.ledger().targets().stream().map(Target::function).collect(Collectors.toSet());

@@ -25,12 +25,14 @@ import org.farkas.emit.values.Place;
 import org.farkas.emit.values.PointeeChecks;
 import org.farkas.emit.values.Watches;
 import org.farkas.exec.observe.Observation;
+import org.farkas.plan.Check;
+import org.farkas.plan.ObservedValue;
+import org.farkas.plan.TestPlan;
 import org.farkas.testcase.InputObject;
-import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Checks the objects and stub calls that a test's run leaves. The suite of a module asserts only
+ * Writes the checks of a test's objects, output and stub calls. The suite of a module asserts only
  * what has changed, and checks the rest at once.
  */
 @NullMarked
@@ -41,12 +43,15 @@ final class StateChecks {
   private final Addresses addresses;
   private final Names names;
   private final CodeText out;
+  private final TestPlan plan;
+  private final Map<Integer, ObservedValue> states;
   private final PointeeChecks pointees;
   private final Set<Integer> watched = new HashSet<>();
 
   StateChecks(
       EmissionRequest request,
       EmissionTest test,
+      TestPlan plan,
       TestObjects objects,
       Addresses addresses,
       Names names,
@@ -57,6 +62,8 @@ final class StateChecks {
     this.addresses = addresses;
     this.names = names;
     this.out = out;
+    this.plan = plan;
+    this.states = plan.states();
     this.pointees =
         new PointeeChecks(
             test.skipped().observed().map(Observation.End::objects).orElse(Map.of()),
@@ -69,7 +76,7 @@ final class StateChecks {
     for (int id = 0; request.ofModule() && id < test.inputs().objectCount(); id++) {
       boolean set = !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable);
       Place place = objects.places().get(id);
-      if (place != null && set && !freed(id) && compared(id).isPresent()) {
+      if (place != null && set && !freed(id) && states.containsKey(id)) {
         Optional<String> statement = watches.statement(place);
         if (statement.isPresent()) {
           statements.add(statement.get());
@@ -94,10 +101,9 @@ final class StateChecks {
   }
 
   private Optional<String> printed() {
-    return test.skipped()
-        .observed()
-        .flatMap(Observation.End::printed)
-        .filter(text -> !text.isEmpty())
+    return plan.checks(Check.Output.class)
+        .findFirst()
+        .map(Check.Output::text)
         .filter(
             text ->
                 !PointeeChecks.namesSource(
@@ -108,7 +114,7 @@ final class StateChecks {
     for (int id = 0; id < test.inputs().objectCount(); id++) {
       object(id);
     }
-    new CallChecks(request, test, addresses, objects.spellings(), names, out).write(stubs);
+    new CallChecks(request, test, addresses, objects.spellings(), names, out).write(stubs, plan);
     if (!watched.isEmpty()) {
       out.line(OwnNames.mark("expect_rest_unchanged();"));
     }
@@ -119,10 +125,7 @@ final class StateChecks {
    */
   void freeBlocks() {
     Optional<Integer> left =
-        test.skipped()
-            .observed()
-            .filter(end -> end.allocations() > 0)
-            .map(Observation.End::liveBlocks);
+        plan.checks(Check.LiveBlocks.class).findFirst().map(Check.LiveBlocks::most);
     if (left.isPresent() && ReplacedFunctions.of(request).tracksBlocks()) {
       out.line(
           OwnNames.markAll(
@@ -134,71 +137,42 @@ final class StateChecks {
 
   /** Whether the source has freed an object of the test, and the test can see that. */
   private boolean freed(int id) {
-    return test.skipped().observed().filter(end -> end.freed().contains(id)).isPresent()
-        && test.inputs().object(id).origin() instanceof InputObject.Pointee
-        && !TestObjects.isStream(test.inputs().object(id))
+    return plan.checks().contains(new Check.Freed(id))
         && ReplacedFunctions.of(request).tracksBlocks();
   }
 
   private void object(int id) {
     Place place = objects.places().get(id);
-    Optional<ObjectValue> after = compared(id);
+    ObservedValue after = states.get(id);
     if (place != null && freed(id)) {
       out.line(OwnNames.mark("expect_freed(") + place.name() + ");");
       return;
     }
-    if (place == null || after.isEmpty()) {
+    if (place == null || after == null) {
       return;
     }
-    SkippedBytes.Mask skipped =
-        test.inputs()
-            .object(id)
-            .variable()
-            .filter(_ -> id >= test.run().after().size())
-            .map(test.skipped()::ofVariable)
-            .orElse(test.skipped().ofObject(id));
-    Comparisons comparisons = comparisons(out, after.get(), skipped, place.spelling());
+    Comparisons comparisons = comparisons(out, after, place.spelling());
     if (watched.contains(id)) {
       ChangeChecks.write(
-          place, test.inputs().values().get(id), after.get(), skipped, comparisons, out);
+          place,
+          test.inputs().values().get(id),
+          after.value(),
+          SkippedBytes.Mask.of(after),
+          comparisons,
+          out);
     } else {
       comparisons.object(place);
     }
   }
 
-  /** An object's value after the run; empty if there is nothing to check of it. */
-  private Optional<ObjectValue> compared(int id) {
-    InputObject object = test.inputs().object(id);
-    Map<String, ObjectValue> variables = test.run().variables();
-    Optional<ObjectValue> after =
-        id < test.run().after().size()
-            ? Optional.of(test.run().after().get(id))
-            : object.variable().map(variables::get);
-    return after.filter(
-        value ->
-            value.sizeBytes() > 0
-                && !TestObjects.ofTheLibrary(object)
-                && worthChecking(object, value.equals(test.inputs().values().get(id))));
-  }
-
-  private boolean worthChecking(InputObject object, boolean unchanged) {
-    return switch (object.origin()) {
-      case InputObject.Pointee _ ->
-          !unchanged
-              || objects.ownerSlot(object).filter(slot -> slot.type().pointeeConst()).isEmpty();
-      case InputObject.Global global -> !unchanged || !global.foreignConstant();
-      case InputObject.InitialVariable _, InputObject.Fixed _ -> true;
-      case InputObject.Parameter _,
-          InputObject.StandardInput _,
-          InputObject.EnvironmentVariable _,
-          InputObject.StubResult _,
-          InputObject.StubOutput _ ->
-          false;
-    };
-  }
-
-  Comparisons comparisons(
-      CodeText text, ObjectValue value, SkippedBytes.Mask skipped, ValueSpelling spelling) {
-    return new Comparisons(addresses, names, text, value, skipped, spelling, pointees);
+  Comparisons comparisons(CodeText text, ObservedValue expected, ValueSpelling spelling) {
+    return new Comparisons(
+        addresses,
+        names,
+        text,
+        expected.value(),
+        SkippedBytes.Mask.of(expected),
+        spelling,
+        pointees);
   }
 }

@@ -12,7 +12,7 @@ final class StreamDeclaration {
 
   static String of(InputObject object, TestObjects objects, InputVector inputs) {
     CType type =
-        objects
+        inputs
             .ownerSlot(object)
             .map(slot -> slot.type().pointee())
             .filter(CType.Opaque::isStream)

@@ -22,11 +22,12 @@ import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
 import org.farkas.emit.values.Watches;
 import org.farkas.model.RunEnd;
+import org.farkas.plan.Check;
+import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
-import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.PointerTarget;
 
 /**
@@ -100,7 +101,7 @@ public final class TestBody {
       declared.add(id);
       // A union's pointer may be read as a number.
       boolean aligned =
-          objects
+          test.inputs()
               .ownerSlot(object)
               .map(slot -> slot.type().pointee() instanceof CType.Void || slot.mayBeNumber())
               .orElse(false);
@@ -150,12 +151,7 @@ public final class TestBody {
   private void giveEnvironment() {
     for (InputObject object : test.inputs().layout().objects()) {
       if (object.origin() instanceof InputObject.EnvironmentVariable(String name)) {
-        PointerTarget target =
-            test.inputs()
-                .values()
-                .get(object.id())
-                .pointers()
-                .getOrDefault(0L, new PointerTarget.Null());
+        PointerTarget target = test.inputs().values().get(object.id()).targetAt(0L);
         CType.Pointer type = (CType.Pointer) object.elementType();
         String value = ObjectInitialisers.address(addresses, target, type, object.name());
         String text = CharacterText.string(name) + ", " + value + ");";
@@ -183,7 +179,8 @@ public final class TestBody {
             : UnitCalls.of(function, test.inputs(), objects, addresses, names);
     boolean returns = compare && test.run().end().kind() == RunEnd.Kind.RETURNED;
     boolean stops = compare && test.run().end().equals(RunEnd.STOPPED);
-    StateChecks state = new StateChecks(request, test, objects, addresses, names, out);
+    TestPlan plan = stubs.plan(request, test);
+    StateChecks state = new StateChecks(request, test, plan, objects, addresses, names, out);
     if (returns || stops) {
       statements.addAll(variables.withSharedWatches(state.watch(watches), watches));
     }
@@ -224,7 +221,7 @@ public final class TestBody {
       out.blank();
       int start = out.toString().length();
       state.output();
-      compare(calls, state);
+      compare(calls, plan, state);
       state.write(stubs);
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));
@@ -255,22 +252,17 @@ public final class TestBody {
   }
 
   /** Compares what the run has left. */
-  private void compare(UnitCalls calls, StateChecks state) {
-    NativeRun run = test.run();
+  private void compare(UnitCalls calls, TestPlan plan, StateChecks state) {
     CType type = function.type().result();
     for (String result : calls.results()) {
       long offset = calls.numberOf(result) * type.sizeBytes();
       CodeText checks = new CodeText(out);
-      run.returned()
+      plan.checks(Check.Result.class)
           .filter(_ -> !mayReturnImplicitZero())
-          .ifPresent(
-              value ->
+          .forEach(
+              check ->
                   state
-                      .comparisons(
-                          checks,
-                          value,
-                          test.skipped().ofReturned(),
-                          objects.spellings().ofResult(function))
+                      .comparisons(checks, check.expected(), objects.spellings().ofResult(function))
                       .part(type, offset, result));
       String text = checks.toString();
       out.raw(text);

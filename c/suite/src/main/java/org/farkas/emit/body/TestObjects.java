@@ -22,7 +22,6 @@ import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.Repetitions;
@@ -33,7 +32,6 @@ import org.farkas.testcase.StubCall;
  * structs or vectors, and whatever pointers lead to. Objects that no pointer leads to are left out.
  */
 final class TestObjects {
-  private static final Set<String> STANDARD_STREAMS = Set.of("stdin", "stdout", "stderr");
 
   private final InputVector inputs;
   private final InputSpellings spellings;
@@ -133,16 +131,6 @@ final class TestObjects {
     return readOnly.contains(id);
   }
 
-  /** The pointer through which a pointee was found when the inputs were laid out. */
-  Optional<PointerSlot> ownerSlot(InputObject object) {
-    if (!(object.origin() instanceof InputObject.Pointee pointee)) {
-      return Optional.empty();
-    }
-    return inputs.object(pointee.owner()).slots().stream()
-        .filter(slot -> slot.offsetBytes() == pointee.ownerOffset())
-        .findFirst();
-  }
-
   /** An expression of the object's element type where that type has no spelling. */
   Optional<String> typeExpression(InputObject object) {
     if (!(object.origin() instanceof InputObject.Pointee pointee)) {
@@ -201,16 +189,6 @@ final class TestObjects {
   static boolean isStream(InputObject object) {
     return object.isStream()
         || CType.Opaque.isStream(object.elementType()) && object.variable().isEmpty();
-  }
-
-  /** Whether only the library knows what an object's contents mean: a stream, or {@code stderr}. */
-  static boolean ofTheLibrary(InputObject object) {
-    boolean standard =
-        object.origin() instanceof InputObject.InitialVariable
-            && object.elementType() instanceof CType.Pointer pointer
-            && CType.Opaque.isStream(pointer.pointee())
-            && STANDARD_STREAMS.contains(object.name());
-    return standard || isStream(object);
   }
 
   /** Whether C has constants of the type, so that an argument needs no object. */

@@ -190,7 +190,7 @@ final class UnitCalls {
     if (type instanceof CType.Pointer own) {
       CType.Pointer wanted =
           prototyped && parameters.get(index) instanceof CType.Pointer declared ? declared : own;
-      PointerTarget target = value.pointers().getOrDefault(0L, new PointerTarget.Null());
+      PointerTarget target = value.targetAt(0L);
       String text = ObjectInitialisers.address(addresses, target, wanted, object.name());
       return prototyped ? text : "(" + Declarators.spell(own).orElse("void *") + ")" + text;
     }

@@ -7,56 +7,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
-import org.farkas.source.CppEntry;
+import org.farkas.plan.StubRole;
+import org.farkas.plan.TestPlan;
 import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Chooses the stubs whose calls one test checks. The calls of a <em>command</em> are counted; a
- * <em>query</em> only returns a value, and the unit may call it as often as it likes.
- *
- * @param all whether every stub is a command
- * @param unit the name of the entry
- */
+/** Writes the checks of one test's stub calls. The recording has their numbers and arguments. */
 @NullMarked
 record CheckedStubs(
-    CppPlans plans,
-    CppRecording recording,
-    Function<CppStub, StubChecks> checks,
-    boolean all,
-    String unit,
-    CppEntry.Effects effects) {
+    CppPlans plans, CppRecording recording, Function<CppStub, StubChecks> checks, TestPlan plan) {
   private static final int MOST_ABSENT = 3;
 
-  /** The functions of the standard library that pass their arguments to a constructor. */
-  private static final Pattern BUILDERS = Pattern.compile("make_\\w+|(try_)?emplace\\w*");
-
-  private boolean isCommand(CppStub stub) {
-    return all
-        || stub.procedure()
-        || plans.writes(stub)
-        || (!stub.isSpecialMember() && effects.observers().discarded().contains(stub.simpleName()));
-  }
-
   private boolean isChecked(CppStub stub) {
-    return all
-        || (stub.procedure() ? !CppStub.isDebugOutput(stub.symbol(), unit) : !isIndirect(stub));
-  }
-
-  /** Whether it is a constructor that only other stubs, or default initialisers, call. */
-  private boolean isIndirect(CppStub stub) {
-    return stub.isSpecialMember()
-        && !plans.writes(stub)
-        && effects.callees().stream()
-            .noneMatch(it -> it.equals(stub.simpleName()) || BUILDERS.matcher(it).matches());
+    return plan.roleOf(stub.symbol()) != StubRole.UNCHECKED;
   }
 
   /** Whether a test that checks it checks the number of its calls. */
   boolean isCounted(CppStub stub) {
-    return isChecked(stub) && isCommand(stub);
+    return plan.roleOf(stub.symbol()) == StubRole.COMMAND;
   }
 
   private Optional<Integer> calls(CppStub stub) {
@@ -88,7 +58,7 @@ record CheckedStubs(
         StubChecks own = checks.apply(stub);
         lines.put(
             stub,
-            isCommand(stub)
+            isCounted(stub)
                 ? own.ofCommand(recording, calls.orElseThrow())
                 : own.ofQuery(recording));
       } else if (calls.isPresent() && watched.contains(stub.symbol())) {

@@ -52,10 +52,6 @@ final class CppPlans {
     return variables.of(stub);
   }
 
-  boolean writes(CppStub stub) {
-    return planned(stub.symbol()).stream().anyMatch(each -> !each.outputs().isEmpty());
-  }
-
   /** The statements with a stub's plan. They precede the test's objects. */
   List<String> plan(CppStub stub) {
     List<String> values = results.getOrDefault(stub, List.of());

@@ -15,6 +15,8 @@ import org.farkas.emit.cpp.values.ObjectChecks;
 import org.farkas.emit.cpp.values.RecordedChecks;
 import org.farkas.emit.cpp.values.ViewChecks;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.NativeOutcome;
+import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
@@ -91,16 +93,15 @@ final class CppScenario {
     objectChecks =
         new ObjectChecks(
             built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
-    changes = new InputChanges(test, objects);
+    TestPlan plan = context.planner().plan(test.inputs(), new NativeOutcome(test, true));
+    changes = new InputChanges(plan, objects);
     plans = new CppPlans(test, objects, context.stubs(), context.variables());
     checkedStubs =
         new CheckedStubs(
             plans,
             recording,
             stub -> new StubChecks(stub, plans.name(stub), test, objects, values),
-            context.allCalls(),
-            function.name(),
-            entry.effects());
+            plan);
   }
 
   private String preparing(CppCall preparation, String text) {

@@ -12,6 +12,7 @@ import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
+import org.farkas.plan.TestPlanner;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
@@ -39,6 +40,7 @@ public final class CppTestBody {
       List<CppStub> stubs,
       StubVariables variables,
       CppValues values,
+      TestPlanner planner,
       boolean allCalls) {}
 
   private static final String PRIVATE_ACCESS =

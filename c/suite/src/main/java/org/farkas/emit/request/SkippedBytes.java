@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.farkas.exec.observe.Observation;
+import org.farkas.plan.ObservedValue;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall.Contents;
 import org.farkas.testcase.PointerTarget;
 
@@ -85,6 +87,14 @@ public final class SkippedBytes {
     /** The mask of something that only the machine has seen. */
     public static Mask of(Contents contents) {
       return new Mask(contents.unknown(), Optional.of(contents));
+    }
+
+    public static Mask of(ObservedValue value) {
+      return new Mask(value.unknown(), value.detail());
+    }
+
+    ObservedValue applied(ObjectValue value) {
+      return new ObservedValue(value, bytes, observed);
     }
 
     /** Where the machine has seen the pointer at an offset point. */

@@ -19,17 +19,15 @@ import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.InputSpellings;
 import org.farkas.emit.values.PointeeChecks;
 import org.farkas.emit.values.ValueChecks;
+import org.farkas.plan.Check;
+import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the stub calls of one test. Commands must be called as often as in the recorded run, with
- * the same arguments in the same order. A query must be called at least once with each recorded
- * list of arguments.
- */
+/** Writes the checks of the stub calls of one test. */
 @NullMarked
 public record CallChecks(
     EmissionRequest request,
@@ -51,27 +49,25 @@ public record CallChecks(
   }
 
   /** Writes the checks of all stubs. */
-  public void write(Stubs stubs) {
+  public void write(Stubs stubs, TestPlan plan) {
     int allCalls = 0;
     for (Stub stub : stubs.all()) {
-      List<ObservedCall> calls = new ArrayList<>(test.callsOf(stub.irName()));
-      int count = callsIn(test, stub) - calls.size();
-      if (forgetsSetUp(request, test)) {
-        calls.removeIf(ObservedCall::setUp);
-      }
-      count += calls.size();
-      calls = calls.subList(0, Math.min(calls.size(), StubRecord.CALLS));
-      if (!stub.command()) {
-        query(stub, calls);
-        continue;
-      }
-      allCalls += count;
+      plan.checks(Check.Query.class)
+          .filter(each -> each.stub().equals(stub.irName()))
+          .forEach(each -> query(stub, each.calls()));
+      Check.Command command =
+          plan.checks(Check.Command.class)
+              .filter(each -> each.stub().equals(stub.irName()))
+              .findFirst()
+              .orElse(new Check.Command(stub.irName(), 0, List.of()));
+      allCalls += command.count();
       if (request.ofModule()
-          ? count > 0
-          : request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
-        out.line(OwnNames.mark("expect_int(%s, %d);").formatted(stub.calls(), count));
-        for (int i = 0; i < calls.size(); i++) {
-          arguments(stub, calls.get(i), i, "%s[%d].".formatted(stub.arguments(), i), null);
+          ? command.count() > 0
+          : stub.command() && request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
+        out.line(OwnNames.mark("expect_int(%s, %d);").formatted(stub.calls(), command.count()));
+        for (int i = 0; i < command.first().size(); i++) {
+          arguments(
+              stub, command.first().get(i), i, "%s[%d].".formatted(stub.arguments(), i), null);
         }
       }
     }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -14,11 +15,15 @@ import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.NativeOutcome;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.RunTimeLengths;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.StreamFunctions;
+import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.plan.TestPlan;
+import org.farkas.plan.TestPlanner;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -42,6 +47,7 @@ public final class Stubs {
 
   private final boolean stopTests;
   private final boolean forgetCalls;
+  private TestPlanner planner;
 
   private Stubs(EmissionRequest request) {
     this.stopTests = request.tests().stream().anyMatch(test -> test.inputs().stop().stubCall() > 0);
@@ -91,7 +97,18 @@ public final class Stubs {
         }
       }
     }
+    // A stub that one test counts is a command in all tests of the suite.
+    Set<String> commands =
+        stubs.all().stream().filter(Stub::command).map(Stub::irName).collect(Collectors.toSet());
+    stubs.planner =
+        new TestPlanner(request.source(), new AssertedCalls(false, commands, false), List.of());
     return stubs;
+  }
+
+  /** The plan of one of the request's tests. */
+  public TestPlan plan(EmissionRequest request, EmissionTest test) {
+    return planner.plan(
+        test.inputs(), new NativeOutcome(test, !CallChecks.forgetsSetUp(request, test)));
   }
 
   /** All stubs, in the order in which they are defined. */

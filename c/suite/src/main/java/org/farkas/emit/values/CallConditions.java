@@ -7,7 +7,6 @@ import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObservedCall.Contents;
-import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -59,9 +58,7 @@ public record CallConditions(
       }
       case CType.Pointer pointer when !skipped.touches(offset, size) ->
           addresses
-              .of(
-                  contents.value().pointers().getOrDefault((long) offset, new PointerTarget.Null()),
-                  pointer)
+              .of(contents.value().targetAt(offset), pointer)
               .ifPresent(expected -> add("farkas_with", actual.text(), expected));
       case CType.Array array when array.element().sizeBytes() == 1 ->
           knownBytes(actual.text(), offset, offset + size);

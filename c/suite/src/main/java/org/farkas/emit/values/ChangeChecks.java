@@ -9,7 +9,6 @@ import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks the parts of a watched object that a call has changed; see {@link Watches}. */
@@ -53,14 +52,10 @@ public final class ChangeChecks {
       }
     }
     Stream.concat(before.pointers().keySet().stream(), after.pointers().keySet().stream())
-        .filter(at -> !target(before, at).equals(target(after, at)))
+        .filter(at -> !before.targetAt(at).equals(after.targetAt(at)))
         .forEach(at -> touched.set(Math.toIntExact(at)));
     touched.and(Watches.valueBytes(type));
     new ChangeChecks(comparisons, out, skipped, touched).part(type, 0, new Lvalue(place.name(), 0));
-  }
-
-  private static PointerTarget target(ObjectValue value, long offset) {
-    return value.pointers().getOrDefault(offset, new PointerTarget.Null());
   }
 
   private boolean touched(long offset, long sizeBytes) {

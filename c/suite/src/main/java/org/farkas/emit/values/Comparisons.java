@@ -259,7 +259,7 @@ public final class Comparisons implements ValueChecks {
     if (skipped.touches(offset, type.sizeBytes())) {
       return;
     }
-    PointerTarget target = value.pointers().getOrDefault(offset, new PointerTarget.Null());
+    PointerTarget target = value.targetAt(offset);
     if (target instanceof PointerTarget.Null
         && value.bits(offset * 8, 8 * (int) type.sizeBytes()) != 0) {
       return; // a number in untyped memory

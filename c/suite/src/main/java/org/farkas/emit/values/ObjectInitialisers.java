@@ -137,7 +137,7 @@ public final class ObjectInitialisers {
   }
 
   private Optional<Initialiser> pointer(CType.Pointer type, long offset, Lvalue lvalue) {
-    PointerTarget target = value.pointers().getOrDefault(offset, new PointerTarget.Null());
+    PointerTarget target = value.targetAt(offset);
     if (target instanceof PointerTarget.Null) {
       return Optional.empty();
     }

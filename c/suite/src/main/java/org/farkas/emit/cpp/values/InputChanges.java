@@ -3,10 +3,12 @@ package org.farkas.emit.cpp.values;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SkippedBytes;
+import org.farkas.plan.ObservedValue;
+import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
@@ -27,16 +29,18 @@ public final class InputChanges {
   private final List<Part> parts = new ArrayList<>();
   private final List<String> pointers = new ArrayList<>();
 
-  public InputChanges(EmissionTest test, CppObjects objects) {
+  public InputChanges(TestPlan plan, CppObjects objects) {
     this.objects = objects;
+    Map<Integer, ObservedValue> states = plan.states();
     for (InputObject object : objects.declared()) {
-      if (object.id() < test.run().after().size()) {
+      ObservedValue after = states.get(object.id());
+      if (after != null) {
         for (List<CppValues.Leaf> leaves : CppInitialisers.arrays(objects.leaves(object))) {
           add(
               leaves,
-              test.inputs().values().get(object.id()),
-              test.run().after().get(object.id()),
-              test.skipped().ofObject(object.id()));
+              plan.inputs().values().get(object.id()),
+              after.value(),
+              SkippedBytes.Mask.of(after));
         }
       }
     }
