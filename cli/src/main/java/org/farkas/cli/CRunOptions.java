@@ -33,6 +33,7 @@ import org.farkas.job.options.Settings;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CppOptions;
+import org.farkas.source.Edition;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.Language;
@@ -146,7 +147,7 @@ record CRunOptions(
 
   private static CppOptions cpp(Settings settings) {
     return new CppOptions(
-        false, settings.get(Options.PRIVATE_ACCESS), settings.all(Options.INSTANTIATE));
+        Edition.CURRENT, settings.get(Options.PRIVATE_ACCESS), settings.all(Options.INSTANTIATE));
   }
 
   /** Refuses bad options of the whole run, which would otherwise fail in every file. */

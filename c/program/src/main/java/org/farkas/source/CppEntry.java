@@ -138,8 +138,8 @@ public record CppEntry(
   }
 
   /**
-   * A hash of what its parameters and results mean. Results store it, so the records of a {@link
-   * CppOptions#firstEdition} entry must keep their text.
+   * A hash of what its parameters and results mean. Results store it, so the records of a released
+   * {@link Edition} must keep their text.
    */
   public String planHash() {
     return new ContentHash().add(unit.toString()).add(result.toString()).toString();

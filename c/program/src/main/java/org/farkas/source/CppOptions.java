@@ -13,15 +13,14 @@ import org.jspecify.annotations.NullMarked;
  * What decides the {@link CppEntry entries} of a C++ file, besides its text. Stored tests and
  * certificates record it, because their inputs are the parameters of those entries.
  *
- * @param firstEdition whether entries have the parameters and calls that commit 4939df9d gave them.
- *     This is only used to run or check what that version stored.
+ * @param edition the rules by which the entries are planned
  * @param privateAccess whether tests may set private members and call private methods
  * @param instantiate further instances of templates, such as {@code Ring<int, 4>}, or their aliases
  */
 @NullMarked
-public record CppOptions(boolean firstEdition, boolean privateAccess, List<String> instantiate) {
+public record CppOptions(Edition edition, boolean privateAccess, List<String> instantiate) {
   private static final String EDITION = "entryEdition";
-  private static final String CURRENT_EDITION = "2";
+  private static final String SECOND_EDITION = "2";
   private static final String PRIVATE_ACCESS = "privateAccess";
   private static final String INSTANTIATE = "instantiate";
 
@@ -29,8 +28,8 @@ public record CppOptions(boolean firstEdition, boolean privateAccess, List<Strin
   private static final Pattern INSTANCE =
       Pattern.compile("[\\w:]{1,200}(<[\\w:<>,*&()\\[\\] +-]{0,800}>)?");
 
-  public static final CppOptions DEFAULT = new CppOptions(false, false, List.of());
-  public static final CppOptions FIRST_EDITION = new CppOptions(true, false, List.of());
+  public static final CppOptions DEFAULT = new CppOptions(Edition.CURRENT, false, List.of());
+  public static final CppOptions FIRST_EDITION = new CppOptions(Edition.FIRST, false, List.of());
 
   public CppOptions {
     instantiate = List.copyOf(instantiate);
@@ -51,25 +50,29 @@ public record CppOptions(boolean firstEdition, boolean privateAccess, List<Strin
       return DEFAULT;
     }
     String edition = settings.get(EDITION);
-    if (edition != null && !edition.equals(CURRENT_EDITION)) {
+    if (edition != null && !edition.equals(SECOND_EDITION)) {
       throw DiagnosticException.user(
           "result-too-new",
           "the results for %s were made by a newer version of Farkas".formatted(file),
           "use the Farkas that wrote them, or generate them again");
     }
     return new CppOptions(
-        edition == null,
+        edition == null ? Edition.FIRST : Edition.SECOND,
         settings.containsKey(PRIVATE_ACCESS),
         settings.getOrDefault(INSTANTIATE, "").lines().toList());
+  }
+
+  public boolean has(Edition.Feature feature) {
+    return edition.has(feature);
   }
 
   /** What the stored results of a file record; nothing for C. */
   public SortedMap<String, String> settings(Path file) {
     SortedMap<String, String> settings = new TreeMap<>();
-    if (firstEdition || !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
+    if (edition == Edition.FIRST || !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
       return settings;
     }
-    settings.put(EDITION, CURRENT_EDITION);
+    settings.put(EDITION, SECOND_EDITION);
     if (privateAccess) {
       settings.put(PRIVATE_ACCESS, "true");
     }

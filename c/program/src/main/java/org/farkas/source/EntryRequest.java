@@ -94,12 +94,9 @@ public record EntryRequest(
         functions);
   }
 
-  /**
-   * The C++ functions that get an entry. An entry is the same whichever others are planned. In the
-   * first edition it is not, so all are planned there.
-   */
+  /** The C++ functions that get an entry. All are planned if an entry depends on the others. */
   public Predicate<FunctionInfo> wanted() {
-    return cpp.firstEdition() ? ALL : filter.and(this::isUnit);
+    return cpp.has(Edition.Feature.INDEPENDENT_ENTRIES) ? filter.and(this::isUnit) : ALL;
   }
 
   /** A template stands for its instances. All overloads match, which does no harm. */

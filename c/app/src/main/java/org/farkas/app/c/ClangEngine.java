@@ -86,6 +86,7 @@ import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
+import org.farkas.source.Edition.Feature;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -366,9 +367,9 @@ public final class ClangEngine implements UnitEngine {
   public List<Assumption> assumptions(
       String function, ShapeOptions shapes, Optional<String> precondition) {
     UnitCode unit = run(function, shapes, precondition);
-    return request.entries().cpp().firstEdition()
-        ? VerdictAssumptions.ofAllFunctions(unit)
-        : VerdictAssumptions.of(unit);
+    return request.entries().cpp().has(Feature.NARROW_ASSUMPTIONS)
+        ? VerdictAssumptions.of(unit)
+        : VerdictAssumptions.ofAllFunctions(unit);
   }
 
   @Override

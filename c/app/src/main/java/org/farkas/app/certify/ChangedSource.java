@@ -6,6 +6,7 @@ import org.farkas.app.delivery.InputsFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.replay.store.SuiteStore;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells whether a certificate was made for another version of its source. */
@@ -21,7 +22,7 @@ final class ChangedSource {
    * Without them, the claims are proved again for the source as it is.
    */
   static boolean since(CertificateBasis basis, Path folder, CheckedProgram engine) {
-    if (!basis.cpp().firstEdition()) {
+    if (basis.cpp().has(Feature.SOURCE_HASH)) {
       return !engine.programHash(basis.flags()).equals(basis.programHash());
     }
     try {

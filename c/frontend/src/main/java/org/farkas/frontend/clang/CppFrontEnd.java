@@ -35,6 +35,7 @@ import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CType;
+import org.farkas.source.Edition.Feature;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.MarkRequest;
@@ -76,7 +77,9 @@ final class CppFrontEnd {
         CheckedSources.of(
             List.of(file),
             driver,
-            entries.cpp().firstEdition() ? given : InstalledLibraries.asSystem(given, file),
+            entries.cpp().has(Feature.SYSTEM_LIBRARIES)
+                ? InstalledLibraries.asSystem(given, file)
+                : given,
             scratch);
     String stem = ClangFrontEnd.stem(file);
     CppCompanions others =

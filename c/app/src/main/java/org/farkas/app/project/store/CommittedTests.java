@@ -16,6 +16,7 @@ import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.ResultJson;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Which of the stored tests of a module were chosen for its committed suite. */
@@ -47,7 +48,7 @@ public final class CommittedTests {
    * not count, because no later version can write them again.
    */
   public List<StoredTest> among(StoredSuite suite, Optional<FunctionState> state) {
-    if (!delivered || suite.cpp().firstEdition()) {
+    if (!delivered || !suite.cpp().has(Feature.REWRITABLE_TESTS)) {
       return List.of();
     }
     Map<String, FunctionState.Role> roles = state.map(FunctionState::roles).orElse(Map.of());

@@ -45,6 +45,7 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.Edition.Feature;
 import org.farkas.source.FixedMemory;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -91,13 +92,13 @@ final class CppUnits {
     definitions.forEach(
         (name, node) -> {
           Unplanned each = describe(name, node, original.whereNamed(node), file, instances);
-          boolean foreign = !file.options().firstEdition() && isOfSystemMacro(node, original);
+          boolean foreign = file.has(Feature.SYSTEM_LIBRARIES) && isOfSystemMacro(node, original);
           own.add(foreign ? each.ofSystemHeader() : each);
         });
     fixedMemory =
-        file.options().firstEdition()
-            ? List.of()
-            : DeviceRegisters.in(file.declarations(), file.types(), file.stubs().context().text());
+        file.has(Feature.DEVICE_REGISTERS)
+            ? DeviceRegisters.in(file.declarations(), file.types(), file.stubs().context().text())
+            : List.of();
     Stream.concat(own.stream(), instances.stream())
         .forEach(each -> functions.put(each.function().name(), each.function()));
     own.stream()

@@ -35,6 +35,7 @@ import org.farkas.frontend.clang.cpp.stubs.StubContext;
 import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.frontend.clang.cpp.stubs.StubValues;
 import org.farkas.source.CType;
+import org.farkas.source.Edition.Feature;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -98,7 +99,7 @@ final class CppVariables {
         || storage.containsKey(symbol)) {
       return;
     }
-    if (file.options().firstEdition() || (settable && plain.isPresent())) {
+    if (!file.has(Feature.OBJECT_STUBS) || (settable && plain.isPresent())) {
       if (settable && (plain.isPresent() || clang_isPODType(type) != 0)) {
         storage.put(symbol, "__typeof__(%1$s) %1$s = {};\n".formatted(name));
       }

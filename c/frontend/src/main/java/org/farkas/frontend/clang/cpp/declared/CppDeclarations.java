@@ -55,6 +55,7 @@ import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CppOptions;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** The functions and variables that the user's text declares, in all namespaces and classes. */
@@ -87,7 +88,7 @@ public final class CppDeclarations {
    */
   public void addInstances(
       PlainTypes types, CppOptions options, Consumer<AstNode> enter, Consumer<AstNode> look) {
-    if (!options.firstEdition()) {
+    if (options.has(Feature.TEMPLATE_INSTANCES)) {
       TemplateInstances found = new TemplateInstances(unit, this, types, options);
       found.walk(enter, look);
       classes.addAll(found.polymorphicClasses());

@@ -29,6 +29,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.InstanceMembers;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CppOptions;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads the members of the classes of a file, and of the instances of its templates. */
@@ -38,15 +39,15 @@ final class MemberReader {
   private static final int SMALL_CLASS = 40;
 
   private final TranslationUnit unit;
-  private final boolean firstEdition;
+  private final boolean instances;
 
   /** By the name of a class, the instances of its member templates that the file makes. */
   private final Map<String, List<CXCursor>> memberTemplates = new HashMap<>();
 
   MemberReader(TranslationUnit unit, CppOptions options) {
     this.unit = unit;
-    this.firstEdition = options.firstEdition();
-    for (CXCursor each : firstEdition ? List.<CXCursor>of() : unit.instantiations()) {
+    this.instances = options.has(Feature.TEMPLATE_INSTANCES);
+    for (CXCursor each : instances ? unit.instantiations() : List.<CXCursor>of()) {
       CXCursor scope = clang_getCursorSemanticParent(each);
       // One without parameters would be taken for a getter, and called without its arguments.
       if (CppNames.isClass(scope.kind())
@@ -72,7 +73,7 @@ final class MemberReader {
             .filter(each -> CppNames.isTemplate(each.kind()))
             .filter(each -> clang_Location_isInSystemHeader(each.location()) == 0)
             .filter(_ -> members.stream().noneMatch(it -> clang_isDeclaration(it.kind()) != 0));
-    if (firstEdition) {
+    if (!instances) {
       return template
           .filter(each -> each.kind() == CXCursor_ClassTemplate)
           .flatMap(AstNode::definition)

@@ -57,6 +57,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppOptions;
 import org.farkas.source.DataModel;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -74,7 +75,7 @@ public final class PlainTypes {
   private final CTypeReader numbers;
   private final MemberReader members;
   private final boolean signedChar;
-  private final boolean firstEdition;
+  private final boolean unnamedEnums;
   private final Map<String, CType.Record> records = new HashMap<>();
   private final Map<String, Optional<CType>> known = new HashMap<>();
   private final Set<String> withInitialisers = new HashSet<>();
@@ -82,7 +83,7 @@ public final class PlainTypes {
   public PlainTypes(TranslationUnit unit, DataModel model, CppOptions options) {
     this.members = new MemberReader(unit, options);
     this.signedChar = model.signedChar();
-    this.firstEdition = options.firstEdition();
+    this.unnamedEnums = options.has(Feature.UNNAMED_TYPES);
     this.unit = unit;
     this.numbers = new CTypeReader(unit);
   }
@@ -133,7 +134,7 @@ public final class PlainTypes {
           clang_getNumElements(type) > 0 && plain(clang_getArrayElementType(type), seen);
       case CXType_Record -> !seen.add(CppNames.unqualified(type)) || plainRecord(type, seen);
       case CXType_Enum ->
-          (nameable(type) || (!firstEdition && UnnamedEnums.isSpelled(type)))
+          (nameable(type) || (unnamedEnums && UnnamedEnums.isSpelled(type)))
               && numbers.read(type) instanceof CType.Enumeration;
       case CXType_Float, CXType_Double -> true;
       default ->

@@ -25,6 +25,7 @@ import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the arguments of one call. Two parameters may describe one array or range. */
@@ -79,7 +80,7 @@ record ArgumentListPlan(
 
   /** An object for a {@code void *} that the function casts to its class. */
   private Optional<CppArgument> context(CXCursor function, int index, Place place) {
-    if (file.options().firstEdition()) {
+    if (!file.has(Feature.POINTER_ARGUMENTS)) {
       return Optional.empty();
     }
     String name = parameterName(function, index);
@@ -118,7 +119,7 @@ record ArgumentListPlan(
     if (all && clang_Cursor_isVariadic(function) == 0) {
       return Optional.of(own);
     }
-    if (file.options().firstEdition()
+    if (!file.has(Feature.OMITTED_ARGUMENTS)
         || own.isEmpty()
         || !(all || hasDefault(function, own.size()))) {
       return Optional.empty();
@@ -150,7 +151,7 @@ record ArgumentListPlan(
     while (all.size() < count) {
       int index = all.size();
       Optional<List<CppArgument>> next =
-          file.options().firstEdition() || index + 1 == count
+          !file.has(Feature.PAIRED_ARGUMENTS) || index + 1 == count
               ? Optional.empty()
               : signature.attempt(() -> pair.apply(index));
       if (!all.addAll(next.orElseGet(() -> single.apply(index).stream().toList()))) {

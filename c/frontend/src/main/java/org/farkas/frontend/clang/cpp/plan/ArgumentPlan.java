@@ -22,6 +22,7 @@ import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses how one entry makes an argument of a type. Classes are left to {@link ObjectPlan}. */
@@ -81,7 +82,6 @@ public final class ArgumentPlan {
   private final LibraryValuePlan values;
   private final ForeignClassPlan foreign;
   private final ArgumentListPlan lists;
-  private final boolean firstEdition;
 
   ArgumentPlan(CppFile file, EntrySignature signature, String unit) {
     this.unit = unit;
@@ -93,7 +93,6 @@ public final class ArgumentPlan {
     this.values = new LibraryValuePlan(file, signature, this);
     this.foreign = new ForeignClassPlan(file, signature, this);
     this.lists = new ArgumentListPlan(file, signature, this, buffers, containers);
-    this.firstEdition = file.options().firstEdition();
   }
 
   AstNode node(CXCursor cursor) {
@@ -102,19 +101,19 @@ public final class ArgumentPlan {
 
   /** Whether it is a class of a system header whose members can be read like the user's. */
   boolean isReadable(CXType type) {
-    return !firstEdition && ForeignClassPlan.isReadable(type);
+    return file.has(Feature.SYSTEM_LIBRARIES) && ForeignClassPlan.isReadable(type);
   }
 
   /** The recipe for any other class of a system header, if there is one. */
   public Optional<CppArgument.Recipe> foreign(CXType type, int instance, String name, Place place) {
-    return firstEdition
-        ? Optional.empty()
-        : signature.attempt(() -> foreign.recipe(type, instance, name, place));
+    return file.has(Feature.SYSTEM_LIBRARIES)
+        ? signature.attempt(() -> foreign.recipe(type, instance, name, place))
+        : Optional.empty();
   }
 
   /** The call of a view's constructor with an array, if the other calls would not include it. */
   Optional<CppCall> view(CXType type, String name, Place place) {
-    return firstEdition ? Optional.empty() : buffers.view(type, name, place);
+    return file.has(Feature.PAIRED_ARGUMENTS) ? buffers.view(type, name, place) : Optional.empty();
   }
 
   public ObjectPlan objects() {
@@ -218,15 +217,19 @@ public final class ArgumentPlan {
     return signature.attempt(
         () ->
             plain(type, place.prefix() + name)
-                .or(() -> firstEdition ? Optional.empty() : values.direct(type, name, place))
+                .or(
+                    () ->
+                        file.has(Feature.LIBRARY_VALUES)
+                            ? values.direct(type, name, place)
+                            : Optional.empty())
                 .or(() -> signature.attempt(() -> library(type, name, place)))
                 .or(() -> callback(type, place.prefix() + name))
                 .or(
                     () ->
-                        firstEdition
-                            ? Optional.empty()
-                            : signature.attempt(
-                                () -> new ReleasedPointerPlan(file, objects).of(type, name, place)))
+                        file.has(Feature.POINTER_ARGUMENTS)
+                            ? signature.attempt(
+                                () -> new ReleasedPointerPlan(file, objects).of(type, name, place))
+                            : Optional.empty())
                 .or(() -> objects.argument(type, name, place)));
   }
 
@@ -264,7 +267,7 @@ public final class ArgumentPlan {
             ? CTypeReader.constant(target) && !place.kept()
             : type.kind() != CXType_Pointer;
     Optional<CppArgument> found =
-        !firstEdition && isIndirect(type)
+        file.has(Feature.POINTER_ARGUMENTS) && isIndirect(type)
             ? of(target, name + "_target", place.ofElement())
             : temporary(target, name, place);
     return found.map(value -> temporary ? value : objects.variable(type, name, value, place));
@@ -284,25 +287,24 @@ public final class ArgumentPlan {
       int characters = signature.value(place.prefix() + name, file.types().characters());
       CppArgument.Text string = new CppArgument.Text(characters, text.get());
       return Optional.of(
-          firstEdition || place.depth() > 0
-              ? string
-              : buffers.withNul(string, place.prefix() + name));
+          file.has(Feature.LIBRARY_VALUES) && place.depth() == 0
+              ? buffers.withNul(string, place.prefix() + name)
+              : string);
     }
-    if (!firstEdition && ContainerPlan.handles(type)) {
+    if (file.has(Feature.LIBRARY_VALUES) && ContainerPlan.handles(type)) {
       return containers.of(type, name, place);
     }
     return switch (CppTypes.template(type)) {
       case "std::span" -> span(type, place.prefix() + name);
-      case "std::function" -> callback(type, place.prefix() + name);
-      case "boost::function" ->
-          firstEdition ? Optional.empty() : callback(type, place.prefix() + name);
+      case "std::function", "boost::function" -> callback(type, place.prefix() + name);
       case "std::array" ->
           CppTypes.extent(type)
               .filter(length -> length <= MOST_FIXED_ELEMENTS)
               .flatMap(length -> elements(type, name, place, copies(type, length), false))
               .or(
                   () ->
-                      firstEdition || CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
+                      !file.has(Feature.LIBRARY_VALUES)
+                              || CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
                           ? Optional.empty()
                           : values.longArray(type, name, place));
       case "std::pair" ->
@@ -319,7 +321,7 @@ public final class ArgumentPlan {
         yield elements(
             type, name, place, copies(type, plain ? VECTOR_ELEMENTS : VECTOR_OBJECTS), true);
       }
-      default -> firstEdition ? Optional.empty() : values.of(type, name, place);
+      default -> file.has(Feature.LIBRARY_VALUES) ? values.of(type, name, place) : Optional.empty();
     };
   }
 
@@ -359,7 +361,10 @@ public final class ArgumentPlan {
         type.kind() == CXType_Pointer
             ? clang_getPointeeType(type)
             : CppTypes.template(type)
-                    .matches(firstEdition ? "std::function" : "(std|boost)::function")
+                    .matches(
+                        file.has(Feature.LIBRARY_VALUES)
+                            ? "(std|boost)::function"
+                            : "std::function")
                 ? CppTypes.argument(type, 0)
                 : type;
     if (function.kind() != CXType_FunctionProto) {

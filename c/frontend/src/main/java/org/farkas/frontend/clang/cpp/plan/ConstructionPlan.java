@@ -28,6 +28,7 @@ import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -86,7 +87,7 @@ final class ConstructionPlan {
       withHooks = false;
     }
     addOwn(name, place);
-    if (!file.options().firstEdition()) {
+    if (file.has(Feature.INDIRECT_CONSTRUCTION)) {
       if (calls.isEmpty() && !fake && canDerive()) {
         fake = true;
         addOwn(name, place);
@@ -103,8 +104,8 @@ final class ConstructionPlan {
   /** The call of one constructor; empty if a test could not destroy the object. */
   Optional<Choices> only(CXCursor constructor, List<CppArgument> values) {
     boolean destructible = classes.isDestructible(type, fake);
-    fake |= !destructible && !file.options().firstEdition() && canDerive();
-    if (destructible || !file.options().firstEdition()) {
+    fake |= !destructible && file.has(Feature.INDIRECT_CONSTRUCTION) && canDerive();
+    if (destructible || file.has(Feature.INDIRECT_CONSTRUCTION)) {
       calls.add(construction(constructor, values, false));
     }
     return choices();
@@ -119,7 +120,7 @@ final class ConstructionPlan {
   }
 
   private boolean needsHooks(Place place) {
-    if (file.options().firstEdition() || !CppClasses.isUsers(type)) {
+    if (!file.has(Feature.INDIRECT_CONSTRUCTION) || !CppClasses.isUsers(type)) {
       return false;
     }
     List<String> hooks =
@@ -152,7 +153,8 @@ final class ConstructionPlan {
     boolean destructible = classes.isDestructible(type, fake);
     boolean shared = needsSharedOwner();
     boolean constructible =
-        destructible || (!file.options().firstEdition() && owner.isEmpty() && !canDerive());
+        destructible
+            || (file.has(Feature.INDIRECT_CONSTRUCTION) && owner.isEmpty() && !canDerive());
     if (destructible && classes.own(type, CXCursor_Constructor).isEmpty()) {
       implicit(inner(name, place)).map(each -> shared ? shared(each) : each).ifPresent(calls::add);
     }
@@ -165,7 +167,8 @@ final class ConstructionPlan {
         .filter(each -> CppClasses.isCallable(each, fake))
         .forEach(candidates::add);
     // The stub of a factory in another file is the only source of a singleton.
-    boolean stubbed = candidates.isEmpty() && calls.isEmpty() && !file.options().firstEdition();
+    boolean stubbed =
+        candidates.isEmpty() && calls.isEmpty() && file.has(Feature.INDIRECT_CONSTRUCTION);
     classes.visible(type, CXCursor_CXXMethod).stream()
         .filter(each -> !fake && clang_CXXMethod_isStatic(each.cursor()) != 0)
         .filter(each -> each.definition().isPresent() || stubbed)
@@ -202,7 +205,7 @@ final class ConstructionPlan {
   }
 
   private boolean needsSharedOwner() {
-    return !file.options().firstEdition()
+    return file.has(Feature.INDIRECT_CONSTRUCTION)
         && owner.isEmpty()
         && classes.publicHierarchy(type).stream()
             .anyMatch(each -> CppTypes.template(each).equals("std::enable_shared_from_this"));
@@ -241,10 +244,10 @@ final class ConstructionPlan {
     boolean usable =
         switch (yields) {
           case OBJECT -> classes.isDestructible(type, false);
-          case REFERENCE -> owner.isEmpty() || file.options().firstEdition();
-          case POINTER -> owner.isEmpty() && !file.options().firstEdition();
+          case REFERENCE -> owner.isEmpty() || !file.has(Feature.INDIRECT_CONSTRUCTION);
+          case POINTER -> owner.isEmpty() && file.has(Feature.INDIRECT_CONSTRUCTION);
           case OWNER ->
-              !file.options().firstEdition()
+              file.has(Feature.INDIRECT_CONSTRUCTION)
                   && !CppTypes.isReference(result)
                   && (!owner.equals("std::unique_ptr") || owner.equals(CppTypes.template(result)));
         };
@@ -305,7 +308,7 @@ final class ConstructionPlan {
     if (!braces) {
       // Braces would initialise each member of an aggregate as if from empty braces.
       boolean explicit =
-          !file.options().firstEdition() && fields.stream().anyMatch(this::isExplicit);
+          file.has(Feature.INDIRECT_CONSTRUCTION) && fields.stream().anyMatch(this::isExplicit);
       CppCall.Form form = explicit ? CppCall.Form.FUNCTION : CppCall.Form.CONSTRUCTOR;
       return Optional.of(new CppCall(signature.id(), form, built(), List.of(), false, ""))
           .filter(_ -> classes.constructors(type).isEmpty());

@@ -42,6 +42,7 @@ import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
+import org.farkas.source.Edition.Feature;
 import org.farkas.source.HiddenAccess;
 import org.jspecify.annotations.NullMarked;
 
@@ -66,7 +67,7 @@ public final class HiddenMembers {
   /** Whether tests may call a method that is not public. */
   public static boolean mayCall(CXCursor method, CppFile file) {
     return method.kind() == CXCursor_CXXMethod
-        && !file.options().firstEdition()
+        && file.has(Feature.HIDDEN_MEMBERS)
         && (file.options().privateAccess() || isForSubclasses(declaration(method, file)));
   }
 

@@ -33,6 +33,7 @@ import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the methods that change an object before the unit gets it: a {@link CallHistory}. */
@@ -84,7 +85,7 @@ final class HistoryPlan {
       return List.of();
     }
     List<AstNode> methods = mutators(place).stream().filter(it -> !called.contains(it)).toList();
-    if (file.options().firstEdition()) {
+    if (!file.has(Feature.CALL_HISTORIES)) {
       return IntStream.rangeClosed(1, methods.isEmpty() ? 0 : place.calls())
           .mapToObj(number -> single(methods, name + "_call" + number, place))
           .toList();
@@ -204,19 +205,20 @@ final class HistoryPlan {
         classes.methods(type).stream()
             .filter(each -> clang_CXXMethod_isConst(each.cursor()) == 0)
             .filter(each -> each.definition().isPresent())
-            .filter(each -> file.options().firstEdition() || !isCopy(each))
+            .filter(each -> !file.has(Feature.CALL_HISTORIES) || !isCopy(each))
             .toList();
     List<AstNode> direct = writing(methods, place.uses().used());
     Set<String> needed = new HashSet<>();
     direct.forEach(each -> needed.addAll(file.uses().of(each.spelling()).used()));
+    if (!file.has(Feature.CALL_HISTORIES)) {
+      return Stream.concat(direct.stream(), writing(methods, needed).stream()).distinct().toList();
+    }
     List<AstNode> others =
         methods.stream()
-            .filter(_ -> !file.options().firstEdition())
             .filter(each -> file.uses().mayWriteIndirectly(each.spelling(), place.uses()))
             .toList();
     List<AstNode> stubbed =
         classes.methods(type).stream()
-            .filter(_ -> !file.options().firstEdition())
             .filter(
                 each ->
                     new MethodRoles(classes)
@@ -227,7 +229,7 @@ final class HistoryPlan {
     // The handlers of a state machine may read and write any member.
     List<AstNode> dispatching =
         methods.stream()
-            .filter(_ -> !file.options().firstEdition() && dispatches(place.uses()))
+            .filter(_ -> dispatches(place.uses()))
             .filter(
                 each ->
                     dispatches(file.uses().of(each.spelling()))

@@ -38,6 +38,7 @@ import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Use;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the classes that an object of one entry may have, and how the object is passed. */
@@ -71,9 +72,9 @@ public final class ObjectPlan {
     this.signature = signature;
     this.arguments = arguments;
     this.longerHistory =
-        file.options().firstEdition()
-            ? "an object that a constructor and at most two public calls do not build"
-            : "an object state that none of the tried call sequences builds";
+        file.has(Feature.CALL_HISTORIES)
+            ? "an object state that none of the tried call sequences builds"
+            : "an object that a constructor and at most two public calls do not build";
     this.recipes = new RecipePlan(file, signature, arguments);
   }
 
@@ -98,7 +99,7 @@ public final class ObjectPlan {
     planned.add(CppNames.unqualified(type));
     positions =
         receiver
-            .filter(_ -> !file.options().firstEdition())
+            .filter(_ -> file.has(Feature.POSITIONS))
             .map(_ -> new PositionPlan(file, arguments, type, new CppArgument.Shared(id)));
     return receiver.map(CppArgument.class::cast);
   }
@@ -140,7 +141,7 @@ public final class ObjectPlan {
 
   private Optional<Recipe> ofDerivedClass(CXType type, int id, Place place) {
     return classes.derived(type).stream()
-        .filter(each -> !file.options().firstEdition() && CppClasses.isUsers(each))
+        .filter(each -> file.has(Feature.INDIRECT_CONSTRUCTION) && CppClasses.isUsers(each))
         .limit(MOST_CLASSES)
         .flatMap(
             each -> signature.attempt(() -> recipes.of(each, id, RECEIVER, "", place)).stream())
@@ -245,7 +246,7 @@ public final class ObjectPlan {
     if ((!owned && !pointer && type.kind() != CXType_Record) || (owned && pointer)) {
       return Optional.empty();
     }
-    if (!file.options().firstEdition()
+    if (file.has(Feature.UNNAMED_TYPES)
         && type.kind() == CXType_Record
         && !PlainTypes.accessible(type)) {
       return Optional.empty(); // tests cannot name even a null pointer to it
@@ -306,7 +307,7 @@ public final class ObjectPlan {
    */
   private boolean isDirect(Recipe recipe) {
     return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR
-        && (file.options().firstEdition() || !hasHistory(recipe));
+        && (!file.has(Feature.CALL_HISTORIES) || !hasHistory(recipe));
   }
 
   private boolean hasHistory(Recipe recipe) {
@@ -354,7 +355,7 @@ public final class ObjectPlan {
 
   /** Whether a test passes a copy: that of a shared pointer or of plain members runs no code. */
   private boolean isCopied(CXType parameter) {
-    return !file.options().firstEdition()
+    return file.has(Feature.COPIED_ARGUMENTS)
         && parameter.kind() == CXType_Record
         && (CppTypes.template(parameter).equals("std::shared_ptr")
             || classes.hierarchy(parameter).stream().allMatch(this::copiesOnlyNumbers));

@@ -37,6 +37,7 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the constructors, assignments and public calls that build an object of one class. */
@@ -134,7 +135,7 @@ final class RecipePlan {
    */
   private Map<String, AstNode> setters(CXType type, Place place) {
     Map<String, AstNode> setters = new LinkedHashMap<>();
-    if (file.options().firstEdition() || place.depth() > 1) {
+    if (!file.has(Feature.SETTERS) || place.depth() > 1) {
       return setters;
     }
     for (AstNode method : classes.methods(type)) {
@@ -202,7 +203,7 @@ final class RecipePlan {
     List<CppCall> calls = new ArrayList<>();
     CppCall.Form form =
         clang_getTypeDeclaration(type).kind() == CXCursor_UnionDecl
-                && !file.options().firstEdition()
+                && file.has(Feature.UNION_MEMBERS)
             ? CppCall.Form.UNION_ASSIGNMENT
             : CppCall.Form.ASSIGNMENT;
     building.add(CppNames.unqualified(type));
@@ -228,7 +229,7 @@ final class RecipePlan {
       }
     }
     for (InnerMember each :
-        file.options().firstEdition() ? List.<InnerMember>of() : InnerMember.of(type, classes)) {
+        file.has(Feature.UNION_MEMBERS) ? InnerMember.of(type, classes) : List.<InnerMember>of()) {
       CXType own = CppTypes.of(each.field().cursor());
       if (place.uses().used().contains(each.field().spelling())
           && isAssignable(each.field())
@@ -270,7 +271,7 @@ final class RecipePlan {
       // A test of init itself starts without it; a history can still call it first.
       boolean unit = place.depth() == 0 && each.spelling().equals(arguments.unit);
       if (INITIALISER.matcher(each.spelling()).matches()
-          && (!unit || file.options().firstEdition())
+          && (!unit || !file.has(Feature.CALL_HISTORIES))
           && !file.uses().of(each.spelling()).written().isEmpty()
           && clang_CXXMethod_isConst(each.cursor()) == 0
           && (CppTypes.result(each.cursor()).kind() == CXType_Void

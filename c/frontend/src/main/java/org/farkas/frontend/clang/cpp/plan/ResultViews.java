@@ -26,6 +26,7 @@ import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry.View;
+import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** The parts of one value that tests compare. */
@@ -92,7 +93,7 @@ final class ResultViews {
     } else if (CppTypes.text(type).isPresent()) {
       view(
           new CType.Array(CHAR, CHARACTERS), part.inner("%s", view(SIZE, part.then(".size()")), 0));
-    } else if (!file.options().firstEdition() && numbers(type, part)) {
+    } else if (file.has(Feature.LIBRARY_VALUES) && numbers(type, part)) {
       return;
     } else if (CppClasses.isUsers(type)) {
       members(type, part);
@@ -192,7 +193,9 @@ final class ResultViews {
           && clang_CXXMethod_isVirtual(method.cursor()) == 0
           && names.add(method.spelling())) {
         Part call = part.then(".%s()".formatted(method.spelling()));
-        (file.options().firstEdition() ? Optional.of(call.read()) : field(type, method, part, call))
+        (file.has(Feature.HIDDEN_MEMBERS)
+                ? field(type, method, part, call)
+                : Optional.of(call.read()))
             .map(read -> new Part(call.pattern(), read, call.guard(), call.index(), call.depth()))
             .ifPresent(each -> add(CppTypes.referred(result), each));
       }

@@ -43,6 +43,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.source.Edition.Feature;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -117,7 +118,7 @@ public final class StubPlan {
           .add(CppNames.qualified(each.cursor()));
     }
     List<AstNode> functions = new ArrayList<>(own.undefined());
-    if (!file.options().firstEdition()) {
+    if (file.options().has(Feature.SYSTEM_LIBRARIES)) {
       functions.addAll(MissingFunctions.specialisations(unit));
       functions.addAll(file.seen().missing().ofLibraries(classes));
     }
@@ -136,7 +137,7 @@ public final class StubPlan {
     boolean implicit =
         clang_CXXMethod_isVirtual(cursor) != 0
             || ((shape.isFactory() || new MethodRoles(classes).memberOfSetter(function).isPresent())
-                && !file.options().firstEdition());
+                && file.options().has(Feature.OBJECT_STUBS));
     if (!library
         && !function.spelling().matches("main|operator (new|delete).*")
         && (isMentioned(function) || implicit)) {
@@ -168,7 +169,10 @@ public final class StubPlan {
     }
     String simple = clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString();
     boolean unique = namesakes.getOrDefault(simple, Set.of()).equals(Set.of(base));
-    String stem = unique || file.options().firstEdition() ? simple : simple + "_" + hash(base);
+    String stem =
+        unique || !file.options().has(Feature.INDEPENDENT_ENTRIES)
+            ? simple
+            : simple + "_" + hash(base);
     String name =
         fresh((withHooks ? "Stubbed" : CppClasses.isAbstract(type) ? "Fake" : "Testable") + stem);
     fakes.put(key, name);
@@ -201,7 +205,10 @@ public final class StubPlan {
     String key = CppNames.of(type);
     CppStub stub = callbacks.get(key);
     if (stub == null) {
-      String name = fresh("fake_callback" + (file.options().firstEdition() ? "" : "_" + hash(key)));
+      String name =
+          fresh(
+              "fake_callback"
+                  + (file.options().has(Feature.INDEPENDENT_ENTRIES) ? "_" + hash(key) : ""));
       declarations.put(name, "");
       stub = add(new StubShape(name, type, Optional.empty()), name);
       callbacks.put(key, stub);
@@ -237,7 +244,7 @@ public final class StubPlan {
       String ending = StubResults.SKIPPED + "farkas_exit(0);";
       outcomes.add(
           new StubResults.Outcome(simple.type(), simple.spelling(), ending, simple.complete()));
-    } else if (!file.options().firstEdition()) {
+    } else if (file.options().has(Feature.OBJECT_STUBS)) {
       outcomes.addFirst(results.withObjects(name));
       completed = IncompleteClasses.define(shape, classes, declarations);
     }
@@ -312,7 +319,7 @@ public final class StubPlan {
    * them: through their constructors, or through a defaulted comparison.
    */
   private boolean guessesMembers(StubShape shape) {
-    if (!shape.is(CXCursor_Constructor) || file.options().firstEdition()) {
+    if (!shape.is(CXCursor_Constructor) || !file.options().has(Feature.OBJECT_STUBS)) {
       return false;
     }
     return classes.hierarchy(shape.owner().orElseThrow()).stream()
@@ -353,7 +360,8 @@ public final class StubPlan {
         types
             .read(referred)
             .filter(each -> isResult(each) && (written || !(each instanceof CType.Record)));
-    if (plain.isEmpty() || (StubShape.isArgumentList(type) && !file.options().firstEdition())) {
+    if (plain.isEmpty()
+        || (StubShape.isArgumentList(type) && file.options().has(Feature.OBJECT_STUBS))) {
       return false;
     }
     CType own = written ? types.pointerTo(referred) : plain.get();
