@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -168,7 +169,7 @@ final class SourceReader {
         file,
         preprocessed,
         (text, unit, original) ->
-            CppSource.read(
+            new CppSource(
                 unit, places(unit, original), text, macros, onRequest, flags, entries, linked));
   }
 

@@ -100,7 +100,8 @@ public final class CppSource {
   /** Those of the last {@link #text}. */
   private SharedFunctions shared = new SharedFunctions();
 
-  private CppSource(
+  /** Reads a preprocessed text; the result does not need the tree any more. */
+  public CppSource(
       TranslationUnit unit,
       OriginalText original,
       String text,
@@ -193,19 +194,6 @@ public final class CppSource {
         flags.effectiveTypes()
             && !text.contains("may_alias")
             && !linked.words().contains("may_alias");
-  }
-
-  /** Reads a preprocessed text; the result does not need the tree any more. */
-  public static CppSource read(
-      TranslationUnit unit,
-      OriginalText original,
-      String text,
-      String macros,
-      MarkRequest onRequest,
-      ClangFlags flags,
-      EntryRequest entries,
-      LinkedSymbols linked) {
-    return new CppSource(unit, original, text, macros, onRequest, flags, entries, linked);
   }
 
   public SourceModel model(Path file) {

@@ -1,7 +1,6 @@
 package org.farkas.frontend.clang.cpp.declared;
 
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
@@ -9,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
@@ -48,11 +46,7 @@ public record ClassSource(CXType owner, AstNode method) {
             .filter(each -> CppNames.isClass(each.kind()))
             .map(CppTypes::of)
             .flatMap(each -> CppClasses.isUsers(each) ? Stream.of(each) : around(each));
-    return Stream.concat(
-        outer,
-        IntStream.range(0, clang_Type_getNumTemplateArguments(type))
-            .boxed()
-            .flatMap(i -> around(CppTypes.argument(type, i))));
+    return Stream.concat(outer, CppTypes.arguments(type).stream().flatMap(ClassSource::around));
   }
 
   private List<CXType> parameters() {

@@ -130,6 +130,12 @@ public final class CppClasses {
         .toList();
   }
 
+  /** The members of some kinds that a class and all its bases declare. */
+  public Stream<AstNode> inHierarchy(CXType type, Integer... kinds) {
+    return hierarchy(type).stream()
+        .flatMap(each -> Stream.of(kinds).flatMap(kind -> own(each, kind).stream()));
+  }
+
   /** The public members of one kind, with the inherited ones that no name hides. */
   public List<AstNode> visible(CXType type, int kind) {
     String key = kind + " " + CppNames.unqualified(type);
@@ -191,7 +197,7 @@ public final class CppClasses {
         .toList();
   }
 
-  private static boolean copiesOrMoves(CXCursor constructor) {
+  public static boolean copiesOrMoves(CXCursor constructor) {
     return clang_CXXConstructor_isCopyConstructor(constructor) != 0
         || clang_CXXConstructor_isMoveConstructor(constructor) != 0;
   }
@@ -250,12 +256,7 @@ public final class CppClasses {
   }
 
   public boolean isPolymorphic(CXType type) {
-    return hierarchy(type).stream()
-        .flatMap(
-            each ->
-                Stream.concat(
-                    own(each, CXCursor_CXXMethod).stream(),
-                    own(each, CXCursor_Destructor).stream()))
+    return inHierarchy(type, CXCursor_CXXMethod, CXCursor_Destructor)
         .anyMatch(each -> clang_CXXMethod_isVirtual(each.cursor()) != 0);
   }
 
@@ -268,12 +269,7 @@ public final class CppClasses {
       return true;
     }
     long virtual =
-        hierarchy(type).stream()
-            .flatMap(
-                each ->
-                    Stream.concat(
-                        own(each, CXCursor_CXXMethod).stream(),
-                        own(each, CXCursor_ConversionFunction).stream()))
+        inHierarchy(type, CXCursor_CXXMethod, CXCursor_ConversionFunction)
             .filter(
                 each ->
                     clang_CXXMethod_isVirtual(each.cursor()) != 0
@@ -294,12 +290,7 @@ public final class CppClasses {
   /** The pure virtual methods that no class of its hierarchy overrides. */
   public List<AstNode> pureMethods(CXType type) {
     Set<String> seen = new HashSet<>();
-    return hierarchy(type).stream()
-        .flatMap(
-            each ->
-                Stream.concat(
-                    own(each, CXCursor_CXXMethod).stream(),
-                    own(each, CXCursor_ConversionFunction).stream()))
+    return inHierarchy(type, CXCursor_CXXMethod, CXCursor_ConversionFunction)
         .filter(each -> seen.add(overridable(each)))
         .filter(each -> clang_CXXMethod_isPureVirtual(each.cursor()) != 0)
         .toList();

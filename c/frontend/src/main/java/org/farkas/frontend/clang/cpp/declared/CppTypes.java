@@ -29,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
 /** Questions about canonical types. */
 @NullMarked
 public final class CppTypes {
+  /** The templates of containers whose elements have a key and a value. */
+  public static final String MAP = "std::(unordered_)?(multi)?map";
+
   private static final Pattern LAST_NUMBER = Pattern.compile(".*, (\\d{1,9})(?:UL?)?>");
   private static final Pattern TYPE_PARAMETER = Pattern.compile("type-parameter-0-(\\d+)");
 
@@ -74,6 +77,13 @@ public final class CppTypes {
     return clang_getCanonicalType(clang_Type_getTemplateArgumentAsType(template, index));
   }
 
+  /** All template arguments of a class; one that is no type has the kind {@code CXType_Invalid}. */
+  public static List<CXType> arguments(CXType template) {
+    return IntStream.range(0, clang_Type_getNumTemplateArguments(template))
+        .mapToObj(i -> argument(template, i))
+        .toList();
+  }
+
   /** Whether code at file scope can name a type, with all its template arguments. */
   public static boolean isSpellable(CXType type) {
     return switch (type.kind()) {
@@ -105,6 +115,30 @@ public final class CppTypes {
   public static Optional<Integer> extent(CXType type) {
     Matcher number = LAST_NUMBER.matcher(CppNames.unqualified(type));
     return number.matches() ? Optional.of(Integer.valueOf(number.group(1))) : Optional.empty();
+  }
+
+  /** The types of a container's element, or of its key and its value. */
+  public static List<CXType> item(CXType container) {
+    return template(container).matches(MAP)
+        ? List.of(argument(container, 0), argument(container, 1))
+        : List.of(argument(container, 0));
+  }
+
+  /** What the constructor of a pair, tuple, complex number, duration or time point takes. */
+  public static List<CXType> components(CXType type) {
+    return switch (template(type)) {
+      case "std::complex" -> List.of(argument(type, 0), argument(type, 0));
+      case "std::chrono::duration" -> List.of(argument(type, 0));
+      case "std::chrono::time_point" -> List.of(argument(type, 1));
+      default -> arguments(type);
+    };
+  }
+
+  /** An error code or condition with a value, in the category of {@code errno}. */
+  public static String errorCode(CXType type, String value) {
+    String name = CppNames.unqualified(type);
+    return "%s(%s, %s_category())"
+        .formatted(name, value, name.startsWith("std") ? "std::generic" : "boost::system::system");
   }
 
   /** The usual name of a string class. */

@@ -25,7 +25,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXSourceLocation;
 import org.bytedeco.llvm.clang.CXString;
@@ -78,7 +77,7 @@ public final class InstanceIdentity {
       return;
     }
     int arguments = clang_Type_getNumTemplateArguments(type);
-    IntStream.range(0, arguments).forEach(i -> add(CppTypes.argument(type, i)));
+    CppTypes.arguments(type).forEach(this::add);
     CXSourceLocation where = clang_getCursorLocation(clang_getTypeDeclaration(type));
     if (arguments < 0 && clang_Location_isInSystemHeader(where) == 0) {
       try (CXString file = new CXString()) {

@@ -34,10 +34,7 @@ public record MethodRoles(CppClasses classes) {
    * a derived class.
    */
   public List<AstNode> hooks(CXType type) {
-    List<AstNode> methods =
-        classes.hierarchy(type).stream()
-            .flatMap(each -> classes.own(each, CXCursor_CXXMethod).stream())
-            .toList();
+    List<AstNode> methods = classes.inHierarchy(type, CXCursor_CXXMethod).toList();
     Map<String, List<AstNode>> byName =
         methods.stream()
             .collect(

@@ -25,7 +25,6 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_Type_getAlignOf;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Type_getOffsetOf;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
@@ -46,15 +45,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
-import org.farkas.source.CppArgument;
 import org.farkas.source.CppOptions;
 import org.farkas.source.DataModel;
 import org.farkas.source.Edition.Feature;
@@ -68,8 +66,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PlainTypes {
   public static final CType BOOL = new CType.Int("bool", 8, false, CType.IntKind.BOOL, 1);
-
-  public static final CType SELECTOR = CppArgument.SELECTOR;
 
   private final TranslationUnit unit;
   private final CTypeReader numbers;
@@ -168,8 +164,7 @@ public final class PlainTypes {
   }
 
   private static boolean hasSpellableArguments(CXType type) {
-    return IntStream.range(0, clang_Type_getNumTemplateArguments(type))
-        .allMatch(i -> CppTypes.isSpellable(CppTypes.argument(type, i)));
+    return CppTypes.arguments(type).stream().allMatch(CppTypes::isSpellable);
   }
 
   private boolean plainRecord(CXType type, Set<String> seen) {
@@ -220,6 +215,23 @@ public final class PlainTypes {
             : number;
       }
     };
+  }
+
+  /** A generated structure with these members, laid out as the compiler does. */
+  public static CType.Record structure(String name, SequencedMap<String, CType> members) {
+    List<CType.Field> fields = new ArrayList<>();
+    long size = 0;
+    int alignment = 1;
+    for (Map.Entry<String, CType> each : members.entrySet()) {
+      CType type = each.getValue();
+      long offset = Math.ceilDiv(size, type.alignBytes()) * type.alignBytes();
+      fields.add(new CType.Field(each.getKey(), type, offset * Byte.SIZE, -1));
+      size = offset + type.sizeBytes();
+      alignment = Math.max(alignment, type.alignBytes());
+    }
+    CType.Record record = new CType.Record(name, false);
+    record.complete(Math.ceilDiv(size, alignment) * alignment, alignment, fields);
+    return record;
   }
 
   /** A pointer to a plain type. */

@@ -37,10 +37,10 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
-import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.frontend.clang.cpp.declared.TemplateInstances;
 import org.farkas.source.AnyState;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -197,6 +197,6 @@ public final class AnyStatePlan {
   }
 
   private static CType bytes(long count) {
-    return new CType.Array(PlainTypes.SELECTOR, count);
+    return new CType.Array(CppArgument.SELECTOR, count);
   }
 }

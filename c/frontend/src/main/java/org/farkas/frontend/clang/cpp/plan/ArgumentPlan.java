@@ -74,6 +74,7 @@ public final class ArgumentPlan {
   /** The unqualified name of the function under test. */
   final String unit;
 
+  final ArgumentListPlan lists;
   private final CppFile file;
   private final EntrySignature signature;
   private final ObjectPlan objects;
@@ -81,7 +82,6 @@ public final class ArgumentPlan {
   private final ContainerPlan containers;
   private final LibraryValuePlan values;
   private final ForeignClassPlan foreign;
-  private final ArgumentListPlan lists;
 
   ArgumentPlan(CppFile file, EntrySignature signature, String unit) {
     this.unit = unit;
@@ -126,7 +126,7 @@ public final class ArgumentPlan {
   }
 
   public CppCall value(CppArgument argument) {
-    return new CppCall(signature.id(), CppCall.Form.VALUE, "", List.of(argument), false, "");
+    return signature.call(CppCall.Form.VALUE, "", List.of(argument));
   }
 
   /**
@@ -197,16 +197,6 @@ public final class ArgumentPlan {
   /** The arguments of a call that builds an object. An unsupported one may keep its default. */
   public Optional<List<CppArgument>> of(CXType owner, AstNode function, Place outer) {
     return lists.of(owner, function, outer);
-  }
-
-  /** See {@link ArgumentListPlan#ofUnit}. */
-  List<CppArgument> ofUnit(CXCursor function, Place place) {
-    return lists.ofUnit(function, place);
-  }
-
-  /** See {@link ArgumentListPlan#sufficient}. */
-  Optional<List<CppArgument>> sufficient(CXCursor function, List<CppArgument> own) {
-    return lists.sufficient(function, own);
   }
 
   /** Empty if the type is not supported. */
@@ -307,14 +297,8 @@ public final class ArgumentPlan {
                               || CppTypes.extent(type).orElse(0) <= MOST_FIXED_ELEMENTS
                           ? Optional.empty()
                           : values.longArray(type, name, place));
-      case "std::pair" ->
-          elements(
-              type,
-              name,
-              place,
-              List.of(CppTypes.argument(type, 0), CppTypes.argument(type, 1)),
-              false);
-      case "std::chrono::duration" -> elements(type, name, place, copies(type, 1), false);
+      case "std::pair", "std::chrono::duration" ->
+          elements(type, name, place, CppTypes.components(type), false);
       case "std::optional" -> elements(type, name, place, copies(type, 1), true);
       case "std::vector" -> {
         boolean plain = file.types().read(CppTypes.argument(type, 0)).isPresent();

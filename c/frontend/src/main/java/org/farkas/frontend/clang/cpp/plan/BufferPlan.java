@@ -21,7 +21,6 @@ import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
-import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
@@ -51,7 +50,7 @@ final class BufferPlan {
 
   private static final Pattern PARAMETER =
       Pattern.compile("(const )?type-parameter-\\d+-\\d+( \\*)?");
-  private static final CType BYTE = PlainTypes.SELECTOR;
+  private static final CType BYTE = CppArgument.SELECTOR;
 
   private final CppFile file;
   private final EntrySignature signature;

@@ -310,7 +310,7 @@ final class ConstructionPlan {
       boolean explicit =
           file.has(Feature.INDIRECT_CONSTRUCTION) && fields.stream().anyMatch(this::isExplicit);
       CppCall.Form form = explicit ? CppCall.Form.FUNCTION : CppCall.Form.CONSTRUCTOR;
-      return Optional.of(new CppCall(signature.id(), form, built(), List.of(), false, ""))
+      return Optional.of(signature.call(form, built(), List.of()))
           .filter(_ -> classes.constructors(type).isEmpty());
     }
     return signature.attempt(
@@ -321,8 +321,7 @@ final class ConstructionPlan {
                 .of(CppTypes.within(type, CppTypes.of(each.cursor())), each.spelling(), place)
                 .ifPresent(values::add);
           }
-          return Optional.of(
-                  new CppCall(signature.id(), CppCall.Form.BRACES, built(), values, false, ""))
+          return Optional.of(signature.call(CppCall.Form.BRACES, built(), values))
               .filter(_ -> values.size() == fields.size());
         });
   }

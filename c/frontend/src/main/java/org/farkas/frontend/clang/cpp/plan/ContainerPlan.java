@@ -24,37 +24,24 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Composed;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Listed;
-import org.farkas.source.CppArgument.Passing;
 import org.farkas.source.CppArgument.Recipe;
-import org.farkas.source.CppArgument.Step;
 import org.jspecify.annotations.NullMarked;
 
 /** Plans the containers of the standard library that have a size of their own, and iterators. */
 @NullMarked
-final class ContainerPlan {
+record ContainerPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
   private static final int ELEMENTS = 4;
   private static final int KEYS = 3;
   private static final int NESTED = 2;
   private static final String SEQUENCE =
       "std::(vector|deque|list|forward_list|initializer_list|basic_string|valarray)";
   private static final String SET = "std::(unordered_)?(multi)?set";
-  private static final String MAP = "std::(unordered_)?(multi)?map";
   private static final String ITERATOR =
       "__gnu_cxx::__normal_iterator|std::(__detail::)?_(Rb_tree|List|Deque|Node)_(const_)?iterator";
 
-  private final CppFile file;
-  private final EntrySignature signature;
-  private final ArgumentPlan arguments;
-
-  ContainerPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
-    this.file = file;
-    this.signature = signature;
-    this.arguments = arguments;
-  }
-
   /** Whether it is such a container, or an iterator into one. */
   static boolean handles(CXType type) {
-    return CppTypes.template(type).matches(String.join("|", SEQUENCE, SET, MAP, ITERATOR));
+    return CppTypes.template(type).matches(String.join("|", SEQUENCE, SET, CppTypes.MAP, ITERATOR));
   }
 
   /** Empty if its elements are not supported, or cannot be copied from a list. */
@@ -72,14 +59,7 @@ final class ContainerPlan {
                       List.of(end(type, "begin")),
                       beyond));
     }
-    return filled(CppNames.unqualified(type), item(type), name, place, 0);
-  }
-
-  /** The types of an element, or of a key and its value. */
-  static List<CXType> item(CXType container) {
-    return CppTypes.template(container).matches(MAP)
-        ? List.of(CppTypes.argument(container, 0), CppTypes.argument(container, 1))
-        : List.of(CppTypes.argument(container, 0));
+    return filled(CppNames.unqualified(type), CppTypes.item(type), name, place, 0);
   }
 
   /** The begin and the end of one container, if both parameters are its iterators. */
@@ -126,7 +106,7 @@ final class ContainerPlan {
       CXType whole = CppTypes.argument(iterator, 1);
       String type = CppTypes.text(whole).orElse(CppNames.unqualified(whole));
       return (CppTypes.template(whole).equals("std::vector")
-              ? filled(type, item(whole), own, inner, least)
+              ? filled(type, CppTypes.item(whole), own, inner, least)
               : arguments.temporary(whole, own, inner))
           .map(value -> variable(type, own, value));
     }
@@ -149,17 +129,8 @@ final class ContainerPlan {
   }
 
   private Instance variable(String type, String name, CppArgument value) {
-    Step construction = new Step(-1, List.of(arguments.value(value)));
-    return new Instance(
-        signature.id(),
-        name,
-        type,
-        new Passing(type + " &", CppArgument.Use.OBJECT, "", false),
-        -1,
-        List.of(new Recipe(type, false, construction, List.of())),
-        -1,
-        "",
-        List.of());
+    Recipe recipe = arguments.objects().holding(type, value);
+    return ObjectPlan.inVariable(signature.id(), name, type, -1, recipe, "", List.of());
   }
 
   private Optional<CppArgument> filled(

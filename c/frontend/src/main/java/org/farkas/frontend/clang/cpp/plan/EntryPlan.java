@@ -174,8 +174,9 @@ public final class EntryPlan {
   private Optional<List<CppArgument>> own(ArgumentPlan.Place place) {
     CXType result = CppTypes.result(function);
     boolean mayRefer = result.kind() != CXType_Void && file.types().number(result).isEmpty();
-    List<CppArgument> own = arguments.ofUnit(function, mayRefer ? place.keeping() : place);
+    List<CppArgument> own = arguments.lists.ofUnit(function, mayRefer ? place.keeping() : place);
     return arguments
+        .lists
         .sufficient(function, own)
         .or(
             () ->

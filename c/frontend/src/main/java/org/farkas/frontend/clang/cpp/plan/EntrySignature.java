@@ -7,11 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
@@ -20,8 +22,6 @@ import org.jspecify.annotations.NullMarked;
 /** Collects the parameters and the result members of one entry. */
 @NullMarked
 public final class EntrySignature {
-
-  private static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
 
   /** Beyond this many parameters or compared parts, an entry gets only what the unit needs. */
   private static final int ROOM = 200;
@@ -34,7 +34,7 @@ public final class EntrySignature {
   private final int mostIds;
   private final List<FunctionInfo.Parameter> parameters = new ArrayList<>();
   private final List<CType> passed = new ArrayList<>();
-  private final Map<String, CType> results = new LinkedHashMap<>();
+  private final SequencedMap<String, CType> results = new LinkedHashMap<>();
   private final Map<Integer, CppEntry.View> earlier = new HashMap<>();
   private final Set<Integer> idle = new HashSet<>();
   private final Set<Integer> procedures = new HashSet<>();
@@ -47,8 +47,8 @@ public final class EntrySignature {
    */
   EntrySignature(int functions) {
     mostIds = Math.clamp(IDS_OF_FILE / functions, LEAST_IDS, ROOM);
-    results.put(CppEntry.STEP, INT);
-    results.put(CppEntry.THROWN, INT);
+    results.put(CppEntry.STEP, LibraryValuePlan.INT);
+    results.put(CppEntry.THROWN, LibraryValuePlan.INT);
   }
 
   /** A new id for a call or an instance. */
@@ -56,8 +56,13 @@ public final class EntrySignature {
     return ++ids;
   }
 
+  /** A call with a new id, whose arguments need not have their exact types. */
+  CppCall call(CppCall.Form form, String callee, List<CppArgument> arguments) {
+    return new CppCall(id(), form, callee, arguments, false, "");
+  }
+
   public int selector(String name) {
-    return value(name, PlainTypes.SELECTOR);
+    return value(name, CppArgument.SELECTOR);
   }
 
   public int value(String name, CType type) {
@@ -139,18 +144,7 @@ public final class EntrySignature {
 
   /** The type of the entry of this name. */
   public CType.Function type(String name) {
-    List<CType.Field> fields = new ArrayList<>();
-    long size = 0;
-    int alignment = 1;
-    for (Map.Entry<String, CType> each : results.entrySet()) {
-      CType type = each.getValue();
-      long offset = Math.ceilDiv(size, type.alignBytes()) * type.alignBytes();
-      fields.add(new CType.Field(each.getKey(), type, offset * Byte.SIZE, -1));
-      size = offset + type.sizeBytes();
-      alignment = Math.max(alignment, type.alignBytes());
-    }
-    CType.Record outcome = new CType.Record("__farkas_outcome_" + name, false);
-    outcome.complete(Math.ceilDiv(size, alignment) * alignment, alignment, fields);
+    CType outcome = PlainTypes.structure("__farkas_outcome_" + name, results);
     return new CType.Function(outcome, List.copyOf(passed), false, true);
   }
 }

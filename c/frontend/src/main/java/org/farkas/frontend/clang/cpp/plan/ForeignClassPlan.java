@@ -11,7 +11,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
@@ -49,22 +47,12 @@ import org.jspecify.annotations.NullMarked;
  * resort, an object has its default value.
  */
 @NullMarked
-final class ForeignClassPlan {
+record ForeignClassPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
   private static final int INSERTIONS = 2;
   private static final int MOST_ASSIGNMENTS = 16;
 
   /** Zeros are no valid value of these. */
   private static final Set<String> OPAQUE = Set.of("_IO_FILE", "__va_list_tag");
-
-  private final CppFile file;
-  private final EntrySignature signature;
-  private final ArgumentPlan arguments;
-
-  ForeignClassPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
-    this.file = file;
-    this.signature = signature;
-    this.arguments = arguments;
-  }
 
   /** Whether it is a class of a system header, and no instance of a template. */
   static boolean isReadable(CXType type) {
@@ -128,20 +116,18 @@ final class ForeignClassPlan {
           default -> Optional.empty();
         };
     if (argument.isPresent()) {
-      return Optional.of(recipe(own, construction(own, List.of(argument.get())), List.of()));
+      return Optional.of(ObjectPlan.ofCall(own, construction(own, List.of(argument.get()))));
     }
     CppArgument self = new CppArgument.Self(instance);
     return arguments
         .view(type, name, place)
         .filter(_ -> !template.startsWith("std::"))
-        .map(call -> recipe(own, call, List.of()))
+        .map(call -> ObjectPlan.ofCall(own, call))
         .or(
             () ->
-                Optional.of(own)
-                    .filter(_ -> hasDefault(type, members))
-                    .map(
-                        _ ->
-                            recipe(own, construction(own, List.of()), filling(type, self, inner))));
+                hasDefault(type, members)
+                    ? Optional.of(filled(type, self, inner))
+                    : Optional.empty());
   }
 
   private Recipe stream(String declared, String name, Place place) {
@@ -156,15 +142,17 @@ final class ForeignClassPlan {
                 new CppArgument.Text(
                     signature.value(place.prefix() + name + "_text", file.types().characters()),
                     "std::string"));
-    return recipe(type, construction(type, text), List.of());
+    return ObjectPlan.ofCall(type, construction(type, text));
   }
 
   private CppCall construction(String type, List<CppArgument> values) {
-    return new CppCall(signature.id(), CppCall.Form.CONSTRUCTOR, type, values, false, "");
+    return signature.call(CppCall.Form.CONSTRUCTOR, type, values);
   }
 
-  private static Recipe recipe(String type, CppCall construction, List<Step> preparation) {
-    return new Recipe(type, false, new Step(-1, List.of(construction)), preparation);
+  private Recipe filled(CXType type, CppArgument self, Place place) {
+    String own = CppNames.unqualified(type);
+    Step construction = new Step(-1, List.of(construction(own, List.of())));
+    return new Recipe(own, false, construction, filling(type, self, place));
   }
 
   private static boolean hasDefault(CXType type, List<AstNode> members) {
@@ -197,7 +185,7 @@ final class ForeignClassPlan {
     for (int i = 0; i < INSERTIONS && signature.hasRoom(); i++) {
       String name = "element" + i;
       signature
-          .attempt(() -> arguments.parts(ContainerPlan.item(type), name, place))
+          .attempt(() -> arguments.parts(CppTypes.item(type), name, place))
           .map(values -> Stream.concat(Stream.of(self), values.stream()).toList())
           .map(
               values ->
@@ -255,8 +243,7 @@ final class ForeignClassPlan {
             .map(each -> Long.valueOf(each.group(1)))
             .toList();
     long product = extents.stream().filter(it -> it > 0).reduce(1L, (one, other) -> one * other);
-    return IntStream.range(0, clang_Type_getNumTemplateArguments(type))
-        .mapToObj(i -> CppTypes.argument(type, i))
+    return CppTypes.arguments(type).stream()
         .filter(each -> each.kind() != CXType_Invalid && file.types().number(each).isPresent())
         .filter(each -> size == product * clang_Type_getSizeOf(each))
         .findFirst();
@@ -266,15 +253,7 @@ final class ForeignClassPlan {
     if (signature.hasRoom()) {
       arguments
           .of(type, CppNames.identifier(member), place)
-          .map(
-              value ->
-                  new CppCall(
-                      signature.id(),
-                      CppCall.Form.ASSIGNMENT,
-                      member,
-                      List.of(self, value),
-                      false,
-                      ""))
+          .map(value -> signature.call(CppCall.Form.ASSIGNMENT, member, List.of(self, value)))
           .ifPresent(call -> to.add(new Step(-1, List.of(call))));
     }
   }

@@ -51,18 +51,8 @@ import org.jspecify.annotations.NullMarked;
  * function, which gets the member from an explicit instantiation, so the class stays as it is.
  */
 @NullMarked
-public final class HiddenMembers {
+public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
   private static final int MOST_ELEMENTS = 16;
-
-  private final CppFile file;
-  private final EntrySignature signature;
-  private final ArgumentPlan arguments;
-
-  HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
-    this.file = file;
-    this.signature = signature;
-    this.arguments = arguments;
-  }
 
   /** Whether tests may call a method that is not public. */
   public static boolean mayCall(CXCursor method, CppFile file) {
@@ -153,13 +143,8 @@ public final class HiddenMembers {
         "%s%s(%s)".formatted(CppTypes.declarable(result), function, String.join(", ", declared));
     declare(function, head, pointer, body, "&%s::%s".formatted(owner, name));
     return Optional.of(
-        new CppCall(
-            signature.id(),
-            isStatic(method) ? CppCall.Form.FUNCTION : CppCall.Form.HIDDEN,
-            function,
-            values,
-            false,
-            ""));
+        signature.call(
+            isStatic(method) ? CppCall.Form.FUNCTION : CppCall.Form.HIDDEN, function, values));
   }
 
   private static boolean isStatic(CXCursor method) {
@@ -278,9 +263,7 @@ public final class HiddenMembers {
           (number ? "%1$s = static_cast<__typeof__(%1$s)>(value);" : "%s = value;")
               .formatted(target),
           "decltype(&%1$s), &%1$s".formatted(member));
-      CppCall call =
-          new CppCall(
-              signature.id(), CppCall.Form.HIDDEN, function, List.of(self, value.get()), false, "");
+      CppCall call = signature.call(CppCall.Form.HIDDEN, function, List.of(self, value.get()));
       signature.procedures().add(call.id());
       to.add(call);
     }

@@ -16,7 +16,6 @@ import static org.bytedeco.llvm.global.clang.CXType_UInt128;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_Type_getClassType;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getEnumDeclIntegerType;
@@ -30,12 +29,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.EigenTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
@@ -46,7 +45,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Plans the values that one expression builds, other than strings and containers. */
 @NullMarked
-final class LibraryValuePlan {
+record LibraryValuePlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
   /** The classes here that are no instances of templates. */
   static final String CLASSES =
       "std::(monostate|type_index|error_(code|condition))|boost::system::error_code";
@@ -60,25 +59,13 @@ final class LibraryValuePlan {
   private static final CType DOUBLE = new CType.Floating("double", 64, 8, 8);
   static final CType BITS = new CType.Int("unsigned long long", 64, false, CType.IntKind.OTHER, 8);
 
-  private final CppFile file;
-  private final EntrySignature signature;
-  private final ArgumentPlan arguments;
-
-  LibraryValuePlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
-    this.file = file;
-    this.signature = signature;
-    this.arguments = arguments;
-  }
-
   /** The argument for a parameter whose reference or pointer is no variable of its own type. */
   Optional<CppArgument> direct(CXType type, String name, Place place) {
     CXType target = CppTypes.target(type);
-    String template = CppTypes.template(target);
-    if (template.equals("std::initializer_list") && CppTypes.isReference(type)) {
+    if (CppTypes.template(target).equals("std::initializer_list") && CppTypes.isReference(type)) {
       return arguments.of(target, name, place); // a copy in a variable would lose the elements
     }
-    if (template.matches("Eigen::(Matrix|Dense|Eigen|Array|Quaternion)Base")
-        && type.kind() == CXType_LValueReference) {
+    if (EigenTypes.isBase(target) && type.kind() == CXType_LValueReference) {
       return arguments
           .lvalue(CppTypes.argument(target, 0), name, place)
           .map(it -> only(target, "$0", List.of(it), name, place));
@@ -147,15 +134,11 @@ final class LibraryValuePlan {
     String template = CppTypes.template(type);
     CXType first = CppTypes.argument(type, 0);
     return switch (template.isEmpty() ? own : template) {
-      case "std::tuple" -> constructed(type, arguments(type), name, place);
-      case "std::complex" -> constructed(type, List.of(first, first), name, place);
-      case "std::chrono::time_point" ->
-          constructed(type, List.of(CppTypes.argument(type, 1)), name, place);
+      case "std::tuple", "std::complex", "std::chrono::time_point" ->
+          constructed(type, name, place);
       case "std::variant", "boost::variant" -> variant(type, name, place);
       case "std::monostate" -> Optional.of(Composed.of(own, own + "{}", List.of()));
       case "std::bitset" -> Optional.of(bitset(type, name, place));
-      case "std::reference_wrapper", "Eigen::Ref" ->
-          arguments.lvalue(first, name, place).map(it -> wrapping(type, it, name, place));
       case "std::weak_ptr" ->
           arguments
               .held(first, "std::shared_ptr<%s>".formatted(CppNames.of(first)), name, place)
@@ -165,8 +148,7 @@ final class LibraryValuePlan {
               .held(first, own, name, place)
               .map(it -> only(type, "$0", List.of(it), name, place));
       case "std::error_code", "std::error_condition", "boost::system::error_code" -> {
-        String category = own.startsWith("std") ? "std::generic" : "boost::system::system";
-        String form = "%s($0, %s_category())".formatted(own, category);
+        String form = CppTypes.errorCode(type, "$0");
         List<CppArgument> parts = List.of(number("int", INT, name, place));
         yield Optional.of(some(type, parts, List.of(own + "()", form), name, place));
       }
@@ -183,9 +165,15 @@ final class LibraryValuePlan {
               .parts(List.of(first), name, place)
               .map(parts -> some(type, parts, List.of(own + "()", own + "($=0)"), name, place));
         }
-        yield template.startsWith("Eigen::")
-            ? new EigenPlan(arguments, type, name, place).value()
-            : Optional.empty();
+        if (template.equals("std::reference_wrapper") || EigenTypes.isReference(type)) {
+          yield arguments.lvalue(first, name, place).map(it -> wrapping(type, it, name, place));
+        }
+        yield EigenTypes.forms(type)
+            .flatMap(
+                forms ->
+                    arguments
+                        .parts(Collections.nCopies(forms.coefficients(), first), name, place)
+                        .map(parts -> some(type, parts, forms.texts(), name, place)));
       }
     };
   }
@@ -201,15 +189,9 @@ final class LibraryValuePlan {
         .map(parts -> only(type, form, parts, name, place));
   }
 
-  private static List<CXType> arguments(CXType template) {
-    return IntStream.range(0, clang_Type_getNumTemplateArguments(template))
-        .mapToObj(i -> CppTypes.argument(template, i))
-        .toList();
-  }
-
-  /** A type whose values are exactly those that a constructor gets from these types. */
-  private Optional<CppArgument> constructed(
-      CXType type, List<CXType> types, String name, Place place) {
+  /** A type whose values are exactly those that a constructor gets from its components. */
+  private Optional<CppArgument> constructed(CXType type, String name, Place place) {
+    List<CXType> types = CppTypes.components(type);
     String own = CppNames.unqualified(type);
     String form = "%s(%s)".formatted(own, Composed.placeholders(0, types.size()));
     return arguments.parts(types, name, place).map(parts -> Composed.of(own, form, parts));
@@ -217,7 +199,7 @@ final class LibraryValuePlan {
 
   private Optional<CppArgument> variant(CXType type, String name, Place place) {
     String own = CppNames.unqualified(type);
-    List<CXType> all = arguments(type);
+    List<CXType> all = CppTypes.arguments(type);
     List<String> names = all.stream().map(CppNames::of).toList();
     List<CppArgument> parts = new ArrayList<>();
     List<String> forms = new ArrayList<>();

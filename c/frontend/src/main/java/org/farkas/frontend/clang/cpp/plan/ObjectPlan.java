@@ -8,8 +8,6 @@ import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
-import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
 import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -120,16 +118,12 @@ public final class ObjectPlan {
         .map(values -> method(source.owner(), method.cursor(), owner.orElseThrow(), values))
         .map(
             call ->
-                new Instance(
+                inVariable(
                     signature.id(),
                     RECEIVER,
                     type,
-                    new Passing(type + " &", Use.OBJECT, "", false),
                     signature.selector(RECEIVER),
-                    List.of(
-                        new Recipe(
-                            type, false, new CppArgument.Step(-1, List.of(call)), List.of())),
-                    -1,
+                    ofCall(type, call),
                     CppArgument.OTHER_POSITION,
                     List.of()));
   }
@@ -170,14 +164,12 @@ public final class ObjectPlan {
         .of(type, id, name, "", place)
         .map(
             recipe ->
-                new Instance(
+                inVariable(
                     id,
                     name,
                     own,
-                    new Passing(own + " &", Use.OBJECT, "", false),
                     signature.selector(place.prefix() + name),
-                    List.of(recipe),
-                    -1,
+                    recipe,
                     longerHistory,
                     List.of()));
   }
@@ -190,17 +182,22 @@ public final class ObjectPlan {
   }
 
   private Instance own(int id, CXType type, Recipe recipe, String beyond) {
-    String name = CppNames.unqualified(type);
-    return new Instance(
-        id,
-        RECEIVER,
-        name,
-        new Passing(name + " &", Use.OBJECT, "", false),
-        beyond.isEmpty() ? -1 : signature.selector(RECEIVER),
-        List.of(recipe),
-        -1,
-        beyond,
-        new ResultViews(file, signature, RECEIVER).of(type));
+    int selector = beyond.isEmpty() ? -1 : signature.selector(RECEIVER);
+    List<CppEntry.View> views = new ResultViews(file, signature, RECEIVER).of(type);
+    return inVariable(id, RECEIVER, CppNames.unqualified(type), selector, recipe, beyond, views);
+  }
+
+  /** An object with one recipe, which is passed by reference and is never null. */
+  static Instance inVariable(
+      int id,
+      String name,
+      String type,
+      int selector,
+      Recipe recipe,
+      String beyond,
+      List<CppEntry.View> views) {
+    Passing passing = new Passing(type + " &", Use.OBJECT, "", false);
+    return new Instance(id, name, type, passing, selector, List.of(recipe), -1, beyond, views);
   }
 
   CppCall method(CXType type, CXCursor method, CppArgument object, List<CppArgument> values) {
@@ -226,9 +223,12 @@ public final class ObjectPlan {
         views(parameter, name, place));
   }
 
-  private Recipe holding(String type, CppArgument value) {
-    return new Recipe(
-        type, false, new CppArgument.Step(-1, List.of(arguments.value(value))), List.of());
+  Recipe holding(String type, CppArgument value) {
+    return ofCall(type, arguments.value(value));
+  }
+
+  static Recipe ofCall(String type, CppCall call) {
+    return new Recipe(type, false, new CppArgument.Step(-1, List.of(call)), List.of());
   }
 
   /** An object of a class, or in a smart pointer; empty if none can be built. */
@@ -368,10 +368,7 @@ public final class ObjectPlan {
         && classes.own(type, CXCursor_CXXMethod).stream()
             .noneMatch(it -> it.spelling().equals("operator="))
         && classes.own(type, CXCursor_Constructor).stream()
-            .allMatch(
-                it ->
-                    clang_CXXConstructor_isCopyConstructor(it.cursor()) == 0
-                        && clang_CXXConstructor_isMoveConstructor(it.cursor()) == 0)
+            .noneMatch(it -> CppClasses.copiesOrMoves(it.cursor()))
         && classes.own(type, CXCursor_FieldDecl).stream()
             .map(it -> CppTypes.of(it.cursor()))
             .allMatch(it -> it.kind() == CXType_Pointer || file.types().number(it).isPresent());

@@ -8,7 +8,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXField_isMutable;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.Resources;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -130,8 +128,7 @@ public final class ObjectState {
       case CXType_Enum -> PlainTypes.accessible(type);
       case CXType_Record ->
           PlainTypes.accessible(type)
-              && IntStream.range(0, clang_Type_getNumTemplateArguments(type))
-                  .mapToObj(i -> CppTypes.argument(type, i))
+              && CppTypes.arguments(type).stream()
                   .allMatch(each -> each.kind() == CXType_Invalid || isNameable(each));
       default -> types.number(type).isPresent() || CppNames.unqualified(type).equals("void");
     };

@@ -7,7 +7,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -147,9 +146,7 @@ public final class ObserverPlan {
 
   private void addParts(CXType type, String name, int depth) {
     if (!CppClasses.isUsers(type)) {
-      for (int i = 0; i < clang_Type_getNumTemplateArguments(type); i++) {
-        add(CppTypes.argument(type, i), depth);
-      }
+      CppTypes.arguments(type).forEach(each -> add(each, depth));
     } else if (clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
       members.put(name, observersOf(type, depth));
       if (depth == 0 && objectState.isPresent()) {

@@ -148,8 +148,8 @@ final class RecipePlan {
           classes.constructors(type).stream()
               .flatMap(each -> CppTypes.parameters(CppTypes.of(each.cursor())).stream())
               .anyMatch(each -> CppClasses.returned(each).equals(target));
-      classes.hierarchy(type).stream()
-          .flatMap(each -> classes.own(each, CXCursor_FieldDecl).stream())
+      classes
+          .inHierarchy(type, CXCursor_FieldDecl)
           .filter(field -> !constructed && place.uses().used().contains(field.spelling()))
           .filter(field -> file.uses().of(method.spelling()).written().contains(field.spelling()))
           .filter(field -> pointsTo(CppTypes.of(field.cursor()), target))
@@ -257,7 +257,7 @@ final class RecipePlan {
     } else if (signature.hasRoom()) {
       arguments
           .of(type, CppNames.identifier(member), place)
-          .map(value -> new CppCall(signature.id(), form, member, List.of(self, value), false, ""))
+          .map(value -> signature.call(form, member, List.of(self, value)))
           .ifPresent(to::add);
     }
   }

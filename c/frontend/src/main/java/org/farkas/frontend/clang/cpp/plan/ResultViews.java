@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -23,6 +22,7 @@ import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.EigenTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry.View;
@@ -106,11 +106,10 @@ final class ResultViews {
   private boolean numbers(CXType type, Part part) {
     CXType first = CppTypes.argument(type, 0);
     List<String> parts =
-        switch (CppTypes.template(type)) {
-          case "std::complex" -> List.of(".real()", ".imag()");
-          case "Eigen::Quaternion" -> List.of(".w()", ".x()", ".y()", ".z()");
-          default -> EigenPlan.dimensions(type).map(ResultViews::coefficients).orElse(List.of());
-        };
+        CppTypes.template(type).equals("std::complex")
+            ? List.of(".real()", ".imag()")
+            : EigenTypes.coefficients(type, ELEMENTS);
+    Optional<String> elements = EigenTypes.dynamicElements(type);
     parts.forEach(each -> add(first, part.then(each)));
     if (CppTypes.template(type).equals("std::chrono::time_point")) {
       add(CppTypes.argument(type, 1), part.then(".time_since_epoch()"));
@@ -118,30 +117,15 @@ final class ResultViews {
       view(LibraryValuePlan.INT, part.then(".value()"));
     } else if (CppNames.unqualified(type).matches("std::bitset<([1-5]?\\d|6[0-4])(UL?)?>")) {
       view(LibraryValuePlan.BITS, part.then(".to_ullong()"));
-    } else if (EigenPlan.dimensions(type).filter(it -> it.contains(-1)).isPresent()) {
+    } else if (elements.isPresent()) {
       String size = view(LibraryValuePlan.INT, part.then(".size()"));
-      String array = EigenPlan.dimensions(type).orElseThrow().contains(1) ? "%s" : "%s.data()";
       for (int i = 0; i < (part.depth() == 0 ? ELEMENTS : OTHER_ELEMENTS); i++) {
-        add(first, part.inner(array + "[" + i + "]", size, i));
+        add(first, part.inner("%s" + elements.get() + "[" + i + "]", size, i));
       }
     } else {
       return !parts.isEmpty();
     }
     return true;
-  }
-
-  /** The subscripts of the first coefficients of a matrix with fixed dimensions. */
-  private static List<String> coefficients(List<Integer> dimensions) {
-    int columns = dimensions.contains(1) ? 1 : dimensions.getLast();
-    return IntStream.range(
-            0,
-            dimensions.contains(-1)
-                ? 0
-                : Math.min(ELEMENTS, dimensions.getFirst() * dimensions.getLast()))
-        .mapToObj(
-            i ->
-                columns == 1 ? "[%d]".formatted(i) : "(%d, %d)".formatted(i / columns, i % columns))
-        .toList();
   }
 
   private void library(CXType type, Part part) {

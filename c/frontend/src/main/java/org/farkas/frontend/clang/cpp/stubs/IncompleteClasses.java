@@ -7,7 +7,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
@@ -16,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
@@ -63,9 +61,7 @@ final class IncompleteClasses {
       return Stream.empty();
     }
     if (CppTypes.template(type).matches("std::(unique_ptr|vector|list|deque|(unordered_)?map)")) {
-      return IntStream.range(0, clang_Type_getNumTemplateArguments(type))
-          .mapToObj(i -> CppTypes.argument(type, i))
-          .flatMap(IncompleteClasses::within);
+      return CppTypes.arguments(type).stream().flatMap(IncompleteClasses::within);
     }
     boolean incomplete =
         clang_Cursor_isNull(clang_getCursorDefinition(clang_getTypeDeclaration(type))) != 0

@@ -1,9 +1,10 @@
 package org.farkas.frontend.clang.cpp.stubs;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,10 +18,9 @@ public final class PlannedValues {
   private static final long MOST_BYTES = 512;
 
   private final String structure;
-  private final List<CType.Field> fields = new ArrayList<>();
+  private final SequencedMap<String, CType> fields = new LinkedHashMap<>();
   private final StringBuilder members = new StringBuilder();
   private long sizeBytes;
-  private int alignBytes = 1;
 
   /** Starts with no value, for the structure of this name. */
   PlannedValues(String structure) {
@@ -47,13 +47,11 @@ public final class PlannedValues {
   public String add(String wanted, CType type, String declarable) {
     String stem = wanted.replaceAll("_+", "_").replaceAll("^_|_$", "");
     String name = stem.matches("[A-Za-z]\\w*") && !isKeyword(stem) ? stem : "value_" + stem;
-    while (fields.stream().map(CType.Field::name).anyMatch(name::equals)) {
+    while (fields.containsKey(name)) {
       name += "_" + fields.size();
     }
-    long offset = aligned(sizeBytes, type.alignBytes());
-    fields.add(new CType.Field(name, type, offset * Byte.SIZE, -1));
-    sizeBytes = offset + type.sizeBytes();
-    alignBytes = Math.max(alignBytes, type.alignBytes());
+    fields.put(name, type);
+    sizeBytes = Math.ceilDiv(sizeBytes, type.alignBytes()) * type.alignBytes() + type.sizeBytes();
     members.append(" %s%s;".formatted(declarable, name));
     return VARIABLE + "." + name;
   }
@@ -64,6 +62,11 @@ public final class PlannedValues {
         "auto|bool|break|case|char|class|const|continue|default|delete|double|enum|errno|explicit"
             + "|export|float|inline|int|long|namespace|new|operator|private|protected|public"
             + "|register|return|short|signed|static|switch|template|this|union|unsigned|virtual");
+  }
+
+  /** Adds a number from 0 to 255. */
+  String number(String name) {
+    return add(name, CppArgument.SELECTOR, "unsigned char ");
   }
 
   String flag(String name) {
@@ -85,12 +88,6 @@ public final class PlannedValues {
   }
 
   public CType type() {
-    CType.Record record = new CType.Record(structure, false);
-    record.complete(aligned(sizeBytes, alignBytes), alignBytes, List.copyOf(fields));
-    return record;
-  }
-
-  private static long aligned(long offset, int alignment) {
-    return Math.ceilDiv(offset, alignment) * alignment;
+    return PlainTypes.structure(structure, fields);
   }
 }

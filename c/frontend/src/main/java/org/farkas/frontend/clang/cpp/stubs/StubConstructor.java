@@ -32,6 +32,7 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.EigenTypes;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -154,7 +155,7 @@ final class StubConstructor {
       return zeros.expression(type, "").orElse("");
     }
     return type.kind() == CXType_Record
-        ? EigenValues.zero(type).orElseGet(() -> arguments(type, false))
+        ? EigenTypes.zero(type).orElseGet(() -> arguments(type, false))
         : "";
   }
 

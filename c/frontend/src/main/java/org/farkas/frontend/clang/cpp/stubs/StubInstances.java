@@ -6,8 +6,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
-import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
-import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 
 import java.util.ArrayList;
@@ -25,7 +23,6 @@ import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.InnerMember;
-import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the C++ that builds an object of one of the user's classes for {@link StubValues}. */
@@ -146,8 +143,7 @@ public final class StubInstances {
     return classes.constructors(type).stream()
         .filter(CppClasses::isAvailable)
         .filter(each -> isScope(type) || CppClasses.isCallable(each, derived))
-        .filter(each -> clang_CXXConstructor_isCopyConstructor(each.cursor()) == 0)
-        .filter(each -> clang_CXXConstructor_isMoveConstructor(each.cursor()) == 0)
+        .filter(each -> !CppClasses.copiesOrMoves(each.cursor()))
         .filter(
             each ->
                 parameters(type, each).stream()
@@ -241,11 +237,7 @@ public final class StubInstances {
     if (factories.isEmpty() || !onlyDefault || isScope(type) || values.source().isEmpty()) {
       return "";
     }
-    String kind =
-        values
-            .source()
-            .orElseThrow()
-            .add(joined(name, "factory"), PlainTypes.SELECTOR, "unsigned char ");
+    String kind = values.source().orElseThrow().number(joined(name, "factory"));
     StubInstances zeros = values.zeros().objects();
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < factories.size(); i++) {
@@ -265,8 +257,8 @@ public final class StubInstances {
   public Optional<String> argument(CXType owner, CXType type, String name) {
     CXType target = CppTypes.referred(type);
     boolean kept =
-        classes.hierarchy(owner).stream()
-            .flatMap(each -> classes.own(each, CXCursor_FieldDecl).stream())
+        classes
+            .inHierarchy(owner, CXCursor_FieldDecl)
             .map(each -> CppTypes.of(each.cursor()))
             .anyMatch(
                 it ->

@@ -8,11 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
-import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.frontend.clang.cpp.declared.EigenTypes;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,7 +29,7 @@ record StubLibraryValues(
   private static final int MOST_ARRAY_ELEMENTS = 16;
   private static final Pattern KNOWN =
       Pattern.compile(
-          "optional|expected|(std|boost::system)::error_code|Eigen::(Matrix|Array|Quaternion|Transform)"
+          "optional|expected|(std|boost::system)::error_code"
               + "|std::(weak_ptr|variant|function|pair|tuple|array|vector|deque|list"
               + "|(unordered_)?(map|set)|chrono::(duration|time_point))");
 
@@ -38,6 +37,7 @@ record StubLibraryValues(
   static boolean has(CXType type) {
     return CppTypes.text(type).isPresent()
         || CppTypes.isOwner(type)
+        || EigenTypes.isPlanned(type)
         || KNOWN.matcher(kind(type)).matches();
   }
 
@@ -54,6 +54,10 @@ record StubLibraryValues(
       String text = from.add(name, file.types().characters(), "const char *");
       return Optional.of("return %s(%s ? %2$s : \"\");".formatted(own(), text));
     }
+    if (EigenTypes.isPlanned(type) && file.types().number(argument(0)).isPresent()) {
+      return EigenTypes.planned(
+          type, i -> values.expression(argument(0), name + "_" + i).orElse("0"));
+    }
     return switch (kind(type)) {
       case "optional" ->
           values
@@ -63,33 +67,19 @@ record StubLibraryValues(
       case "std::weak_ptr" -> values.kept(type, argument(0), name);
       case "std::variant" -> variant();
       case "std::error_code", "boost::system::error_code" -> Optional.of(errorCode());
-      case "Eigen::Matrix", "Eigen::Array", "Eigen::Quaternion", "Eigen::Transform" ->
-          file.types()
-              .number(argument(0))
-              .flatMap(
-                  _ ->
-                      EigenValues.planned(
-                          type, i -> values.expression(argument(0), name + "_" + i).orElse("0")));
       case "std::function" ->
           Optional.of(
               (values.isNullable(type) ? StubValues.unless(from, name, type) : "")
                   + wrapping("&" + values.callback(argument(0))));
-      case "std::chrono::duration" -> listed(List.of(argument(0))).map(this::wrapping);
-      case "std::chrono::time_point" -> listed(List.of(argument(1))).map(this::wrapping);
-      case "std::pair", "std::tuple" ->
-          listed(
-                  IntStream.range(0, clang_Type_getNumTemplateArguments(type))
-                      .mapToObj(this::argument)
-                      .toList())
-              .map(this::wrapping);
+      case "std::pair", "std::tuple", "std::chrono::duration", "std::chrono::time_point" ->
+          listed(CppTypes.components(type)).map(this::wrapping);
       case "std::array" ->
           CppTypes.extent(type)
               .filter(length -> length > 0 && length <= MOST_ARRAY_ELEMENTS)
               .flatMap(length -> listed(Collections.nCopies(length, argument(0))))
               .map(elements -> "return %s{{%s}};".formatted(own(), elements));
       case "std::vector", "std::deque", "std::list" -> Optional.of(sequence());
-      case "std::set", "std::unordered_set" -> entry(List.of(argument(0)));
-      case "std::map", "std::unordered_map" -> entry(List.of(argument(0), argument(1)));
+      case "std::set", "std::unordered_set", "std::map", "std::unordered_map" -> entry();
       default -> Optional.empty();
     };
   }
@@ -107,13 +97,12 @@ record StubLibraryValues(
   }
 
   private String errorCode() {
-    String category = own().startsWith("std") ? "std::generic" : "boost::system::system";
-    String value = from.add(name, PlainTypes.SELECTOR, "unsigned char ");
-    return "return %1$s ? %2$s(%1$s, %3$s_category()) : %2$s();".formatted(value, own(), category);
+    String value = from.number(name);
+    return "return %s ? %s : %s();".formatted(value, CppTypes.errorCode(type, value), own());
   }
 
   private Optional<String> variant() {
-    String index = from.add(name + "_index", PlainTypes.SELECTOR, "unsigned char ");
+    String index = from.number(name + "_index");
     List<String> returns = new ArrayList<>();
     for (int i = 0;
         i < Math.min(clang_Type_getNumTemplateArguments(type), MOST_ALTERNATIVES);
@@ -151,7 +140,7 @@ record StubLibraryValues(
 
   private String sequence() {
     int most = file.types().number(argument(0)).isPresent() ? MOST_NUMBERS : MOST_OBJECTS;
-    String size = from.add(name + "_size", PlainTypes.SELECTOR, "unsigned char ");
+    String size = from.number(name + "_size");
     StringBuilder out = new StringBuilder(own() + " elements; ");
     for (int i = 0; i < most; i++) {
       String test = "if (%s > %d) ".formatted(size, i);
@@ -163,8 +152,8 @@ record StubLibraryValues(
   }
 
   /** An associative container has at most one element. */
-  private Optional<String> entry(List<CXType> parts) {
-    return listed(parts)
+  private Optional<String> entry() {
+    return listed(CppTypes.item(type))
         .map(
             element ->
                 "%s elements; if (%s) elements.emplace(%s); return elements;"

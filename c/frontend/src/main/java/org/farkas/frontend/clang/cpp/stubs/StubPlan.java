@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.ContentHash;
@@ -322,15 +321,13 @@ public final class StubPlan {
     if (!shape.is(CXCursor_Constructor) || !file.options().has(Feature.OBJECT_STUBS)) {
       return false;
     }
-    return classes.hierarchy(shape.owner().orElseThrow()).stream()
-        .flatMap(
-            each ->
-                Stream.of(
-                        CXCursor_FieldDecl,
-                        CXCursor_CXXBaseSpecifier,
-                        CXCursor_CXXMethod,
-                        CXCursor_FriendDecl)
-                    .flatMap(kind -> classes.own(each, kind).stream()))
+    return classes
+        .inHierarchy(
+            shape.owner().orElseThrow(),
+            CXCursor_FieldDecl,
+            CXCursor_CXXBaseSpecifier,
+            CXCursor_CXXMethod,
+            CXCursor_FriendDecl)
         .anyMatch(each -> hasConstructors(each) || isDefaultedComparison(each));
   }
 

@@ -5,8 +5,11 @@ import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXType;
@@ -218,15 +221,9 @@ final class StubResults {
   }
 
   private static CType optional(String name, CType value) {
-    CType.Record record = new CType.Record(name, false);
-    int offset = value.alignBytes();
-    record.complete(
-        offset + value.sizeBytes(),
-        offset,
-        List.of(
-            new CType.Field("present", PlainTypes.BOOL, 0, -1),
-            new CType.Field("value", value, (long) offset * Byte.SIZE, -1)));
-    return record;
+    SequencedMap<String, CType> members = new LinkedHashMap<>(Map.of("present", PlainTypes.BOOL));
+    members.put("value", value);
+    return PlainTypes.structure(name, members);
   }
 
   /** Returns a reference to an object of a class. */

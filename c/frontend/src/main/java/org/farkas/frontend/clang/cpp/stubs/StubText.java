@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
-import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.frontend.clang.cpp.text.EntryText;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
@@ -32,7 +32,7 @@ public final class StubText {
 
   /** The description of a stub of C that only makes a choice. */
   public static FunctionInfo choice(String symbol) {
-    return ofC(symbol, new CType.Function(PlainTypes.SELECTOR, List.of(), false, true), List.of());
+    return ofC(symbol, new CType.Function(CppArgument.SELECTOR, List.of(), false, true), List.of());
   }
 
   /** The description of a stub of C. */

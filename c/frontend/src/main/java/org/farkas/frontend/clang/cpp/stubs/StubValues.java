@@ -30,8 +30,9 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
-import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.frontend.clang.cpp.declared.EigenTypes;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -85,8 +86,8 @@ public final class StubValues {
     }
     PlannedValues from = source().orElseThrow();
     String array = "__typeof__(unsigned char[%d]) ".formatted(BUFFER_BYTES);
-    String bytes = from.add(name, new CType.Array(PlainTypes.SELECTOR, BUFFER_BYTES), array);
-    String size = from.add(name + "_size", PlainTypes.SELECTOR, "unsigned char ");
+    String bytes = from.add(name, new CType.Array(CppArgument.SELECTOR, BUFFER_BYTES), array);
+    String size = from.number(name + "_size");
     return List.of(
         "[&] { static unsigned char bytes[%d]; return static_cast<%s>(__builtin_memcpy(bytes, %s, sizeof bytes)); }()"
             .formatted(BUFFER_BYTES, CppNames.unqualified(pointer), bytes),
@@ -211,7 +212,7 @@ public final class StubValues {
     long count = LongStream.range(0, values.size()).takeWhile(values::contains).count();
     return Optional.of(type)
         .filter(_ -> count > 1 && !CppNames.of(type).contains("("))
-        .map(_ -> from.add(name, PlainTypes.SELECTOR, "unsigned char "))
+        .map(_ -> from.number(name))
         .map(it -> "static_cast<%s>(%s %% %d)".formatted(CppNames.unqualified(type), it, count));
   }
 
@@ -222,7 +223,7 @@ public final class StubValues {
   private static String zero(CXType type) {
     String name = CppNames.unqualified(type);
     return switch (type.kind()) {
-      case CXType_Record -> EigenValues.zero(type).orElse(name + initialiser(type));
+      case CXType_Record -> EigenTypes.zero(type).orElse(name + initialiser(type));
       case CXType_Pointer, CXType_NullPtr -> "static_cast<%s>(nullptr)".formatted(name);
       default -> name.equals("int") ? "0" : "static_cast<%s>(0)".formatted(name);
     };
@@ -233,7 +234,7 @@ public final class StubValues {
     return switch (CppNames.unqualified(type)) {
       case "std::type_index" -> "{typeid(void)}";
       case "std::basic_ostream<char>", "std::basic_istream<char>" -> "{nullptr}";
-      default -> EigenValues.zero(type).map(" = "::concat).orElse("{}");
+      default -> EigenTypes.zero(type).map(" = "::concat).orElse("{}");
     };
   }
 
