@@ -41,4 +41,13 @@ public final class Bits {
         ? BigInteger.valueOf(pattern)
         : BigInteger.valueOf(pattern).add(BigInteger.ONE.shiftLeft(64));
   }
+
+  public static BigInteger powerOfTwo(int exponent) {
+    return BigInteger.ONE.shiftLeft(exponent);
+  }
+
+  /** The quotient, rounded down. The divisor must be positive. */
+  public static BigInteger floor(BigInteger dividend, BigInteger divisor) {
+    return dividend.subtract(dividend.mod(divisor)).divide(divisor);
+  }
 }

@@ -78,6 +78,11 @@ public enum Operator {
   public static final Set<Operator> COMPARISONS =
       Collections.unmodifiableSet(EnumSet.of(EQ, ULT, ULE, SLT, SLE, FLOAT_EQ, FLOAT_LT, FLOAT_LE));
 
+  /** Whether the operands are floats. These operators are declared next to each other. */
+  public boolean takesFloats() {
+    return compareTo(FLOAT_ADD) >= 0 && compareTo(FLOAT_TO_UNSIGNED) <= 0;
+  }
+
   /** Rounding directions of {@link #FLOAT_ROUND}. */
   public enum Rounding {
     /** floor */

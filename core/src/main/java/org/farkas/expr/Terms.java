@@ -2,11 +2,14 @@ package org.farkas.expr;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Walks over terms, without recursion. */
 public final class Terms {
@@ -29,6 +32,19 @@ public final class Terms {
       }
     }
     return seen;
+  }
+
+  /** Whether the roots hold more than {@code limit} counted terms. The walk stops at the limit. */
+  public static boolean exceed(Collection<Term> roots, long limit, Predicate<Term> counted) {
+    Set<Term> seen = new HashSet<>();
+    List<Term> open = new ArrayList<>(roots);
+    while (!open.isEmpty() && seen.size() <= limit) {
+      Term term = open.removeLast();
+      if (counted.test(term) && seen.add(term)) {
+        open.addAll(term.operands());
+      }
+    }
+    return seen.size() > limit;
   }
 
   /** The variables in a term. */

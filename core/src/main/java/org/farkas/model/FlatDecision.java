@@ -1,8 +1,8 @@
 package org.farkas.model;
 
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * A {@link DecisionTree} as arrays in post-order (children stand before their parents, the root
@@ -13,20 +13,37 @@ public final class FlatDecision {
   private final int[] left;
   private final int[] right;
 
-  private FlatDecision(DecisionTree[] nodes, int[] left, int[] right) {
+  private FlatDecision(DecisionTree[] nodes) {
     this.nodes = nodes;
-    this.left = left;
-    this.right = right;
+    left = new int[nodes.length];
+    right = new int[nodes.length];
+    Deque<Integer> operands = new ArrayDeque<>();
+    for (int i = 0; i < nodes.length; i++) {
+      int count = operandsOf(nodes[i]).size();
+      right[i] = count > 1 ? operands.pop() : -1;
+      left[i] = count > 0 ? operands.pop() : -1;
+      operands.push(i);
+    }
   }
 
   /** Flattens a tree. */
   public static FlatDecision of(DecisionTree root) {
-    Builder builder = new Builder();
-    builder.add(root);
-    return new FlatDecision(
-        Arrays.copyOf(builder.nodes, builder.size),
-        Arrays.copyOf(builder.left, builder.size),
-        Arrays.copyOf(builder.right, builder.size));
+    Deque<DecisionTree> postOrder = new ArrayDeque<>();
+    Deque<DecisionTree> pending = new ArrayDeque<>(List.of(root));
+    while (!pending.isEmpty()) {
+      postOrder.addFirst(pending.pop());
+      operandsOf(postOrder.getFirst()).forEach(pending::push);
+    }
+    return new FlatDecision(postOrder.toArray(DecisionTree[]::new));
+  }
+
+  private static List<DecisionTree> operandsOf(DecisionTree node) {
+    return switch (node) {
+      case DecisionTree.Leaf _ -> List.of();
+      case DecisionTree.Not not -> List.of(not.operand());
+      case DecisionTree.And and -> List.of(and.left(), and.right());
+      case DecisionTree.Or or -> List.of(or.left(), or.right());
+    };
   }
 
   public int size() {
@@ -49,67 +66,5 @@ public final class FlatDecision {
   /** Index of the right operand; -1 for a leaf and for a negation. */
   public int right(int index) {
     return right[index];
-  }
-
-  private static final class Builder {
-    private record Frame(DecisionTree node, boolean operandsDone) {}
-
-    DecisionTree[] nodes = new DecisionTree[8];
-    int[] left = new int[8];
-    int[] right = new int[8];
-    int size;
-
-    void add(DecisionTree root) {
-      Deque<Frame> pending = new ArrayDeque<>();
-      Deque<Integer> results = new ArrayDeque<>();
-      pending.push(new Frame(root, false));
-      while (!pending.isEmpty()) {
-        Frame frame = pending.pop();
-        switch (frame.node()) {
-          case DecisionTree.Leaf leaf -> results.push(append(leaf, -1, -1));
-          case DecisionTree.Not not -> unary(frame, not.operand(), pending, results);
-          case DecisionTree.And and -> binary(frame, and.left(), and.right(), pending, results);
-          case DecisionTree.Or or -> binary(frame, or.left(), or.right(), pending, results);
-        }
-      }
-    }
-
-    private void unary(
-        Frame frame, DecisionTree operand, Deque<Frame> pending, Deque<Integer> results) {
-      if (frame.operandsDone()) {
-        results.push(append(frame.node(), results.pop(), -1));
-      } else {
-        pending.push(new Frame(frame.node(), true));
-        pending.push(new Frame(operand, false));
-      }
-    }
-
-    private void binary(
-        Frame frame,
-        DecisionTree leftOperand,
-        DecisionTree rightOperand,
-        Deque<Frame> pending,
-        Deque<Integer> results) {
-      if (frame.operandsDone()) {
-        int rightIndex = results.pop();
-        results.push(append(frame.node(), results.pop(), rightIndex));
-      } else {
-        pending.push(new Frame(frame.node(), true));
-        pending.push(new Frame(rightOperand, false));
-        pending.push(new Frame(leftOperand, false));
-      }
-    }
-
-    private int append(DecisionTree node, int leftIndex, int rightIndex) {
-      if (size == nodes.length) {
-        nodes = Arrays.copyOf(nodes, size * 2);
-        left = Arrays.copyOf(left, size * 2);
-        right = Arrays.copyOf(right, size * 2);
-      }
-      nodes[size] = node;
-      left[size] = leftIndex;
-      right[size] = rightIndex;
-      return size++;
-    }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.farkas.base.DiagnosticException;
@@ -129,5 +130,14 @@ class TermContextTest {
         .isInstanceOfSatisfying(
             DiagnosticException.class,
             e -> assertThat(e.diagnostic().code()).isEqualTo("term-sort"));
+  }
+
+  @Test
+  void sharedTermsCountOnceTowardsTheLimit() {
+    Term x = terms.variable("x", 32, Term.VariableKind.INPUT);
+    List<Term> roots = List.of(terms.make(Operator.ADD, x, x), x);
+    assertThat(Terms.exceed(roots, 2, _ -> true)).isFalse();
+    assertThat(Terms.exceed(roots, 1, _ -> true)).isTrue();
+    assertThat(Terms.exceed(roots, 1, term -> !term.equals(x))).isFalse();
   }
 }

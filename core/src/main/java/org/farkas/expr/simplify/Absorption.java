@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -11,14 +9,13 @@ import org.farkas.expr.TermContext;
 /**
  * a &amp; (a | b) is a, a &amp; (a &amp; b) is a &amp; b, and the same with the operators swapped.
  */
-final class Absorption implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.AND, Operator.OR);
+final class Absorption extends Rule {
+  Absorption() {
+    super(Operator.AND, Operator.OR);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Optional<Term> result =
         absorbed(application.operator(), application.first(), application.second());
     return result.isPresent()

@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * If-then-else with a known, negated, weak or repeated condition, equal branches, or Boolean
  * branches.
  */
-final class Choices implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ITE);
+final class Choices extends Rule {
+  Choices() {
+    super(Operator.ITE);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term condition = application.first();
     Term whenTrue = application.operand(1);
     Term whenFalse = application.operand(2);

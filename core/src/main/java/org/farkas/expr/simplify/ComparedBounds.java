@@ -1,9 +1,7 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,14 +11,13 @@ import org.farkas.expr.TermContext;
  * Comparisons with the least and greatest number are known or are equalities, and those with other
  * constants are strict: x &lt;= 4 is x &lt; 5.
  */
-final class ComparedBounds implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ULT, Operator.ULE, Operator.SLT, Operator.SLE);
+final class ComparedBounds extends Rule {
+  ComparedBounds() {
+    super(Operator.ULT, Operator.ULE, Operator.SLT, Operator.SLE);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     int width = first.widthBits();

@@ -1,7 +1,6 @@
 package org.farkas.expr.simplify;
 
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +11,13 @@ import org.farkas.expr.TermContext;
  * of two choices by the same condition, as states have that were joined, compares what each
  * chooses: what the same terms were compared with elsewhere is known then.
  */
-final class ComparedChoices implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return Operator.COMPARISONS;
+final class ComparedChoices extends Rule {
+  ComparedChoices() {
+    super(Operator.COMPARISONS);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     Operator operator = application.operator();

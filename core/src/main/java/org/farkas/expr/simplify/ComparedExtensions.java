@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * Comparisons of extended terms are done on the terms themselves, with a constant if it is in their
  * range (else the outcome is known) or with a term that is extended in the same way.
  */
-final class ComparedExtensions implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.EQ, Operator.ULT, Operator.ULE, Operator.SLT, Operator.SLE);
+final class ComparedExtensions extends Rule {
+  ComparedExtensions() {
+    super(Operator.EQ, Operator.ULT, Operator.ULE, Operator.SLT, Operator.SLE);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     if (second.isConstant()) {

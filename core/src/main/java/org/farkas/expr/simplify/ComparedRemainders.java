@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * An unsigned remainder is below its divisor, unless that is zero, and never above the dividend. As
  * a circuit that is hard to see, for each digit of the division has to be gone through.
  */
-final class ComparedRemainders implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ULT, Operator.ULE);
+final class ComparedRemainders extends Rule {
+  ComparedRemainders() {
+    super(Operator.ULT, Operator.ULE);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     boolean strict = application.operator() == Operator.ULT;

@@ -1,22 +1,19 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 
 /** An operator on a term and its complement: x &amp; ~x, x | ~x, x ^ ~x, x == ~x, x + ~x. */
-final class ComplementOperands implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.AND, Operator.OR, Operator.XOR, Operator.ADD, Operator.EQ);
+final class ComplementOperands extends Rule {
+  ComplementOperands() {
+    super(Operator.AND, Operator.OR, Operator.XOR, Operator.ADD, Operator.EQ);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     if (!areComplements(application.first(), application.second())) {
       return Optional.empty();
     }

@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * Complements move out of exclusive or and vanish from equalities; Boolean exclusive or is a denied
  * equality, and an equality with a truth value is the term or its negation.
  */
-final class Complements implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.XOR, Operator.EQ);
+final class Complements extends Rule {
+  Complements() {
+    super(Operator.XOR, Operator.EQ);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     boolean equality = application.operator() == Operator.EQ;

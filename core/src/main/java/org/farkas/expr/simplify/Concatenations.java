@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,14 +11,13 @@ import org.farkas.expr.TermContext;
  * that belong together are joined: adjacent bits of one term (bytes that were stored one by one
  * give the term back), constants, choices between them, complements, and copies of the sign.
  */
-final class Concatenations implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.CONCAT);
+final class Concatenations extends Rule {
+  Concatenations() {
+    super(Operator.CONCAT);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term high = application.first();
     Term low = application.second();
     if (Shapes.is(high, Operator.CONCAT)) {

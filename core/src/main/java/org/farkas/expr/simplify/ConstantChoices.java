@@ -1,9 +1,7 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -14,10 +12,9 @@ import org.farkas.expr.TermContext;
  * ones and zero the condition repeated and placed; an operator on a choice between constants and a
  * constant, or another choice on the same condition, chooses between the results.
  */
-final class ConstantChoices implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(
+final class ConstantChoices extends Rule {
+  ConstantChoices() {
+    super(
         Operator.ITE,
         Operator.ZERO_EXTEND,
         Operator.SIGN_EXTEND,
@@ -32,7 +29,7 @@ final class ConstantChoices implements Rule {
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     return switch (application.operator()) {
       case ITE -> canonical(terms, application);
       case NOT -> {

@@ -1,23 +1,20 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 
 /** A shift by a constant takes bits and puts zeros or copies of the sign beside them. */
-final class ConstantShifts implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.SHL, Operator.LSHR, Operator.ASHR);
+final class ConstantShifts extends Rule {
+  ConstantShifts() {
+    super(Operator.SHL, Operator.LSHR, Operator.ASHR);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     if (!second.isConstant() || Shapes.isZero(second)) {

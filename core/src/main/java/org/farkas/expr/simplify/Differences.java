@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * Subtraction: of a constant it is addition, constants in its operands move outward, and what is
  * added and subtracted cancels.
  */
-final class Differences implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ADD, Operator.SUB);
+final class Differences extends Rule {
+  Differences() {
+    super(Operator.ADD, Operator.SUB);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     return application.operator() == Operator.ADD

@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,14 +11,13 @@ import org.farkas.expr.TermContext;
  * never its divisor. As circuits both take a division and a product apart. Holds for division by
  * zero too, as SMT-LIB has it.
  */
-final class Dividends implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ADD, Operator.EQ);
+final class Dividends extends Rule {
+  Dividends() {
+    super(Operator.ADD, Operator.EQ);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     if (application.operator() == Operator.ADD) {

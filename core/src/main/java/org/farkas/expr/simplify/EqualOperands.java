@@ -1,5 +1,6 @@
 package org.farkas.expr.simplify;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -9,18 +10,21 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 
 /** An operator on a term and itself: x &amp; x, x ^ x, x - x, x == x, x &lt; x and the like. */
-final class EqualOperands implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    Set<Operator> all =
-        EnumSet.of(
-            Operator.AND, Operator.OR, Operator.XOR, Operator.SUB, Operator.UREM, Operator.SREM);
-    all.addAll(Operator.COMPARISONS);
+final class EqualOperands extends Rule {
+  EqualOperands() {
+    super(
+        comparisonsAnd(
+            Operator.AND, Operator.OR, Operator.XOR, Operator.SUB, Operator.UREM, Operator.SREM));
+  }
+
+  private static Set<Operator> comparisonsAnd(Operator... others) {
+    Set<Operator> all = EnumSet.copyOf(Operator.COMPARISONS);
+    Collections.addAll(all, others);
     return all;
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term operand = application.first();
     if (operand != application.second()) {
       return Optional.empty();

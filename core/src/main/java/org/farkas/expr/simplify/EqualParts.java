@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,14 +11,13 @@ import org.farkas.expr.TermContext;
  * With a constant, only if a part is constant as well: cutting up every comparison of wide terms
  * would help nobody.
  */
-final class EqualParts implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.EQ);
+final class EqualParts extends Rule {
+  EqualParts() {
+    super(Operator.EQ);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     if (!Shapes.is(first, Operator.CONCAT)) {

@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * Equalities of sums, differences and exclusive ors lose what both sides have in common: x + c == d
  * is x == d - c.
  */
-final class EqualSums implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.EQ);
+final class EqualSums extends Rule {
+  EqualSums() {
+    super(Operator.EQ);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     if (second.isConstant()) {

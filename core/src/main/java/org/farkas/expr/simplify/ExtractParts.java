@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * Bits of a term made of parts come from the parts: concatenations, extensions, extractions,
  * complements, and choices between constants.
  */
-final class ExtractParts implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.EXTRACT);
+final class ExtractParts extends Rule {
+  ExtractParts() {
+    super(Operator.EXTRACT);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term operand = application.first();
     int low = application.parameter();
     int width = application.widthBits();

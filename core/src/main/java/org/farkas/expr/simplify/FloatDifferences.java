@@ -1,9 +1,7 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -15,14 +13,13 @@ import org.farkas.expr.TermContext;
  * are the same infinity there is no difference, but NaN. As a circuit that is hard to see, for both
  * have to be shifted and normalised.
  */
-final class FloatDifferences implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.FLOAT_EQ, Operator.FLOAT_LT, Operator.FLOAT_LE);
+final class FloatDifferences extends Rule {
+  FloatDifferences() {
+    super(Operator.FLOAT_EQ, Operator.FLOAT_LT, Operator.FLOAT_LE);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     if (Shapes.is(first, Operator.FLOAT_SUB) && isFloatZero(second)) {

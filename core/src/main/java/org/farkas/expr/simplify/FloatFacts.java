@@ -1,9 +1,7 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,10 +11,9 @@ import org.farkas.expr.TermContext;
  * Facts on floats: converted integers are no NaN, a change of sign or of format keeps a NaN, an
  * integer survives a format that holds it exactly, and numbers that were single compare as singles.
  */
-final class FloatFacts implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(
+final class FloatFacts extends Rule {
+  FloatFacts() {
+    super(
         Operator.FLOAT_IS_NAN,
         Operator.FLOAT_TO_SIGNED,
         Operator.FLOAT_TO_UNSIGNED,
@@ -26,7 +23,7 @@ final class FloatFacts implements Rule {
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     return switch (application.operator()) {
       case FLOAT_IS_NAN -> isNan(terms, first);

@@ -4,7 +4,6 @@ import java.math.BigInteger;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,21 +11,21 @@ import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Operations;
 
 /** An operator on constants is the constant that the evaluator gives. */
-final class FoldConstants implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.complementOf(
-        EnumSet.of(
-            Operator.CONSTANT,
-            Operator.VARIABLE,
-            Operator.ARRAY_CONSTANT,
-            Operator.ARRAY_VARIABLE,
-            Operator.ARRAY_STORE,
-            Operator.ARRAY_SELECT));
+final class FoldConstants extends Rule {
+  FoldConstants() {
+    super(
+        EnumSet.complementOf(
+            EnumSet.of(
+                Operator.CONSTANT,
+                Operator.VARIABLE,
+                Operator.ARRAY_CONSTANT,
+                Operator.ARRAY_VARIABLE,
+                Operator.ARRAY_STORE,
+                Operator.ARRAY_SELECT)));
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     List<Term> operands = application.operands();
     for (int i = 0; i < operands.size(); i++) {
       if (!operands.get(i).isConstant()) {

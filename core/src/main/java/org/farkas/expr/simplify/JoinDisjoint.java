@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * (a &lt;&lt; 8) | b, and with + or ^, puts a beside b when b has only the low 8 bits. Sums with a
  * constant stay sums, so that addresses keep one form.
  */
-final class JoinDisjoint implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.OR, Operator.XOR, Operator.ADD);
+final class JoinDisjoint extends Rule {
+  JoinDisjoint() {
+    super(Operator.OR, Operator.XOR, Operator.ADD);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Optional<Term> joined = join(terms, application.first(), application.second());
     return joined.isPresent() ? joined : join(terms, application.second(), application.first());
   }

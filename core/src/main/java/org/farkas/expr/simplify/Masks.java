@@ -1,9 +1,7 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,16 +11,15 @@ import org.farkas.expr.TermContext;
  * AND and OR with a constant of at most three runs of equal bits: runs that keep the other operand
  * are taken from it, the others are constant.
  */
-final class Masks implements Rule {
+final class Masks extends Rule {
   private static final int MAX_RUNS = 3;
 
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.AND, Operator.OR);
+  Masks() {
+    super(Operator.AND, Operator.OR);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term mask = application.second();
     int width = first.widthBits();

@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * The negation of a negation, and of an order: !(a &lt; b) is b &lt;= a (on integers). Into
  * concatenations and extensions, complements move inward.
  */
-final class Negations implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.NOT);
+final class Negations extends Rule {
+  Negations() {
+    super(Operator.NOT);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term operand = application.first();
     return switch (operand.operator()) {
       case NOT -> Optional.of(operand.operand(0));

@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * An extension of an extension is one extension, after zeros in front there is no sign, and copies
  * of a known sign are a constant.
  */
-final class NestedExtensions implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ZERO_EXTEND, Operator.SIGN_EXTEND);
+final class NestedExtensions extends Rule {
+  NestedExtensions() {
+    super(Operator.ZERO_EXTEND, Operator.SIGN_EXTEND);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term operand = application.first();
     int width = application.widthBits();
     if (Shapes.is(operand, Operator.ZERO_EXTEND)) {

@@ -2,21 +2,19 @@ package org.farkas.expr.simplify;
 
 import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 
 /** Neutral and absorbing operands: x + 0, x * 1, x & 0, x / 1, 0 &lt;&lt; x and the like. */
-final class NeutralOperands implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.range(Operator.AND, Operator.ASHR);
+final class NeutralOperands extends Rule {
+  NeutralOperands() {
+    super(EnumSet.range(Operator.AND, Operator.ASHR));
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     boolean zero = Shapes.isZero(second);

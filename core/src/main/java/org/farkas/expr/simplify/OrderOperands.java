@@ -1,18 +1,15 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 
 /** Operands of commutative operators: older first, a constant last. */
-final class OrderOperands implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(
+final class OrderOperands extends Rule {
+  OrderOperands() {
+    super(
         Operator.AND,
         Operator.OR,
         Operator.XOR,
@@ -25,7 +22,7 @@ final class OrderOperands implements Rule {
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     boolean ordered =

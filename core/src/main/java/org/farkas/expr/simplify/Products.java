@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,14 +11,13 @@ import org.farkas.expr.TermContext;
  * by a power of two it is a shift, by minus one a negation; by one of two constants it is one of
  * two products.
  */
-final class Products implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.MUL, Operator.SHL);
+final class Products extends Rule {
+  Products() {
+    super(Operator.MUL, Operator.SHL);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term factor = application.second();
     if (!factor.isConstant()) {

@@ -1,8 +1,6 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -12,14 +10,13 @@ import org.farkas.expr.TermContext;
  * Division and remainder: by a power of two it takes bits apart, of numbers that are never negative
  * it is unsigned, and of numbers with few significant bits it is done on these.
  */
-final class Quotients implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.UDIV, Operator.UREM, Operator.SDIV, Operator.SREM);
+final class Quotients extends Rule {
+  Quotients() {
+    super(Operator.UDIV, Operator.UREM, Operator.SDIV, Operator.SREM);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term divisor = application.second();
     boolean quotient =

@@ -1,22 +1,19 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 
 /** (x op c) op d is x op (c op d); in sums, constants move outward: (x + c) + y is (x + y) + c. */
-final class ReassociateConstants implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.AND, Operator.OR, Operator.XOR, Operator.ADD, Operator.MUL);
+final class ReassociateConstants extends Rule {
+  ReassociateConstants() {
+    super(Operator.AND, Operator.OR, Operator.XOR, Operator.ADD, Operator.MUL);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Operator operator = application.operator();
     Term first = application.first();
     Term second = application.second();

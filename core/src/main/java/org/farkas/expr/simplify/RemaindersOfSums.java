@@ -1,9 +1,7 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,7 +11,7 @@ import org.farkas.expr.TermContext;
  * Remainders that a program computes by hand: x - x / c * c is x % c, also where a constant is
  * added to one of the two. Of a remainder the range is known; of the difference it is not.
  */
-final class RemaindersOfSums implements Rule {
+final class RemaindersOfSums extends Rule {
   /** A term as what is left of it without a constant that is added to it, and that constant. */
   private record Shifted(Term base, BigInteger by) {
     static Shifted of(Term term) {
@@ -23,13 +21,12 @@ final class RemaindersOfSums implements Rule {
     }
   }
 
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ADD, Operator.SUB);
+  RemaindersOfSums() {
+    super(Operator.ADD, Operator.SUB);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term first = application.first();
     Term second = application.second();
     if (application.operator() == Operator.SUB) {

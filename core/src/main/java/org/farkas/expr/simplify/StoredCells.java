@@ -1,9 +1,7 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -14,14 +12,13 @@ import org.farkas.expr.TermContext;
  * another is skipped, a constant array gives its constant. A store hides one at the same index just
  * before it.
  */
-final class StoredCells implements Rule {
-  @Override
-  public Set<Operator> operators() {
-    return EnumSet.of(Operator.ARRAY_SELECT, Operator.ARRAY_STORE);
+final class StoredCells extends Rule {
+  StoredCells() {
+    super(Operator.ARRAY_SELECT, Operator.ARRAY_STORE);
   }
 
   @Override
-  public Optional<Term> apply(TermContext terms, Application application) {
+  Optional<Term> apply(TermContext terms, Application application) {
     Term array = application.first();
     Term index = application.second();
     if (application.operator() == Operator.ARRAY_STORE) {

@@ -1,5 +1,7 @@
 package org.farkas.solve.cp;
 
+import static org.farkas.expr.Bits.powerOfTwo;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +12,7 @@ import java.util.function.BinaryOperator;
 import org.chocosolver.solver.Model;
 import org.chocosolver.solver.variables.BoolVar;
 import org.chocosolver.solver.variables.IntVar;
+import org.farkas.expr.Bits;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,10 +34,6 @@ final class IntegerOperations {
   IntegerOperations(Model model, Formulas formulas) {
     this.model = model;
     this.formulas = formulas;
-  }
-
-  static BigInteger powerOfTwo(int exponent) {
-    return BigInteger.ONE.shiftLeft(exponent);
   }
 
   private static boolean fits(BigInteger magnitude) {
@@ -75,8 +74,8 @@ final class IntegerOperations {
 
   /** Divides by a positive constant and rounds down. */
   Sum floorQuotient(Sum dividend, BigInteger divisor) {
-    BigInteger low = floor(dividend.low(), divisor);
-    BigInteger high = floor(dividend.high(), divisor);
+    BigInteger low = Bits.floor(dividend.low(), divisor);
+    BigInteger high = Bits.floor(dividend.high(), divisor);
     if (low.equals(high)) {
       return Sum.of(low);
     }
@@ -103,10 +102,6 @@ final class IntegerOperations {
     formulas.require(Sum.ZERO.minus(remainder), "<=");
     formulas.require(remainder.plus(BigInteger.ONE.subtract(divisor)), "<=");
     return quotient;
-  }
-
-  private static BigInteger floor(BigInteger dividend, BigInteger divisor) {
-    return dividend.subtract(dividend.mod(divisor)).divide(divisor);
   }
 
   /** Divides as C does. A divisor of 0 counts as 1: the path condition excludes it. */

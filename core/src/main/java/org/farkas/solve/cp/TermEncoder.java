@@ -1,6 +1,6 @@
 package org.farkas.solve.cp;
 
-import static org.farkas.solve.cp.IntegerOperations.powerOfTwo;
+import static org.farkas.expr.Bits.powerOfTwo;
 
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -11,14 +11,13 @@ import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 
 /** Drops constraints that are true or repeated; refutes a constraint that is false or denied. */
-final class ConstantShortcut implements Solver {
+final class ConstantShortcut extends ChainLayer {
   private final TermContext terms;
-  private final Solver inner;
   private final SolverStatistics statistics;
 
   ConstantShortcut(TermContext terms, Solver inner, SolverStatistics statistics) {
+    super(inner);
     this.terms = terms;
-    this.inner = inner;
     this.statistics = statistics;
   }
 
@@ -57,10 +56,5 @@ final class ConstantShortcut implements Solver {
   private Answer unsat(List<Term> core) {
     statistics.answered(SolverStatistics.Layer.CONSTANTS);
     return new Answer.Unsat(core);
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

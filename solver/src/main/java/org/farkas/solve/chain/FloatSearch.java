@@ -16,6 +16,7 @@ import org.farkas.expr.Footprint;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
+import org.farkas.expr.Terms;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.solve.Answer;
@@ -29,19 +30,18 @@ import org.farkas.solve.Solver;
  * only ever finds models; the effort is counted in evaluations, so that it is the same in every
  * run.
  */
-final class FloatSearch implements Solver {
+final class FloatSearch extends ChainLayer {
   /** First steps that are tried in either direction, as powers of two. */
   private static final int[] STEPS = {0, 2, 5, 9, 14, 20, 26, 33, 40, 46, 52, 55, 58, 60, 61};
 
   private final Footprints footprints;
   private final int evaluations;
-  private final Solver inner;
   private final SolverStatistics statistics;
 
   FloatSearch(Footprints footprints, int evaluations, Solver inner, SolverStatistics statistics) {
+    super(inner);
     this.footprints = footprints;
     this.evaluations = evaluations;
-    this.inner = inner;
     this.statistics = statistics;
   }
 
@@ -72,11 +72,6 @@ final class FloatSearch implements Solver {
     return inner.check(query);
   }
 
-  @Override
-  public void close() {
-    inner.close();
-  }
-
   /** One run. */
   private static final class Search {
     private final List<Term> constraints;
@@ -99,28 +94,17 @@ final class FloatSearch implements Solver {
 
     /** Finds out which variables are floats, and which constants occur. */
     private void look() {
-      Set<Term> seen = new HashSet<>();
-      List<Term> open = new ArrayList<>(constraints);
-      while (!open.isEmpty()) {
-        Term term = open.removeLast();
-        if (!seen.add(term)) {
-          continue;
-        }
+      for (Term term :
+          Terms.reachable(constraints.reversed(), each -> each.operands().reversed())) {
         if (term.isConstant() && term.widthBits() <= 64) {
           constants.computeIfAbsent(term.widthBits(), it -> new ArrayList<>()).add(term.value());
         }
         for (Term operand : term.operands()) {
-          if (takesFloats(term.operator()) && operand.operator() == Operator.VARIABLE) {
+          if (term.operator().takesFloats() && operand.operator() == Operator.VARIABLE) {
             floats.add(operand);
           }
-          open.add(operand);
         }
       }
-    }
-
-    private static boolean takesFloats(Operator operator) {
-      return operator.ordinal() >= Operator.FLOAT_ADD.ordinal()
-          && operator.ordinal() <= Operator.FLOAT_TO_UNSIGNED.ordinal();
     }
 
     Optional<Assignment> run(Optional<Assignment> prefixModel) {

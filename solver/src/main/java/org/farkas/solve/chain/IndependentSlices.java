@@ -17,17 +17,16 @@ import org.farkas.solve.Solver;
  * is solved, and one that is unsatisfiable refutes the query. (Independence as in EXE: Cadar,
  * Ganesh, Pawlowski, Dill, Engler, "EXE: Automatically Generating Inputs of Death", CCS 2006.)
  */
-final class IndependentSlices implements Solver {
+final class IndependentSlices extends ChainLayer {
   private final Footprints footprints;
-  private final Solver inner;
   private final SolverStatistics statistics;
 
   /** The last model that was put together: the next query's parts are mostly those of the last. */
   private Evaluator last = new Evaluator(Assignment.EMPTY);
 
   IndependentSlices(Footprints footprints, Solver inner, SolverStatistics statistics) {
+    super(inner);
     this.footprints = footprints;
-    this.inner = inner;
     this.statistics = statistics;
   }
 
@@ -82,10 +81,5 @@ final class IndependentSlices implements Solver {
 
   private static Query allOf(List<Term> slice, Query query) {
     return new Query(slice, Optional.empty(), query.near(), query.limit().rest());
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

@@ -7,13 +7,12 @@ import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 
 /** Refutes a query when one of its constraints is false whatever the inputs are. */
-final class IntervalShortcut implements Solver {
+final class IntervalShortcut extends ChainLayer {
   private final TermIntervals intervals = new TermIntervals();
-  private final Solver inner;
   private final SolverStatistics statistics;
 
   IntervalShortcut(Solver inner, SolverStatistics statistics) {
-    this.inner = inner;
+    super(inner);
     this.statistics = statistics;
   }
 
@@ -27,10 +26,5 @@ final class IntervalShortcut implements Solver {
       }
     }
     return inner.check(query);
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

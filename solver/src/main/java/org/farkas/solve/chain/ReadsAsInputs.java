@@ -21,13 +21,12 @@ import org.farkas.solve.Solver;
  *
  * <p>For what a solver has not decided in a moment.
  */
-final class ReadsAsInputs implements Solver {
+final class ReadsAsInputs extends ChainLayer {
   /** By what the time of a query is divided for that. */
   private static final int SHARE = 4;
 
   private final TermContext terms;
   private final Solver quick;
-  private final Solver inner;
   private final Rewriting rewriting;
 
   /**
@@ -35,9 +34,9 @@ final class ReadsAsInputs implements Solver {
    * @param inner asked what this does not refute
    */
   ReadsAsInputs(TermContext terms, Solver quick, Solver inner) {
+    super(inner);
     this.terms = terms;
     this.quick = quick;
-    this.inner = inner;
     this.rewriting =
         new Rewriting(
             terms,
@@ -79,10 +78,5 @@ final class ReadsAsInputs implements Solver {
 
   private Term input(Term read) {
     return terms.variable("read#" + read.id(), read.widthBits(), Term.VariableKind.INPUT);
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

@@ -14,19 +14,18 @@ import org.farkas.solve.Solver;
  * Tries models that were found lately, the most recently useful first. Each keeps its evaluator, so
  * that a constraint that was evaluated under it before costs a look-up.
  */
-final class RecentModels implements Solver {
+final class RecentModels extends ChainLayer {
   private static final int KEPT = 16;
   private static final int VALUES_PER_MODEL = 100_000;
 
   /** What part of the time for a query goes into trying models. */
   private static final int SHARE_OF_TIME = 8;
 
-  private final Solver inner;
   private final SolverStatistics statistics;
   private final Deque<Evaluator> recent = new ArrayDeque<>();
 
   RecentModels(Solver inner, SolverStatistics statistics) {
-    this.inner = inner;
+    super(inner);
     this.statistics = statistics;
     recent.add(new Evaluator(Assignment.EMPTY));
   }
@@ -63,10 +62,5 @@ final class RecentModels implements Solver {
     if (recent.size() > KEPT) {
       recent.removeLast();
     }
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

@@ -29,7 +29,7 @@ import org.farkas.solve.Solver;
  * more than these are left out; what satisfies the rest may not be an input, so only refutations
  * count.
  */
-final class RemainderCuts implements Solver {
+final class RemainderCuts extends ChainLayer {
   /** Divisors that leave few enough values to be tried. */
   private static final BigInteger LARGEST_DIVISOR = BigInteger.ONE.shiftLeft(18);
 
@@ -46,7 +46,6 @@ final class RemainderCuts implements Solver {
   private final Set<Term> made = new HashSet<>();
 
   private final Solver trial;
-  private final Solver inner;
 
   /** The remainders in a term that hold no others, as long as they are few; else one too many. */
   private final BottomUp<Set<Term>> remainders = new BottomUp<>(_ -> true, this::innermost);
@@ -59,10 +58,10 @@ final class RemainderCuts implements Solver {
       Solver trial,
       Solver inner,
       SolverStatistics statistics) {
+    super(inner);
     this.terms = terms;
     this.footprints = footprints;
     this.trial = new ValueSets(footprints, trial, statistics);
-    this.inner = inner;
   }
 
   /**
@@ -198,10 +197,5 @@ final class RemainderCuts implements Solver {
         Operator.ULE,
         terms.make(Operator.ADD, variable, terms.constant(width, most)),
         terms.constant(width, most.shiftLeft(1)));
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

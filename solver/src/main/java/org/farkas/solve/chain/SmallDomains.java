@@ -30,7 +30,7 @@ import org.farkas.solve.Solver;
  * alike, so half of it where all could be tried, and less and less where time ran out. A trial
  * whose end is in sight is finished.
  */
-final class SmallDomains implements Solver {
+final class SmallDomains extends ChainLayer {
   private static final int DEADLINE_EVERY = 64;
 
   /** Values of all variables together, which are written down: 8 MB. */
@@ -51,7 +51,6 @@ final class SmallDomains implements Solver {
   private final VariableRanges ranges;
   private final long maxInputs;
   private final long maxEvaluations;
-  private final Solver inner;
   private final SolverStatistics statistics;
 
   /** By what a query's time is divided, at most. */
@@ -67,11 +66,11 @@ final class SmallDomains implements Solver {
       SolverStatistics statistics,
       int firstDivisor,
       int greatestDivisor) {
+    super(inner);
     this.footprints = footprints;
     this.ranges = new VariableRanges(footprints);
     this.maxInputs = maxInputs;
     this.maxEvaluations = maxEvaluations;
-    this.inner = inner;
     this.statistics = statistics;
     this.greatestDivisor = greatestDivisor;
     this.divisor = firstDivisor;
@@ -275,7 +274,7 @@ final class SmallDomains implements Solver {
         return Optional.empty();
       }
     }
-    if (!fewTerms(unexplained, maxEvaluations / combinations)) {
+    if (Terms.exceed(unexplained, maxEvaluations / combinations, term -> !term.isConstant())) {
       return Optional.empty();
     }
     List<Term> ordered =
@@ -300,22 +299,5 @@ final class SmallDomains implements Solver {
     return variables.stream()
         .sorted(Comparator.comparingInt(each -> dependent.getOrDefault(each, 0)))
         .toList();
-  }
-
-  private static boolean fewTerms(List<Term> roots, long limit) {
-    Set<Term> seen = new HashSet<>();
-    List<Term> open = new ArrayList<>(roots);
-    while (!open.isEmpty() && seen.size() <= limit) {
-      Term term = open.removeLast();
-      if (!term.isConstant() && seen.add(term)) {
-        open.addAll(term.operands());
-      }
-    }
-    return seen.size() <= limit;
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

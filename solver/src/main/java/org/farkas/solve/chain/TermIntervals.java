@@ -59,6 +59,8 @@ final class TermIntervals {
         return top; // an operand without bounds says nothing
       }
     }
+    Interval a = operands.isEmpty() ? top : operand(term, 0);
+    Interval b = operands.size() < 2 ? top : operand(term, 1);
     return switch (term.operator()) {
       case CONSTANT -> new Interval(term.value(), term.value());
       case ZERO_EXTEND -> operand(term, 0);
@@ -76,60 +78,33 @@ final class TermIntervals {
         Interval value = operand(term, 0);
         yield new Interval(top.high - value.high, top.high - value.low);
       }
-      case AND -> and(term, operand(term, 0), operand(term, 1));
+      case AND -> and(term, a, b);
       case OR -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
         long highest = Long.highestOneBit(Math.max(1, a.high | b.high));
         yield new Interval(Math.max(a.low, b.low), Math.min(top.high, 2 * highest - 1));
       }
       case XOR -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
         if (a.isConstant() && b.isConstant()) {
           yield new Interval(a.low ^ b.low, a.low ^ b.low);
         }
         long highest = Long.highestOneBit(Math.max(1, a.high | b.high));
         yield new Interval(0, Math.min(top.high, 2 * highest - 1));
       }
-      case ADD -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
-        yield a.high + b.high <= top.high ? new Interval(a.low + b.low, a.high + b.high) : top;
-      }
-      case SUB -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
-        yield a.low >= b.high ? new Interval(a.low - b.high, a.high - b.low) : top;
-      }
+      case ADD -> a.high + b.high <= top.high ? new Interval(a.low + b.low, a.high + b.high) : top;
+      case SUB -> a.low >= b.high ? new Interval(a.low - b.high, a.high - b.low) : top;
       case MUL -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
         boolean fits = a.high == 0 || b.high <= top.high / a.high;
         yield fits ? new Interval(a.low * b.low, a.high * b.high) : top;
       }
-      case UDIV -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
-        yield b.low > 0 ? new Interval(a.low / b.high, a.high / b.low) : top;
-      }
-      case UREM -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
-        yield b.low > 0 ? new Interval(0, Math.min(a.high, b.high - 1)) : a.union(FALSE);
-      }
-      case LSHR -> {
-        Interval a = operand(term, 0);
-        Interval by = operand(term, 1);
-        yield by.isConstant() && by.low < 62
-            ? new Interval(a.low >> by.low, a.high >> by.low)
-            : new Interval(0, a.high);
-      }
+      case UDIV -> b.low > 0 ? new Interval(a.low / b.high, a.high / b.low) : top;
+      case UREM -> b.low > 0 ? new Interval(0, Math.min(a.high, b.high - 1)) : a.union(FALSE);
+      case LSHR ->
+          b.isConstant() && b.low < 62
+              ? new Interval(a.low >> b.low, a.high >> b.low)
+              : new Interval(0, a.high);
       case SHL -> {
-        Interval a = operand(term, 0);
-        Interval by = operand(term, 1);
-        boolean fits = by.isConstant() && by.low < term.widthBits() && a.high <= top.high >> by.low;
-        yield fits ? new Interval(a.low << by.low, a.high << by.low) : top;
+        boolean fits = b.isConstant() && b.low < term.widthBits() && a.high <= top.high >> b.low;
+        yield fits ? new Interval(a.low << b.low, a.high << b.low) : top;
       }
       case ITE -> {
         Interval condition = operand(term, 0);
@@ -137,15 +112,10 @@ final class TermIntervals {
             ? operand(term, 1)
             : condition.equals(FALSE) ? operand(term, 2) : operand(term, 1).union(operand(term, 2));
       }
-      case EQ -> {
-        Interval a = operand(term, 0);
-        Interval b = operand(term, 1);
-        yield a.high < b.low || b.high < a.low
-            ? FALSE
-            : a.isConstant() && a.equals(b) ? TRUE : BOOL;
-      }
-      case ULT -> less(operand(term, 0), operand(term, 1), false);
-      case ULE -> less(operand(term, 0), operand(term, 1), true);
+      case EQ ->
+          a.high < b.low || b.high < a.low ? FALSE : a.isConstant() && a.equals(b) ? TRUE : BOOL;
+      case ULT -> less(a, b, false);
+      case ULE -> less(a, b, true);
       case SLT -> signedLess(term, false);
       case SLE -> signedLess(term, true);
       default -> top;

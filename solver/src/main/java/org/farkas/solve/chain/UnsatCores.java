@@ -14,16 +14,15 @@ import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 
 /** A query that contains a core found before is unsatisfiable. Cores are filed by newest member. */
-final class UnsatCores implements Solver {
+final class UnsatCores extends ChainLayer {
   private static final int KEPT = 20_000;
 
-  private final Solver inner;
   private final SolverStatistics statistics;
   private final Map<Term, List<List<Term>>> coresByNewest = new HashMap<>();
   private int size;
 
   UnsatCores(Solver inner, SolverStatistics statistics) {
-    this.inner = inner;
+    super(inner);
     this.statistics = statistics;
   }
 
@@ -68,10 +67,5 @@ final class UnsatCores implements Solver {
               coresByNewest.computeIfAbsent(newest, it -> new ArrayList<>()).add(core);
               size++;
             });
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

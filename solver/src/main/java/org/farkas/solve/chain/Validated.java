@@ -6,13 +6,12 @@ import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 
 /** A backend whose models are believed only after the evaluator has confirmed them. */
-final class Validated implements Solver {
-  private final Solver backend;
+final class Validated extends ChainLayer {
   private final SolverStatistics statistics;
   private final SolverStatistics.Layer layer;
 
-  Validated(Solver backend, SolverStatistics statistics, SolverStatistics.Layer layer) {
-    this.backend = backend;
+  Validated(Solver inner, SolverStatistics statistics, SolverStatistics.Layer layer) {
+    super(inner);
     this.statistics = statistics;
     this.layer = layer;
   }
@@ -20,7 +19,7 @@ final class Validated implements Solver {
   @Override
   public Answer check(Query query) {
     long start = System.nanoTime();
-    Answer answer = backend.check(query);
+    Answer answer = inner.check(query);
     statistics.backend(System.nanoTime() - start);
     if (answer instanceof Answer.Sat sat
         && !new Evaluator(sat.model()).holdAll(query.constraints())) {
@@ -34,10 +33,5 @@ final class Validated implements Solver {
       statistics.refuted(layer);
     }
     return answer;
-  }
-
-  @Override
-  public void close() {
-    backend.close();
   }
 }

@@ -20,16 +20,15 @@ import org.farkas.solve.Solver;
  * Intersects what single constraints say about single variables: an empty intersection refutes the
  * query, and a query that is about one variable only is decided.
  */
-final class ValueSets implements Solver {
+final class ValueSets extends ChainLayer {
   private final Footprints footprints;
   private final VariableRanges ranges;
-  private final Solver inner;
   private final SolverStatistics statistics;
 
   ValueSets(Footprints footprints, Solver inner, SolverStatistics statistics) {
+    super(inner);
     this.footprints = footprints;
     this.ranges = new VariableRanges(footprints);
-    this.inner = inner;
     this.statistics = statistics;
   }
 
@@ -96,10 +95,5 @@ final class ValueSets implements Solver {
       candidates = candidates.subList(0, at - 1);
     }
     return core;
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

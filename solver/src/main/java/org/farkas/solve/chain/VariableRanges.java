@@ -1,18 +1,16 @@
 package org.farkas.solve.chain;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Bits;
 import org.farkas.expr.Footprint;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
+import org.farkas.expr.Terms;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
 
@@ -53,7 +51,9 @@ final class VariableRanges {
       return Optional.empty();
     }
     Optional<ValueRanges> byShape = byShape(constraint, variable, 0);
-    return byShape.isPresent() || variable.widthBits() > TRIED_BITS || isLarge(constraint)
+    return byShape.isPresent()
+            || variable.widthBits() > TRIED_BITS
+            || Terms.exceed(List.of(constraint), TRIED_TERMS, _ -> true)
         ? byShape
         : Optional.of(byTrying(constraint, variable));
   }
@@ -150,17 +150,5 @@ final class VariableRanges {
       }
     }
     return result;
-  }
-
-  private static boolean isLarge(Term constraint) {
-    Set<Term> seen = new HashSet<>();
-    List<Term> open = new ArrayList<>(List.of(constraint));
-    while (!open.isEmpty() && seen.size() <= TRIED_TERMS) {
-      Term term = open.removeLast();
-      if (seen.add(term)) {
-        open.addAll(term.operands());
-      }
-    }
-    return seen.size() > TRIED_TERMS;
   }
 }

@@ -1,5 +1,7 @@
 package org.farkas.solve.milp;
 
+import static org.farkas.expr.Bits.powerOfTwo;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +18,10 @@ final class BitwiseAnd {
     BigInteger rest = mask;
     while (rest.signum() != 0) {
       int low = rest.getLowestSetBit();
-      int end = rest.add(LinearValue.powerOfTwo(low)).getLowestSetBit();
-      LinearValue upper = value.floorDivided(LinearValue.powerOfTwo(low));
+      int end = rest.add(powerOfTwo(low)).getLowestSetBit();
+      LinearValue upper = value.floorDivided(powerOfTwo(low));
       LinearValue run = end == widthBits ? upper : upper.unsigned(end - low);
-      sum = sum.plus(run.times(LinearValue.powerOfTwo(low)));
+      sum = sum.plus(run.times(powerOfTwo(low)));
       rest = rest.shiftRight(end).shiftLeft(end);
     }
     return sum;

@@ -1,6 +1,9 @@
 package org.farkas.solve.milp;
 
+import static org.farkas.expr.Bits.powerOfTwo;
+
 import java.math.BigInteger;
+import org.farkas.expr.Bits;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,10 +19,6 @@ record LinearValue(Linear sum, Formula valid) {
 
   static LinearValue of(Linear sum) {
     return new LinearValue(sum, Formula.TRUE);
-  }
-
-  static BigInteger powerOfTwo(int exponent) {
-    return BigInteger.ONE.shiftLeft(exponent);
   }
 
   /** One of two values, by formulas that exclude each other. */
@@ -60,8 +59,8 @@ record LinearValue(Linear sum, Formula valid) {
     if (divisor.equals(BigInteger.ONE)) {
       return this;
     }
-    BigInteger low = floor(sum.min(), divisor);
-    BigInteger high = floor(sum.max(), divisor);
+    BigInteger low = Bits.floor(sum.min(), divisor);
+    BigInteger high = Bits.floor(sum.max(), divisor);
     if (low.equals(high)) {
       return new LinearValue(Linear.of(low), valid);
     }
@@ -122,9 +121,5 @@ record LinearValue(Linear sum, Formula valid) {
     Linear result =
         Linear.of(Variable.auxiliary(BigInteger.ZERO, modulus.subtract(BigInteger.ONE)));
     return new LinearValue(result, remainder.valid).where(Formula.equal(result, remainder.sum));
-  }
-
-  private static BigInteger floor(BigInteger dividend, BigInteger divisor) {
-    return dividend.subtract(dividend.mod(divisor)).divide(divisor);
   }
 }

@@ -1,5 +1,7 @@
 package org.farkas.solve.milp;
 
+import static org.farkas.expr.Bits.powerOfTwo;
+
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -156,10 +158,10 @@ final class Lineariser {
       case ITE -> choice(truth(operands.get(0)), operands.get(1), operands.get(2));
       case ZERO_EXTEND -> unsigned(operands.get(0));
       case SIGN_EXTEND -> signed(operands.get(0));
-      case EXTRACT -> value(operands.get(0)).floorDivided(LinearValue.powerOfTwo(term.parameter()));
+      case EXTRACT -> value(operands.get(0)).floorDivided(powerOfTwo(term.parameter()));
       case CONCAT ->
           value(operands.get(0))
-              .times(LinearValue.powerOfTwo(operands.get(1).widthBits()))
+              .times(powerOfTwo(operands.get(1).widthBits()))
               .plus(unsigned(operands.get(1)));
       case AND -> and(operands.get(0), operands.get(1));
       case OR, XOR ->
@@ -181,7 +183,7 @@ final class Lineariser {
   }
 
   private LinearValue input(Term variable) {
-    BigInteger half = LinearValue.powerOfTwo(Math.min(variable.widthBits(), inputBits) - 1);
+    BigInteger half = powerOfTwo(Math.min(variable.widthBits(), inputBits) - 1);
     return LinearValue.of(
         Linear.of(
             variable.widthBits() == 1
@@ -201,8 +203,7 @@ final class Lineariser {
     }
     BigInteger pattern = right.bigValue();
     BigInteger number = signedConstant(right);
-    BigInteger scale =
-        LinearValue.powerOfTwo(pattern.min(BigInteger.valueOf(left.widthBits())).intValue());
+    BigInteger scale = powerOfTwo(pattern.min(BigInteger.valueOf(left.widthBits())).intValue());
     boolean divides = number.signum() != 0;
     return switch (operator) {
       case MUL -> value(left).times(number);

@@ -1,5 +1,7 @@
 package org.farkas.solve.milp;
 
+import static org.farkas.expr.Bits.powerOfTwo;
+
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -95,8 +97,7 @@ final class Reals {
   }
 
   private static boolean isSignBit(Term term) {
-    return term.isConstant()
-        && term.bigValue().equals(LinearValue.powerOfTwo(term.widthBits() - 1));
+    return term.isConstant() && term.bigValue().equals(powerOfTwo(term.widthBits() - 1));
   }
 
   static Real rounded(Real value, Operator.Rounding direction) {
@@ -110,7 +111,7 @@ final class Reals {
   }
 
   private Real input(Term variable) {
-    BigInteger half = LinearValue.powerOfTwo(precision.realBits() - 1);
+    BigInteger half = powerOfTwo(precision.realBits() - 1);
     return new Real(
         LinearValue.of(Linear.of(Variable.real(variable, half, precision.decimals()))),
         BigInteger.TEN.pow(precision.decimals()));

@@ -1,7 +1,6 @@
 package org.farkas.solve.smt;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +12,7 @@ import org.farkas.expr.Footprint;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
+import org.farkas.expr.Terms;
 import org.farkas.expr.eval.Assignment;
 
 /**
@@ -66,24 +66,17 @@ final class BackendModel {
     return cells;
   }
 
-  private static Set<Term> variablesBelow(Term array) {
-    Set<Term> seen = new LinkedHashSet<>();
-    List<Term> open = new ArrayList<>(List.of(array));
-    Set<Term> variables = new LinkedHashSet<>();
-    while (!open.isEmpty()) {
-      Term term = open.removeLast();
-      if (!seen.add(term)) {
-        continue;
-      }
-      if (term.operator() == Operator.ARRAY_VARIABLE) {
-        variables.add(term);
-      } else if (term.operator() == Operator.ARRAY_STORE) {
-        open.add(term.operand(0));
-      } else if (term.operator() == Operator.ITE) {
-        open.add(term.operand(1));
-        open.add(term.operand(2));
-      }
-    }
-    return variables;
+  private static List<Term> variablesBelow(Term array) {
+    return Terms.reachable(
+            List.of(array),
+            term ->
+                switch (term.operator()) {
+                  case ARRAY_STORE -> List.of(term.operand(0));
+                  case ITE -> List.of(term.operand(2), term.operand(1));
+                  default -> List.of();
+                })
+        .stream()
+        .filter(term -> term.operator() == Operator.ARRAY_VARIABLE)
+        .toList();
   }
 }

@@ -25,7 +25,7 @@ import org.sosy_lab.java_smt.solvers.bitwuzla.api.Vector_Term;
  */
 final class BitwuzlaSession implements AutoCloseable, BackendModel.Backend {
   /** What counts, where work is counted, between two polls; about what is measured. */
-  static final long POLL_NANOS = 60_000;
+  private static final long POLL_NANOS = 60_000;
 
   /** Likewise, what counts for a term that becomes a circuit. */
   private static final long TERM_NANOS = 20_000;
@@ -40,9 +40,9 @@ final class BitwuzlaSession implements AutoCloseable, BackendModel.Backend {
   private boolean broken;
 
   /** Polled by the native solver. */
-  private static final class Deadline extends Terminator {
+  static final class Deadline extends Terminator {
 
-    private WorkLimit limit = WorkLimit.ofMillis(0);
+    WorkLimit limit = WorkLimit.ofMillis(0);
 
     @Override
     public boolean terminate() {

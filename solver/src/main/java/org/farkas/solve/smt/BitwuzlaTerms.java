@@ -4,7 +4,6 @@ import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.sosy_lab.java_smt.solvers.bitwuzla.api.TermManager;
  * nothing by itself.
  */
 final class BitwuzlaTerms implements NativeTerms<Term> {
-  private static final Map<Function, Kind> KINDS = kinds();
 
   private final TermManager manager = new TermManager();
   private final List<Term> terms = new ArrayList<>();
@@ -30,47 +28,47 @@ final class BitwuzlaTerms implements NativeTerms<Term> {
   private final Sort boolSort = keep(manager.mk_bool_sort());
   private Sort arraySort;
 
-  private static Map<Function, Kind> kinds() {
-    Map<Function, Kind> kinds = new EnumMap<>(Function.class);
-    kinds.put(Function.NOT, Kind.NOT);
-    kinds.put(Function.AND, Kind.AND);
-    kinds.put(Function.OR, Kind.OR);
-    kinds.put(Function.XOR, Kind.XOR);
-    kinds.put(Function.EQUAL, Kind.EQUAL);
-    kinds.put(Function.ITE, Kind.ITE);
-    kinds.put(Function.BITS_NOT, Kind.BV_NOT);
-    kinds.put(Function.BITS_AND, Kind.BV_AND);
-    kinds.put(Function.BITS_OR, Kind.BV_OR);
-    kinds.put(Function.BITS_XOR, Kind.BV_XOR);
-    kinds.put(Function.BITS_ADD, Kind.BV_ADD);
-    kinds.put(Function.BITS_SUB, Kind.BV_SUB);
-    kinds.put(Function.BITS_MUL, Kind.BV_MUL);
-    kinds.put(Function.BITS_UDIV, Kind.BV_UDIV);
-    kinds.put(Function.BITS_SDIV, Kind.BV_SDIV);
-    kinds.put(Function.BITS_UREM, Kind.BV_UREM);
-    kinds.put(Function.BITS_SREM, Kind.BV_SREM);
-    kinds.put(Function.BITS_SHL, Kind.BV_SHL);
-    kinds.put(Function.BITS_LSHR, Kind.BV_SHR);
-    kinds.put(Function.BITS_ASHR, Kind.BV_ASHR);
-    kinds.put(Function.BITS_ULT, Kind.BV_ULT);
-    kinds.put(Function.BITS_ULE, Kind.BV_ULE);
-    kinds.put(Function.BITS_SLT, Kind.BV_SLT);
-    kinds.put(Function.BITS_SLE, Kind.BV_SLE);
-    kinds.put(Function.BITS_CONCAT, Kind.BV_CONCAT);
-    kinds.put(Function.FLOAT_ADD, Kind.FP_ADD);
-    kinds.put(Function.FLOAT_SUB, Kind.FP_SUB);
-    kinds.put(Function.FLOAT_MUL, Kind.FP_MUL);
-    kinds.put(Function.FLOAT_DIV, Kind.FP_DIV);
-    kinds.put(Function.FLOAT_SQRT, Kind.FP_SQRT);
-    kinds.put(Function.FLOAT_NEGATE, Kind.FP_NEG);
-    kinds.put(Function.FLOAT_ABSOLUTE, Kind.FP_ABS);
-    kinds.put(Function.FLOAT_EQUAL, Kind.FP_EQUAL);
-    kinds.put(Function.FLOAT_LT, Kind.FP_LT);
-    kinds.put(Function.FLOAT_LE, Kind.FP_LEQ);
-    kinds.put(Function.FLOAT_IS_NAN, Kind.FP_IS_NAN);
-    kinds.put(Function.SELECT, Kind.ARRAY_SELECT);
-    kinds.put(Function.STORE, Kind.ARRAY_STORE);
-    return kinds;
+  private static Kind kind(Function function) {
+    return switch (function) {
+      case NOT -> Kind.NOT;
+      case AND -> Kind.AND;
+      case OR -> Kind.OR;
+      case XOR -> Kind.XOR;
+      case EQUAL -> Kind.EQUAL;
+      case ITE -> Kind.ITE;
+      case BITS_NOT -> Kind.BV_NOT;
+      case BITS_AND -> Kind.BV_AND;
+      case BITS_OR -> Kind.BV_OR;
+      case BITS_XOR -> Kind.BV_XOR;
+      case BITS_ADD -> Kind.BV_ADD;
+      case BITS_SUB -> Kind.BV_SUB;
+      case BITS_MUL -> Kind.BV_MUL;
+      case BITS_UDIV -> Kind.BV_UDIV;
+      case BITS_SDIV -> Kind.BV_SDIV;
+      case BITS_UREM -> Kind.BV_UREM;
+      case BITS_SREM -> Kind.BV_SREM;
+      case BITS_SHL -> Kind.BV_SHL;
+      case BITS_LSHR -> Kind.BV_SHR;
+      case BITS_ASHR -> Kind.BV_ASHR;
+      case BITS_ULT -> Kind.BV_ULT;
+      case BITS_ULE -> Kind.BV_ULE;
+      case BITS_SLT -> Kind.BV_SLT;
+      case BITS_SLE -> Kind.BV_SLE;
+      case BITS_CONCAT -> Kind.BV_CONCAT;
+      case FLOAT_ADD -> Kind.FP_ADD;
+      case FLOAT_SUB -> Kind.FP_SUB;
+      case FLOAT_MUL -> Kind.FP_MUL;
+      case FLOAT_DIV -> Kind.FP_DIV;
+      case FLOAT_SQRT -> Kind.FP_SQRT;
+      case FLOAT_NEGATE -> Kind.FP_NEG;
+      case FLOAT_ABSOLUTE -> Kind.FP_ABS;
+      case FLOAT_EQUAL -> Kind.FP_EQUAL;
+      case FLOAT_LT -> Kind.FP_LT;
+      case FLOAT_LE -> Kind.FP_LEQ;
+      case FLOAT_IS_NAN -> Kind.FP_IS_NAN;
+      case SELECT -> Kind.ARRAY_SELECT;
+      case STORE -> Kind.ARRAY_STORE;
+    };
   }
 
   TermManager manager() {
@@ -126,7 +124,7 @@ final class BitwuzlaTerms implements NativeTerms<Term> {
 
   @Override
   public Term apply(Function function, Term first) {
-    Kind kind = KINDS.get(function);
+    Kind kind = kind(function);
     return keep(
         function == Function.FLOAT_SQRT
             ? manager.mk_term(kind, rounding(RoundingMode.RNE), first)
@@ -135,7 +133,7 @@ final class BitwuzlaTerms implements NativeTerms<Term> {
 
   @Override
   public Term apply(Function function, Term first, Term second) {
-    Kind kind = KINDS.get(function);
+    Kind kind = kind(function);
     boolean rounds =
         switch (function) {
           case FLOAT_ADD, FLOAT_SUB, FLOAT_MUL, FLOAT_DIV -> true;
@@ -149,7 +147,7 @@ final class BitwuzlaTerms implements NativeTerms<Term> {
 
   @Override
   public Term apply(Function function, Term first, Term second, Term third) {
-    return keep(manager.mk_term(KINDS.get(function), first, second, third));
+    return keep(manager.mk_term(kind(function), first, second, third));
   }
 
   @Override

@@ -10,7 +10,6 @@ import org.sosy_lab.java_smt.solvers.bitwuzla.api.Options;
 import org.sosy_lab.java_smt.solvers.bitwuzla.api.Parser;
 import org.sosy_lab.java_smt.solvers.bitwuzla.api.Result;
 import org.sosy_lab.java_smt.solvers.bitwuzla.api.TermManager;
-import org.sosy_lab.java_smt.solvers.bitwuzla.api.Terminator;
 
 /** Bitwuzla on scripts: it reads them itself. */
 public final class BitwuzlaTextSolver implements TextSolver {
@@ -35,21 +34,6 @@ public final class BitwuzlaTextSolver implements TextSolver {
     return counts ? countedNanos : System.nanoTime();
   }
 
-  /** Polled by the native solver. */
-  private static final class Deadline extends Terminator {
-    private final WorkLimit limit;
-
-    Deadline(WorkLimit limit) {
-      this.limit = limit;
-    }
-
-    @Override
-    public boolean terminate() {
-      limit.spend(BitwuzlaSession.POLL_NANOS);
-      return limit.passed();
-    }
-  }
-
   @Override
   public Answer check(String smtLib, long timeoutMillis) {
     BitwuzlaSolver.load();
@@ -60,7 +44,8 @@ public final class BitwuzlaTextSolver implements TextSolver {
         counts
             ? Budget.ofMillis(0).ofWork(timeoutMillis).work(timeoutMillis)
             : WorkLimit.ofMillis(timeoutMillis);
-    Deadline deadline = new Deadline(limit);
+    BitwuzlaSession.Deadline deadline = new BitwuzlaSession.Deadline();
+    deadline.limit = limit;
     Parser parser = new Parser(terms, options);
     Bitwuzla solver = null;
     try {

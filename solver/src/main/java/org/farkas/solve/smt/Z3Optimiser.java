@@ -5,19 +5,15 @@ import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.Optimize;
 import com.microsoft.z3.Params;
-import com.microsoft.z3.Statistics;
 import com.microsoft.z3.Status;
 import com.microsoft.z3.Z3Exception;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprint;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
+import org.farkas.expr.Terms;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Optimiser;
 import org.jspecify.annotations.NullMarked;
@@ -42,7 +38,7 @@ public final class Z3Optimiser implements Optimiser {
   public Answer maximise(List<Term> hard, List<Term> soft, WorkLimit limit) {
     List<Term> all = Stream.concat(hard.stream(), soft.stream()).toList();
     if (all.stream().anyMatch(each -> footprints.of(each).floatUse() == Footprint.FloatUse.COMPUTED)
-        || tooLarge(all)) {
+        || Terms.exceed(all, MAX_TERMS, _ -> true)) {
       return new Answer.Unknown(
           Answer.Reason.UNSUPPORTED,
           "floating-point arithmetic or too many terms for Z3's optimiser");
@@ -56,15 +52,6 @@ public final class Z3Optimiser implements Optimiser {
     } catch (Z3Exception | UnsupportedTermException e) {
       return new Answer.Unknown(Answer.Reason.SOLVER_FAILED, "Z3: " + e.getMessage());
     }
-  }
-
-  private static boolean tooLarge(List<Term> roots) {
-    Set<Term> seen = new HashSet<>(roots);
-    Deque<Term> open = new ArrayDeque<>(seen);
-    while (!open.isEmpty() && seen.size() <= MAX_TERMS) {
-      open.pop().operands().stream().filter(seen::add).forEach(open::push);
-    }
-    return seen.size() > MAX_TERMS;
   }
 
   @Override
@@ -111,15 +98,11 @@ public final class Z3Optimiser implements Optimiser {
       limits.add("timeout", (int) (limit.counts() ? PATIENCE * millis : millis));
       limits.add("rlimit", (int) (limit.counts() ? STEPS_PER_MILLI * millis : 0));
       optimize.setParameters(limits);
-      long before = steps();
+      long before = Z3Session.steps(optimize.getStatistics());
       Status status = optimize.Check(new BoolExpr[0]);
-      limit.spend((steps() - before) * 1_000_000L / STEPS_PER_MILLI);
+      limit.spend(
+          (Z3Session.steps(optimize.getStatistics()) - before) * 1_000_000L / STEPS_PER_MILLI);
       return status;
-    }
-
-    private long steps() {
-      Statistics.Entry entry = optimize.getStatistics().get("rlimit count");
-      return entry == null ? 0 : Integer.toUnsignedLong(entry.getUIntValue());
     }
   }
 }

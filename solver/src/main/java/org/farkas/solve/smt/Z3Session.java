@@ -80,9 +80,9 @@ final class Z3Session implements AutoCloseable {
       long mostSteps = (limit.counts() ? STEPS_PER_MILLI : MOST_STEPS_PER_MILLI) * millis;
       limits.add("rlimit", mostSteps > Integer.MAX_VALUE ? 0 : (int) mostSteps);
       solver.setParameters(limits);
-      long before = steps(solver);
+      long before = steps(solver.getStatistics());
       Status status = solve(limit);
-      limit.spend((steps(solver) - before) * 1_000_000L / STEPS_PER_MILLI);
+      limit.spend((steps(solver.getStatistics()) - before) * 1_000_000L / STEPS_PER_MILLI);
       translation.unlimited(); // the model is read in any case
       return switch (status) {
         case SATISFIABLE -> {
@@ -134,8 +134,8 @@ final class Z3Session implements AutoCloseable {
   }
 
   /** Z3's own count of what it has done. */
-  static long steps(Solver solver) {
-    Statistics.Entry entry = solver.getStatistics().get("rlimit count");
+  static long steps(Statistics statistics) {
+    Statistics.Entry entry = statistics.get("rlimit count");
     return entry == null ? 0 : Integer.toUnsignedLong(entry.getUIntValue());
   }
 

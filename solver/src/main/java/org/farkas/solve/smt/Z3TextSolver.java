@@ -57,7 +57,8 @@ public final class Z3TextSolver implements TextSolver {
         solver.add(new BoolExpr[] {assertion});
       }
       Status status = solver.check();
-      countedNanos += QUERY_NANOS + Z3Session.steps(solver) * 1_000_000L / STEPS_PER_MILLI;
+      countedNanos +=
+          QUERY_NANOS + Z3Session.steps(solver.getStatistics()) * 1_000_000L / STEPS_PER_MILLI;
       return switch (status) {
         case SATISFIABLE -> Answer.SAT;
         case UNSATISFIABLE -> Answer.UNSAT;
