@@ -3,12 +3,13 @@ package org.farkas.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Values;
 import org.farkas.model.Assumption;
+import org.farkas.report.console.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,12 +21,8 @@ import picocli.CommandLine.Parameters;
       "Checks the certificates of infeasible targets: rebuilds every query from the source and runs"
           + " a solver on it."
     },
-    customSynopsis = "farkas certify [OPTION]... FOLDER",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
-final class CertifyCommand implements Callable<ExitStatus> {
-  private final Session session;
+    customSynopsis = "farkas certify [OPTION]... FOLDER")
+final class CertifyCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "FOLDER",
@@ -65,17 +62,17 @@ final class CertifyCommand implements Callable<ExitStatus> {
   boolean trustFlags;
 
   CertifyCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     CertifyResult result =
         Certification.run(
             new CertifyOptions(
-                FileArguments.path(folder),
+                Values.path(folder),
                 Optional.ofNullable(solver),
-                Optional.ofNullable(export).map(FileArguments::path),
+                Optional.ofNullable(export).map(Values::path),
                 timeoutMillis,
                 trustFlags),
             session);
@@ -99,7 +96,10 @@ final class CertifyCommand implements Callable<ExitStatus> {
         case CertifyResult.Confirmed confirmed -> {
           text.append(
               "%s: confirmed by %s, %s\n"
-                  .formatted(name, confirmed.solver(), queries(confirmed.questions())));
+                  .formatted(
+                      name,
+                      confirmed.solver(),
+                      Phrases.count(confirmed.questions(), "query", "queries")));
           confirmed.claims().forEach(claim -> text.append(line(claim)));
           text.append(
               assumptionLines(
@@ -120,7 +120,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
           }
           if (!not.claims().isEmpty()) {
             text.append(
-                "  (%s of it confirmed)\n".formatted(counted(not.claims().size(), "claim")));
+                "  (%s of it confirmed)\n".formatted(Phrases.count(not.claims().size(), "claim")));
           }
         }
         case CertifyResult.Refused refused ->
@@ -138,7 +138,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
                     .append(" is marked infeasible, but no certificate matches its assumptions\n"));
     text.append(
         "%d of %s confirmed\n"
-            .formatted(result.confirmed(), counted(result.items().size(), "certificate")));
+            .formatted(result.confirmed(), Phrases.count(result.items().size(), "certificate")));
     return text.toString();
   }
 
@@ -159,15 +159,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
         .collect(Collectors.joining());
   }
 
-  private static String queries(int count) {
-    return count + (count == 1 ? " query" : " queries");
-  }
-
   private static String line(CertifyResult.Claim claim) {
     return "  %s: `%s` %s\n".formatted(claim.where(), claim.text(), claim.outcome());
-  }
-
-  private static String counted(int count, String what) {
-    return count + " " + what + (count == 1 ? "" : "s");
   }
 }

@@ -13,6 +13,8 @@ import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Interruption;
 import org.farkas.job.Suggestions;
+import org.farkas.job.Version;
+import org.farkas.job.options.Values;
 import org.farkas.job.output.OutputLock;
 import org.farkas.report.console.Style;
 import picocli.CommandLine;
@@ -97,21 +99,15 @@ final class Cli {
         return ExitStatus.DECIDED;
       }
       if (parsed.isVersionHelpRequested()) {
-        session.console().print(new VersionText().getVersion()[0] + "\n");
+        session.console().print("farkas " + Version.text() + "\n");
         return ExitStatus.DECIDED;
       }
       Platform.current().requireSupported();
       return switch (chosen.getCommandSpec().userObject()) {
-        case GenerateCommand generate -> generate.call();
-        case MeasureCommand measure -> measure.call();
         case ReportCommand report ->
-            OutputLock.holding(FileArguments.path(report.results.folder), report::call);
-        case RunCommand run -> OutputLock.holding(FileArguments.path(run.folder), run::call);
-        case ExplainCommand explain -> explain.call();
-        case ListCommand list -> list.call();
-        case ReplayCommand replay -> replay.call();
-        case CertifyCommand certify -> certify.call();
-        case DoctorCommand doctor -> doctor.call();
+            OutputLock.holding(Values.path(report.results.folder), report::call);
+        case RunCommand run -> OutputLock.holding(Values.path(run.folder), run::call);
+        case Subcommand other -> other.call();
         case FarkasCommand none -> none.call();
         default -> throw new IllegalStateException("unknown command");
       };

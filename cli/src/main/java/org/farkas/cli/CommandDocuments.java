@@ -6,11 +6,8 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
-import org.farkas.cli.manual.CommandReference;
-import org.farkas.cli.manual.KeyReference;
 import org.farkas.cli.manual.ManPage;
 import org.farkas.job.Version;
 import org.farkas.report.console.Style;
@@ -20,7 +17,7 @@ import picocli.CommandLine;
 
 /**
  * Makes the documents that describe the command line: the shell completion and the man page of a
- * release (see {@code scripts/package}), and the generated parts of the reference.
+ * release (see {@code scripts/package}).
  */
 @NullMarked
 public final class CommandDocuments {
@@ -31,13 +28,6 @@ public final class CommandDocuments {
     CommandLine program = program();
     Files.writeString(Path.of(arguments[0]), AutoComplete.bash("farkas", program));
     Files.writeString(Path.of(arguments[1]), ManPage.of(program, Version.text()));
-  }
-
-  /** The generated part of each page of {@code docs/reference}, by the name of its file. */
-  static Map<String, String> reference() {
-    CommandLine program = program();
-    return Map.of(
-        "commands.md", CommandReference.of(program), "configuration.md", KeyReference.of(program));
   }
 
   /** The program with all its commands, in a session that never runs one. */

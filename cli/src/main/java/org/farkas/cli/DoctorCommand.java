@@ -2,7 +2,6 @@ package org.farkas.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.farkas.app.board.Boards;
 import org.farkas.app.c.DoctorJob;
 import org.farkas.base.DiagnosticException;
@@ -23,12 +22,8 @@ import picocli.CommandLine.Spec;
     customSynopsis = {
       "farkas doctor",
       "   or: farkas doctor --qualify [OPTION]... [-- CLANG-FLAG...]"
-    },
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
-final class DoctorCommand implements Callable<ExitStatus> {
-  private final Session session;
+    })
+final class DoctorCommand extends Subcommand {
 
   @Option(
       names = "--qualify",
@@ -41,11 +36,11 @@ final class DoctorCommand implements Callable<ExitStatus> {
   @Spec CommandSpec command;
 
   DoctorCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     if (qualify) {
       return qualification.qualify(session);
     }

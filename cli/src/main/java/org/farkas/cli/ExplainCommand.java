@@ -1,10 +1,10 @@
 package org.farkas.cli;
 
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Values;
 import org.farkas.report.console.LineText;
 import org.farkas.report.coverage.LineExplanation;
 import org.jspecify.annotations.NullMarked;
@@ -16,16 +16,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = "Shows the targets, truth tables, tests and proofs of one source line.",
-    customSynopsis = "farkas explain [OPTION]... OUT FILE:LINE",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
+    customSynopsis = "farkas explain [OPTION]... OUT FILE:LINE")
 @NullMarked
-final class ExplainCommand implements Callable<ExitStatus> {
+final class ExplainCommand extends Subcommand {
   /** A column is allowed, so that a place can be copied from a message. */
   private static final Pattern PLACE = Pattern.compile("(.+?):(\\d{1,9})(?::\\d+)?:?");
-
-  private final Session session;
 
   @Mixin ResultArguments results = new ResultArguments();
 
@@ -36,11 +31,11 @@ final class ExplainCommand implements Callable<ExitStatus> {
   String place = "";
 
   ExplainCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     Matcher parts = PLACE.matcher(place);
     if (!parts.matches()) {
       throw DiagnosticException.user(
@@ -49,8 +44,7 @@ final class ExplainCommand implements Callable<ExitStatus> {
     LineExplanation line =
         results
             .job(session)
-            .explain(
-                FileArguments.path(parts.group(1)).toString(), Integer.parseInt(parts.group(2)));
+            .explain(Values.path(parts.group(1)).toString(), Integer.parseInt(parts.group(2)));
     session.console().print(LineText.of(line, session.console().style()));
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }

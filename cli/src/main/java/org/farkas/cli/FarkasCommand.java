@@ -18,8 +18,7 @@ import picocli.CommandLine.ScopeType;
         "%nThe options of a command: farkas help COMMAND%nOptions for research: farkas help"
             + " strategies",
     sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
+    mixinStandardHelpOptions = true)
 final class FarkasCommand implements Callable<ExitStatus> {
   /** Only for the help and the completion: {@link VerboseLog} takes it before parsing. */
   @Option(

@@ -22,10 +22,6 @@ final class FileArguments {
           "Missing required parameter: 'FILE'",
           "name a file or folder, or a Java class with --class");
     }
-    return path(file);
-  }
-
-  static Path path(String name) {
-    return Values.path(name);
+    return Values.path(file);
   }
 }

@@ -3,7 +3,6 @@ package org.farkas.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.farkas.app.report.FormatArguments;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
@@ -22,23 +21,19 @@ import picocli.CommandLine.Model.CommandSpec;
       "Java: PATH is a source file, a jar, a folder or a Maven or Gradle project.",
       "Everything after -- goes to clang, such as -Iinclude or -DNDEBUG."
     },
-    customSynopsis = "farkas generate [OPTION]... PATH [-- CLANG-FLAG...]",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
-final class GenerateCommand implements Callable<ExitStatus> {
-  private final Session session;
+    customSynopsis = "farkas generate [OPTION]... PATH [-- CLANG-FLAG...]")
+final class GenerateCommand extends Subcommand {
 
   @Mixin FileArguments file = new FileArguments();
 
   @Mixin CommandSpec options = OptionSpecs.of(Options.declared());
 
   GenerateCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     return new Line(file, OptionSpecs.given(options)).run(session);
   }
 

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ListJob;
@@ -29,12 +28,8 @@ import picocli.CommandLine.Model.CommandSpec;
       "For a Java project, lists its classes with their targets.",
       "Everything after -- goes to clang."
     },
-    customSynopsis = "farkas list [OPTION]... PATH [-- CLANG-FLAG...]",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
-final class ListCommand implements Callable<ExitStatus> {
-  private final Session session;
+    customSynopsis = "farkas list [OPTION]... PATH [-- CLANG-FLAG...]")
+final class ListCommand extends Subcommand {
 
   @Mixin FileArguments file = new FileArguments();
 
@@ -67,11 +62,11 @@ final class ListCommand implements Callable<ExitStatus> {
           .collect(Collectors.toSet());
 
   ListCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     Settings given = OptionSpecs.given(options);
     List<String> functions = given.all(Options.FUNCTION);
     CodeUnderTest code =

@@ -2,7 +2,6 @@ package org.farkas.cli;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
@@ -19,20 +18,15 @@ import picocli.CommandLine.Model.CommandSpec;
       "Runs the project's own tests on an instrumented copy, and reports what they cover.",
       "The test command is your own code. It runs outside the sandbox, with your rights."
     },
-    customSynopsis = "farkas measure [OPTION]... PATH [-- CLANG-FLAG...]",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
+    customSynopsis = "farkas measure [OPTION]... PATH [-- CLANG-FLAG...]")
 @NullMarked
-final class MeasureCommand implements Callable<ExitStatus> {
+final class MeasureCommand extends Subcommand {
   private static final Settings MEASURING =
       new Settings(
           List.of(
               new Setting(Options.EXISTING, "true"),
               new Setting(Options.ONLY_MEASURE, "true"),
               new Setting(Options.STRENGTHEN, "off")));
-
-  private final Session session;
 
   @Mixin FileArguments file = new FileArguments();
 
@@ -68,11 +62,11 @@ final class MeasureCommand implements Callable<ExitStatus> {
               "Files to read in parallel (default: all processors)."));
 
   MeasureCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     return new GenerateCommand.Line(file, OptionSpecs.given(options).overriddenBy(MEASURING))
         .run(session);
   }

@@ -70,14 +70,7 @@ final class QualifyArguments {
 
   ExitStatus qualify(Session session) {
     Settings given = OptionSpecs.given(options);
-    Optional<ConfigurationFile> file =
-        RunConfiguration.find(given, Path.of("."), Optional.empty())
-            .or(
-                () ->
-                    RunConfiguration.find(
-                        given,
-                        given.get(Options.OUT).resolveSibling(ConfigurationFile.NAME),
-                        Optional.empty()));
+    Optional<ConfigurationFile> file = RunCommand.configuration(given, given.get(Options.OUT));
     Optional<Board> board = boardName.map(name -> Boards.named(name, file));
     board
         .flatMap(Boards::missing)

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
-import java.util.concurrent.Callable;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.jvm.ClassReplay;
 import org.farkas.app.jvm.StoredClass;
@@ -19,6 +18,7 @@ import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.Values;
 import org.farkas.job.output.ConflictMarkers;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.replay.store.StoredResults;
@@ -32,12 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = "Runs a stored suite again without searching, and reports its coverage.",
-    customSynopsis = "farkas replay [OPTION]... [FOLDER]",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
-final class ReplayCommand implements Callable<ExitStatus> {
-  private final Session session;
+    customSynopsis = "farkas replay [OPTION]... [FOLDER]")
+final class ReplayCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "FOLDER",
@@ -52,13 +48,13 @@ final class ReplayCommand implements Callable<ExitStatus> {
   private boolean allowUncontained;
 
   ReplayCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     allowUncontained = OptionSpecs.given(options).get(Options.ALLOW_UNCONTAINED);
-    Path given = FileArguments.path(folder);
+    Path given = Values.path(folder);
     ConflictMarkers.requireNone(given);
     List<Path> folders = ResultFolders.holding(given, InputsFile.PATH);
     List<Path> classes = ResultFolders.holding(given, StoredClass.FILE_NAME);

@@ -1,7 +1,6 @@
 package org.farkas.cli;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.farkas.app.report.FormatArguments;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
@@ -17,23 +16,19 @@ import picocli.CommandLine.Model.CommandSpec;
     name = "report",
     description =
         "Writes an HTML report of stored results, and files for CI servers, into OUT/report.",
-    customSynopsis = "farkas report [OPTION]... [OUT]",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
+    customSynopsis = "farkas report [OPTION]... [OUT]")
 @NullMarked
-final class ReportCommand implements Callable<ExitStatus> {
-  private final Session session;
+final class ReportCommand extends Subcommand {
 
   @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.FORMAT, Options.ALL_FINDINGS));
   @Mixin ResultArguments results = new ResultArguments();
 
   ReportCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     Settings given = OptionSpecs.given(options);
     if (FormatArguments.none(given)) {
       throw DiagnosticException.user("bad-option", "--format none is for generate", "leave it out");

@@ -13,6 +13,7 @@ import org.farkas.app.jvm.JavaResult;
 import org.farkas.app.report.ReportJob;
 import org.farkas.app.report.ResultLanguage;
 import org.farkas.base.DiagnosticException;
+import org.farkas.job.options.Values;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,13 +42,13 @@ final class ResultArguments {
   boolean noCertify;
 
   ReportJob job(Session session) {
-    Optional<Path> sources = sourceRoot.map(FileArguments::path);
+    Optional<Path> sources = sourceRoot.map(Values::path);
     if (sources.filter(each -> !Files.isDirectory(each)).isPresent()) {
       throw DiagnosticException.user(
           "file-missing", "there is no folder " + sources.get(), "correct --source-root");
     }
     return new ReportJob(
-        FileArguments.path(folder), sources, languages(session, !noCertify), session.console());
+        Values.path(folder), sources, languages(session, !noCertify), session.console());
   }
 
   /** Certificates are checked only if {@code checked} is set and a report asks for it. */

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.farkas.app.board.Boards;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
@@ -19,6 +18,7 @@ import org.farkas.job.board.Board;
 import org.farkas.job.board.StoredRuns;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
+import org.farkas.job.options.Values;
 import org.farkas.report.BoardRun;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.console.BoardTraceText;
@@ -36,13 +36,9 @@ import picocli.CommandLine.Parameters;
     description =
         "Builds and runs the generated suites on this machine or on a board, and exits with 0 only"
             + " if every test ran and passed.",
-    customSynopsis = "farkas run [OPTION]... [OUT]",
-    sortOptions = false,
-    mixinStandardHelpOptions = true,
-    versionProvider = VersionText.class)
+    customSynopsis = "farkas run [OPTION]... [OUT]")
 @NullMarked
-final class RunCommand implements Callable<ExitStatus> {
-  private final Session session;
+final class RunCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "OUT",
@@ -75,18 +71,18 @@ final class RunCommand implements Callable<ExitStatus> {
   @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.CONFIG, Options.ALLOW_UNCONTAINED));
 
   RunCommand(Session session) {
-    this.session = session;
+    super(session);
   }
 
   @Override
-  public ExitStatus call() {
+  ExitStatus call() {
     if (!session.clangFlags().isEmpty()) {
       throw DiagnosticException.user(
           "bad-option",
           "run takes no compiler flags",
           "give them to farkas generate, or put them in the build command of a board");
     }
-    Path out = FileArguments.path(folder);
+    Path out = Values.path(folder);
     Settings given = OptionSpecs.given(options);
     Optional<Board> board =
         boardName
@@ -128,7 +124,7 @@ final class RunCommand implements Callable<ExitStatus> {
   }
 
   /** The file of the working folder, or else the nearest one above the output folder. */
-  private static Optional<ConfigurationFile> configuration(Settings given, Path out) {
+  static Optional<ConfigurationFile> configuration(Settings given, Path out) {
     return RunConfiguration.find(given, Path.of("."), Optional.empty())
         .or(
             () ->

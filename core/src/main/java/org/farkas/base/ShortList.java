@@ -13,8 +13,13 @@ public final class ShortList {
 
   /** The first few names, and how many follow. */
   public static String of(List<String> names) {
-    String shown = names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
-    int rest = names.size() - MAX_LISTED;
+    return of(names, MAX_LISTED);
+  }
+
+  /** The same with at most so many names. */
+  public static String of(List<String> names, int most) {
+    String shown = names.stream().limit(most).collect(Collectors.joining(", "));
+    int rest = names.size() - most;
     return rest > 0 ? shown + " and " + rest + " more" : shown;
   }
 }

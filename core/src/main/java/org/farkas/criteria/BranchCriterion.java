@@ -1,7 +1,6 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.model.Decision;
@@ -30,8 +29,7 @@ public final class BranchCriterion implements Criterion {
       }
     }
     targets.addAll(labels(source, functions));
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 
   /** One target for each switch label in these functions. */

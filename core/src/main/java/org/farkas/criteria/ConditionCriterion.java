@@ -1,7 +1,6 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.model.Condition;
@@ -27,8 +26,7 @@ public final class ConditionCriterion implements Criterion {
         targets.add(value(decision, condition, false));
       }
     }
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 
   private static Target value(Decision decision, Condition condition, boolean value) {

@@ -1,7 +1,6 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.model.Decision;
@@ -25,7 +24,6 @@ public final class ConditionDecisionCriterion implements Criterion {
       targets.add(Decisions.outcome(decision, false));
     }
     targets.addAll(new ConditionCriterion().targets(source, functions));
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 }

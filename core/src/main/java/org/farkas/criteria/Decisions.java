@@ -1,5 +1,6 @@
 package org.farkas.criteria;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,5 +104,15 @@ final class Decisions {
         row.pattern(),
         new Label.Row(row),
         decision.function());
+  }
+
+  /** The targets by their place in the source. */
+  static List<Target> inOrder(List<Target> targets) {
+    return targets.stream().sorted(Comparator.comparing(Target::where)).toList();
+  }
+
+  /** The target of a mark, which is covered where its only condition is true. */
+  static Target mark(DecisionModel source, Decision mark, Target.Kind kind, String outcome) {
+    return value(mark, source.conditions().get(mark.conditions().getFirst()), kind, true, outcome);
   }
 }

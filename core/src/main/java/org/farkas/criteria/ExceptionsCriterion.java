@@ -1,10 +1,8 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
@@ -27,10 +25,9 @@ public final class ExceptionsCriterion implements Criterion {
   public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>(new BranchCriterion().targets(source, functions));
     for (Decision exit : Decisions.of(Decision.Kind.EXCEPTION, source, functions)) {
-      Condition condition = source.conditions().get(exit.conditions().getFirst());
-      targets.add(Decisions.value(exit, condition, Target.Kind.EXCEPTION, true, "raises"));
+
+      targets.add(Decisions.mark(source, exit, Target.Kind.EXCEPTION, "raises"));
     }
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 }

@@ -145,15 +145,7 @@ public final class Ledger {
 
   /** An account of the same targets in which nothing is covered or decided. */
   public Ledger fresh() {
-    return new Ledger(
-            source,
-            targets.stream().filter(target -> !auxiliary.contains(target)).toList(),
-            targets.stream().filter(auxiliary::contains).toList(),
-            pairs,
-            mutants,
-            criteria,
-            trees)
-        .within(gap);
+    return part(targets, pairs, gap);
   }
 
   /** A fresh account of some of the targets, and of the pairs in their functions. */
@@ -163,20 +155,24 @@ public final class Ledger {
             .filter(auxiliary::contains)
             .map(Target::function)
             .collect(Collectors.toSet());
-    return new Ledger(
-            source,
-            wanted.stream().filter(target -> !auxiliary.contains(target)).toList(),
-            wanted.stream().filter(auxiliary::contains).toList(),
-            pairs.stream().filter(pair -> functions.contains(pair.function())).toList(),
-            mutants,
-            criteria,
-            trees)
-        .within(gap);
+    return part(
+        wanted, pairs.stream().filter(pair -> functions.contains(pair.function())).toList(), gap);
   }
 
-  private Ledger within(Optional<CoverageGap> left) {
-    gap = left;
-    return this;
+  /** A new account of some targets and pairs. */
+  private Ledger part(
+      Collection<Target> some, List<PairTarget> somePairs, Optional<CoverageGap> left) {
+    Ledger part =
+        new Ledger(
+            source,
+            some.stream().filter(target -> !auxiliary.contains(target)).toList(),
+            some.stream().filter(auxiliary::contains).toList(),
+            somePairs,
+            mutants,
+            criteria,
+            trees);
+    part.gap = left;
+    return part;
   }
 
   /** A fresh account of the targets and pairs that existing tests do not cover. */
@@ -186,15 +182,7 @@ public final class Ledger {
     CoverageGap left = new CoverageGap(fresh(), existing, List.copyOf(shown.rows()));
     Set<Target> covered = satisfiedBy(shown);
     List<Target> rest = targets.stream().filter(target -> !covered.contains(target)).toList();
-    return new Ledger(
-            source,
-            rest.stream().filter(target -> !auxiliary.contains(target)).toList(),
-            rest.stream().filter(auxiliary::contains).toList(),
-            pairs.stream().filter(pair -> !left.shows(pair)).toList(),
-            mutants,
-            criteria,
-            trees)
-        .within(Optional.of(left));
+    return part(rest, pairs.stream().filter(pair -> !left.shows(pair)).toList(), Optional.of(left));
   }
 
   Optional<CoverageGap> gap() {

@@ -1,7 +1,6 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.model.Condition;
@@ -34,8 +33,7 @@ public final class MaskingMcdcCriterion implements Criterion {
     for (Decision decision : Decisions.in(source, functions)) {
       targets.addAll(targets(source, decision));
     }
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 
   /** The targets of one decision. */

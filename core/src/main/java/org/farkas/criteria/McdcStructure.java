@@ -22,14 +22,7 @@ final class McdcStructure {
   static List<Target> targets(DecisionModel source, Set<String> functions) {
     Stream<Target> entries =
         Decisions.of(Decision.Kind.ENTRY, source, functions).stream()
-            .map(
-                entry ->
-                    Decisions.value(
-                        entry,
-                        source.conditions().get(entry.conditions().getFirst()),
-                        Target.Kind.ENTRY,
-                        true,
-                        "entered"));
+            .map(entry -> Decisions.mark(source, entry, Target.Kind.ENTRY, "entered"));
     return Stream.concat(entries, BranchCriterion.labels(source, functions).stream())
         .sorted(Comparator.comparing(Target::where))
         .toList();

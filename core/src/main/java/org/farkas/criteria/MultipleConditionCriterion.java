@@ -1,7 +1,6 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
@@ -27,8 +26,7 @@ public final class MultipleConditionCriterion implements Criterion {
       targets.addAll(
           Decisions.rows(source, decision, MAX_ROWS).orElseThrow(() -> tooMany(decision)));
     }
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 
   private static DiagnosticException tooMany(Decision decision) {

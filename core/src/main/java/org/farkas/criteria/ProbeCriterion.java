@@ -113,15 +113,14 @@ public record ProbeCriterion(
   }
 
   private static Target target(DecisionModel source, Decision probe) {
-    return Decisions.value(
+    return Decisions.mark(
+        source,
         probe,
-        source.conditions().get(probe.conditions().getFirst()),
         probe.kind() == Decision.Kind.BOUNDARY
             ? Target.Kind.BOUNDARY
             : probe.kind() == Decision.Kind.POSTCONDITION
                 ? Target.Kind.POSTCONDITION
                 : Target.Kind.DEF_USE,
-        true,
         probe.probe().orElseThrow().outcome());
   }
 }

@@ -1,7 +1,6 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.model.Decision;
@@ -26,16 +25,8 @@ public final class StatementCriterion implements Criterion {
   public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision statement : Decisions.of(Decision.Kind.STATEMENT, source, functions)) {
-      int condition = statement.conditions().getFirst();
-      targets.add(
-          Decisions.value(
-              statement,
-              source.conditions().get(condition),
-              Target.Kind.STATEMENT,
-              true,
-              "executed"));
+      targets.add(Decisions.mark(source, statement, Target.Kind.STATEMENT, "executed"));
     }
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 }

@@ -1,5 +1,6 @@
 package org.farkas.criteria;
 
+import java.util.Locale;
 import org.farkas.base.SourceSpan;
 
 /**
@@ -41,6 +42,15 @@ public record Target(
     BOUNDARY,
     POSTCONDITION,
     /** The probe of a mutant. */
-    MUTANT
+    MUTANT,
+    /** Only in reports: the two rows that show the effect of a condition. */
+    PAIR,
+    /** Only in reports: a path through the function. */
+    PATH;
+
+    /** Its name in results. */
+    public String label() {
+      return this == SWITCH_CASE ? "case" : name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 }

@@ -43,8 +43,7 @@ public final class UniqueCauseMcdcCriterion implements Criterion {
           Decisions.rows(source, decision, MAX_ROWS)
               .orElseGet(() -> MaskingMcdcCriterion.targets(source, decision)));
     }
-    targets.sort(Comparator.comparing(Target::where));
-    return List.copyOf(targets);
+    return Decisions.inOrder(targets);
   }
 
   @Override

@@ -46,7 +46,8 @@ public final class Gaps {
         List.of(),
         List.of(),
         "",
-        0);
+        0,
+        List.of());
   }
 
   private static Optional<ModuleReport.Gap> gap(

@@ -29,31 +29,6 @@ public record ModuleReport(
     String dataModel,
     int coveredOnlyDirectly,
     List<SharedTarget> shared) {
-  /** A report without shared targets. */
-  public ModuleReport(
-      String file,
-      String suite,
-      int tests,
-      List<FunctionEntry> functions,
-      SortedMap<String, Totals> byCriterion,
-      List<Gap> gaps,
-      List<RankedFinding> findings,
-      List<Change> changes,
-      String dataModel,
-      int coveredOnlyDirectly) {
-    this(
-        file,
-        suite,
-        tests,
-        functions,
-        byCriterion,
-        gaps,
-        findings,
-        changes,
-        dataModel,
-        coveredOnlyDirectly,
-        List.of());
-  }
 
   /** The file in which a module's report is kept, with what else its language needs for reuse. */
   public static final String FILE_NAME = "module.json";

@@ -17,6 +17,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.MutantRun;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
@@ -41,7 +42,7 @@ public final class MutationReport {
     this.report = report;
     this.plan = plan;
     report.items().stream()
-        .filter(item -> item.kind() == Report.Kind.MUTANT)
+        .filter(item -> item.kind() == Target.Kind.MUTANT)
         .forEach(item -> probes.put(item.id(), item));
     report.tests().stream()
         .filter(Report.TestEntry::inSuite)
@@ -109,14 +110,17 @@ public final class MutationReport {
         id,
         key,
         mutant.function(),
-        Report.Kind.MUTANT,
+        Target.Kind.MUTANT,
         mutant.where(),
         mutant.text(),
         mutant.change(),
         verdict,
         killers.stream().map(SuitePlan.PlannedTest::name).toList(),
         false,
-        List.of(MutationCriterion.NAME));
+        List.of(MutationCriterion.NAME),
+        Optional.empty(),
+        Optional.empty(),
+        false);
   }
 
   private static OpenReason reason(MutantRun run, Optional<Report.Item> probe) {
@@ -137,14 +141,14 @@ public final class MutationReport {
   private Report with(List<Report.Item> items, Report.Effort effort) {
     Map<String, List<String>> covers = new HashMap<>();
     for (Report.Item item : items) {
-      if (item.kind() == Report.Kind.MUTANT) {
+      if (item.kind() == Target.Kind.MUTANT) {
         item.tests()
             .forEach(test -> covers.computeIfAbsent(test, _ -> new ArrayList<>()).add(item.id()));
       }
     }
     Set<String> others =
         items.stream()
-            .filter(item -> item.kind() != Report.Kind.MUTANT)
+            .filter(item -> item.kind() != Target.Kind.MUTANT)
             .map(Report.Item::id)
             .collect(Collectors.toSet());
     List<Report.TestEntry> tests = new ArrayList<>();

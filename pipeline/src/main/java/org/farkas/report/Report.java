@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.MissingRowExplanation;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.TargetTree;
 import org.farkas.criteria.Verdict;
 import org.farkas.criteria.pairs.Coupling;
@@ -89,37 +90,6 @@ public record Report(
     public String shown(String name) {
       return names.getOrDefault(name, name);
     }
-
-    /** The header of code for this machine, which needs no model of an embedded target. */
-    public Header(
-        String toolVersion,
-        String language,
-        String file,
-        String sourceHash,
-        String function,
-        String criterion,
-        String strategy,
-        long seed,
-        Optional<String> precondition,
-        int calls,
-        int volatileReads,
-        Optional<List<String>> missingProtection) {
-      this(
-          toolVersion,
-          language,
-          file,
-          sourceHash,
-          function,
-          criterion,
-          strategy,
-          seed,
-          precondition,
-          calls,
-          volatileReads,
-          missingProtection,
-          Optional.empty(),
-          Map.of());
-    }
   }
 
   /**
@@ -136,7 +106,7 @@ public record Report(
       String id,
       String key,
       String function,
-      Kind kind,
+      Target.Kind kind,
       SourceSpan where,
       String text,
       String outcome,
@@ -147,67 +117,10 @@ public record Report(
       Optional<Probe.DefUse> defUse,
       Optional<TargetTree> tree,
       boolean byExistingTests) {
-    /** An item that is not about data flow, and has no tree. */
-    public Item(
-        String id,
-        String key,
-        String function,
-        Kind kind,
-        SourceSpan where,
-        String text,
-        String outcome,
-        Verdict verdict,
-        List<String> tests,
-        boolean notInSuite,
-        List<String> criteria) {
-      this(
-          id,
-          key,
-          function,
-          kind,
-          where,
-          text,
-          outcome,
-          verdict,
-          tests,
-          notInSuite,
-          criteria,
-          Optional.empty(),
-          Optional.empty(),
-          false);
-    }
 
     public Item {
       tests = List.copyOf(tests);
       criteria = List.copyOf(criteria);
-    }
-  }
-
-  /** Kinds of items, by their names in results. */
-  public enum Kind {
-    DECISION("decision"),
-    CONDITION("condition"),
-    CASE("case"),
-    ROW("row"),
-    VALUE("value"),
-    STATEMENT("statement"),
-    ENTRY("entry"),
-    EXCEPTION("exception"),
-    DEF_USE("def-use"),
-    BOUNDARY("boundary"),
-    POSTCONDITION("postcondition"),
-    MUTANT("mutant"),
-    PAIR("pair"),
-    PATH("path");
-
-    private final String label;
-
-    Kind(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
     }
   }
 
@@ -307,23 +220,6 @@ public record Report(
     TestEntry covering(List<String> ids) {
       return new TestEntry(
           id, calls, inputs, outcome, ids, clean, fault, remark, oracle, nativeOnly);
-    }
-
-    TestEntry withNativeOnly(boolean is) {
-      return new TestEntry(id, calls, inputs, outcome, covers, clean, fault, remark, oracle, is);
-    }
-
-    /** A test without an oracle. */
-    public TestEntry(
-        String id,
-        int calls,
-        SequencedMap<String, InputValue> inputs,
-        RunEnd.Kind outcome,
-        List<String> covers,
-        boolean clean,
-        Optional<RunFault> fault,
-        Optional<Remark> remark) {
-      this(id, calls, inputs, outcome, covers, clean, fault, remark, Optional.empty(), false);
     }
   }
 
@@ -454,24 +350,6 @@ public record Report(
     public Effort measured(long millis, long peakBytes) {
       return new Effort(
           millis, solverQueries, solverMillis, instructions, states, peakBytes, refinement);
-    }
-
-    /** Without a refinement. */
-    public Effort(
-        long wallMillis,
-        long solverQueries,
-        long solverMillis,
-        long instructions,
-        long states,
-        long peakMemoryBytes) {
-      this(
-          wallMillis,
-          solverQueries,
-          solverMillis,
-          instructions,
-          states,
-          peakMemoryBytes,
-          Optional.empty());
     }
   }
 

@@ -131,7 +131,7 @@ public final class ReportBuilder {
               target.id(),
               keys.of(target),
               target.function(),
-              kind(target.kind()),
+              target.kind(),
               target.where(),
               target.text(),
               target.outcome(),
@@ -153,7 +153,7 @@ public final class ReportBuilder {
               pair.id(),
               keys.of(pair),
               pair.function(),
-              Report.Kind.PAIR,
+              Target.Kind.PAIR,
               pair.where(),
               pair.text(),
               PairTarget.OUTCOME,
@@ -173,23 +173,6 @@ public final class ReportBuilder {
     return switch (verdict) {
       case Verdict.Covered covered -> named(covered.tests());
       case Verdict.Infeasible _, Verdict.Open _ -> List.of();
-    };
-  }
-
-  private static Report.Kind kind(Target.Kind kind) {
-    return switch (kind) {
-      case DECISION -> Report.Kind.DECISION;
-      case CONDITION -> Report.Kind.CONDITION;
-      case SWITCH_CASE -> Report.Kind.CASE;
-      case ROW -> Report.Kind.ROW;
-      case VALUE -> Report.Kind.VALUE;
-      case STATEMENT -> Report.Kind.STATEMENT;
-      case ENTRY -> Report.Kind.ENTRY;
-      case EXCEPTION -> Report.Kind.EXCEPTION;
-      case DEF_USE -> Report.Kind.DEF_USE;
-      case BOUNDARY -> Report.Kind.BOUNDARY;
-      case POSTCONDITION -> Report.Kind.POSTCONDITION;
-      case MUTANT -> Report.Kind.MUTANT;
     };
   }
 
@@ -256,15 +239,16 @@ public final class ReportBuilder {
       SearchResult.Test candidate = candidates.get(planned.test());
       result.add(
           new Report.TestEntry(
-                  planned.name(),
-                  candidate.run().calls(),
-                  candidate.run().inputs().get(),
-                  candidate.run().end(),
-                  ledger.coveredBy(planned.test()).stream().map(Target::id).toList(),
-                  planned.clean(),
-                  candidate.fault(),
-                  remark(planned.name(), candidate.run()))
-              .withNativeOnly(candidate.nativeOnly()));
+              planned.name(),
+              candidate.run().calls(),
+              candidate.run().inputs().get(),
+              candidate.run().end(),
+              ledger.coveredBy(planned.test()).stream().map(Target::id).toList(),
+              planned.clean(),
+              candidate.fault(),
+              remark(planned.name(), candidate.run()),
+              Optional.empty(),
+              candidate.nativeOnly()));
     }
     for (int i = 0; i < found.findings().size(); i++) {
       SearchResult.Fault finding = found.findings().get(i);
@@ -280,7 +264,9 @@ public final class ReportBuilder {
               List.of(),
               false,
               Optional.empty(),
-              remark(plan.findings().get(i), finding.run())));
+              remark(plan.findings().get(i), finding.run()),
+              Optional.empty(),
+              false));
     }
     ledger.existingTests().keySet().forEach(test -> result.add(existing(test)));
     return result;
@@ -295,7 +281,9 @@ public final class ReportBuilder {
         ledger.coveredBy(test).stream().map(Target::id).toList(),
         true,
         Optional.empty(),
-        Optional.of(new Remark.Existing()));
+        Optional.of(new Remark.Existing()),
+        Optional.empty(),
+        false);
   }
 
   private Optional<Remark> remark(String test, SearchResult.Run run) {

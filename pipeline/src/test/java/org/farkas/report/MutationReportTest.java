@@ -14,6 +14,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.MutantRun;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
@@ -49,7 +50,7 @@ class MutationReportTest {
   private static Report report(Verdict probe, MutantRun run) {
     Model model =
         new Model(Path.of("f.c"), List.of(), List.of(), List.of(), List.of(), List.of(MUTANT));
-    Report.Effort effort = new Report.Effort(0, 0, 0, 0, 0, 0);
+    Report.Effort effort = new Report.Effort(0, 0, 0, 0, 0, 0, Optional.empty());
     Report searched =
         new Report(
             new Report.Header(
@@ -64,21 +65,26 @@ class MutationReportTest {
                 Optional.empty(),
                 1,
                 0,
-                Optional.empty()),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of()),
             false,
             List.of(
                 new Report.Item(
                     "m0",
                     "",
                     "f",
-                    Report.Kind.MUTANT,
+                    Target.Kind.MUTANT,
                     MUTANT.where(),
                     "a < b",
                     "differs",
                     probe,
                     List.of(),
                     false,
-                    List.of())),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false)),
             List.of(),
             List.of(),
             List.of(
@@ -116,7 +122,9 @@ class MutationReportTest {
         List.of("m0"),
         true,
         Optional.empty(),
-        remark);
+        remark,
+        Optional.empty(),
+        false);
   }
 
   @Test

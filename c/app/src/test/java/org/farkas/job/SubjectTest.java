@@ -90,7 +90,7 @@ class SubjectTest {
               List.of(),
               Map.of(),
               Optional.empty(),
-              new Report.Effort(0, 0, 0, 0, 0, 0)));
+              new Report.Effort(0, 0, 0, 0, 0, 0, Optional.empty())));
     }
   }
 
@@ -114,7 +114,9 @@ class SubjectTest {
           Optional.empty(),
           1,
           0,
-          Optional.empty());
+          Optional.empty(),
+          Optional.empty(),
+          Map.of());
     }
 
     @Override

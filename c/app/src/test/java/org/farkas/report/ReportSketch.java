@@ -150,7 +150,9 @@ public final class ReportSketch {
             Optional.empty(),
             1,
             0,
-            Optional.empty()),
+            Optional.empty(),
+            Optional.empty(),
+            Map.of()),
         interrupted,
         ledger,
         SearchResults.of(result, Set.of(), Optional.empty()),
@@ -158,7 +160,7 @@ public final class ReportSketch {
         remarks,
         ReportBuilder.decisionsIn(source.decisions(), Set.of("f")),
         MissingRowExplanation.NOT_REQUIRED,
-        new Report.Effort(1_850, 12, 340, 56_789, 10, 123_456_789));
+        new Report.Effort(1_850, 12, 340, 56_789, 10, 123_456_789, Optional.empty()));
   }
 
   private Target target(String id) {

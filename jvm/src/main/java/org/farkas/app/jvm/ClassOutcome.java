@@ -177,7 +177,7 @@ final class ClassOutcome implements UnitOutcome {
         List.of(),
         Map.of(),
         Optional.empty(),
-        new Report.Effort(0, 0, 0, 0, 0, 0));
+        new Report.Effort(0, 0, 0, 0, 0, 0, Optional.empty()));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
@@ -86,7 +87,17 @@ final class ClassReports {
           "branch", Totals.of(report.items().stream().filter(ClassReports::isBranch).toList()));
     }
     return new ModuleReport(
-        file, suite, report.testsInSuite(), functions, byCriterion, gaps, findings, changes, "", 0);
+        file,
+        suite,
+        report.testsInSuite(),
+        functions,
+        byCriterion,
+        gaps,
+        findings,
+        changes,
+        "",
+        0,
+        List.of());
   }
 
   private static List<String> criteria(Report.Item item) {
@@ -96,6 +107,6 @@ final class ClassReports {
   }
 
   private static boolean isBranch(Report.Item item) {
-    return item.kind() != Report.Kind.EXCEPTION && item.kind() != Report.Kind.MUTANT;
+    return item.kind() != Target.Kind.EXCEPTION && item.kind() != Target.Kind.MUTANT;
   }
 }

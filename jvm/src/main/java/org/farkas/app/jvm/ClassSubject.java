@@ -225,7 +225,9 @@ final class ClassSubject implements Subject, JobOptions {
             Optional.empty(),
             1,
             0,
-            missing);
+            missing,
+            Optional.empty(),
+            Map.of());
     Path storedFile = unit.folder().path().resolve(StoredClass.FILE_NAME);
     // It describes the suite that stays.
     String stored =

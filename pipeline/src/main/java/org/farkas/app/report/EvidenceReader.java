@@ -131,9 +131,10 @@ final class EvidenceReader {
   }
 
   private Evidence.Run run(BoardRun run) {
-    Set<Path> present = units.stream().map(it -> real(it.folder())).collect(Collectors.toSet());
+    Set<Path> present =
+        units.stream().map(it -> ProjectFiles.real(it.folder())).collect(Collectors.toSet());
     Function<BoardRun.Suite, Path> folder =
-        suite -> real(out.resolve(suite.folder().replace('\0', '?')));
+        suite -> ProjectFiles.real(out.resolve(suite.folder().replace('\0', '?')));
     Set<Path> included = run.suites().stream().map(folder).collect(Collectors.toSet());
     return new Evidence.Run(
         run,
@@ -142,13 +143,9 @@ final class EvidenceReader {
             .toList(),
         units.stream()
             .filter(unit -> unit.tests().stream().anyMatch(it -> it.inSuite() && !it.existing()))
-            .filter(unit -> !included.contains(real(unit.folder())))
+            .filter(unit -> !included.contains(ProjectFiles.real(unit.folder())))
             .map(StoredUnit::name)
             .toList());
-  }
-
-  private static Path real(Path folder) {
-    return ProjectFiles.real(folder);
   }
 
   private List<String> differences(Qualification check, List<Evidence.Run> runs) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import org.farkas.criteria.Target;
 import org.farkas.report.Outline;
-import org.farkas.report.Report;
 import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.FunctionCoverage;
@@ -57,7 +57,7 @@ final class FileMerge {
 
   /** Adds an item that belongs to no decision. The mutants of a line share a site. */
   void addItem(StoredUnit unit, JsonNode item, String function) {
-    boolean mutant = item.path("kind").asText().equals(Report.Kind.MUTANT.label());
+    boolean mutant = item.path("kind").asText().equals(Target.Kind.MUTANT.label());
     SiteMerge site =
         sites.computeIfAbsent(
             new SiteMerge.Place(

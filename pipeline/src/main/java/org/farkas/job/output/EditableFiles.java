@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,7 +40,7 @@ public final class EditableFiles {
    * @throws DiagnosticException if it was edited, or cannot be written
    */
   public synchronized void write(OutputFile file) {
-    String hash = Manifest.hash(file.content());
+    String hash = ContentHash.ofBytes(file.content());
     SortedSet<String> known = new TreeSet<>(hashes.getOrDefault(file.path(), new TreeSet<>()));
     if (isEdited(file.path()) && known.contains(hash)) {
       return;

@@ -5,16 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.farkas.base.ContentHash;
 
 /**
  * Which files of a folder Farkas wrote, with the hashes that they may have. A file has two while a
@@ -34,23 +32,18 @@ public record Manifest(String unit, SortedMap<String, SortedSet<String>> hashes)
     hashes = Collections.unmodifiableSortedMap(copy);
   }
 
-  static String hash(byte[] content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
-  }
-
   boolean wrote(String path, byte[] content) {
-    return hashes.getOrDefault(path, Collections.emptySortedSet()).contains(hash(content));
+    return hashes
+        .getOrDefault(path, Collections.emptySortedSet())
+        .contains(ContentHash.ofBytes(content));
   }
 
   Manifest with(String newUnit, Map<String, byte[]> files) {
     SortedMap<String, SortedSet<String>> copy = new TreeMap<>();
     hashes.forEach((path, each) -> copy.put(path, new TreeSet<>(each)));
     files.forEach(
-        (path, content) -> copy.computeIfAbsent(path, _ -> new TreeSet<>()).add(hash(content)));
+        (path, content) ->
+            copy.computeIfAbsent(path, _ -> new TreeSet<>()).add(ContentHash.ofBytes(content)));
     return new Manifest(newUnit, copy);
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.criteria.Target;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
 import org.jspecify.annotations.NullMarked;
@@ -51,19 +52,19 @@ final class CoverageFigures {
         .filter(name -> name.startsWith("mcdc"))
         .findFirst()
         .map(report::itemsOf)
-        .filter(items -> items.stream().anyMatch(item -> item.kind() != Report.Kind.ENTRY))
+        .filter(items -> items.stream().anyMatch(item -> item.kind() != Target.Kind.ENTRY))
         .map(
             items ->
                 Stream.of(
-                        part("conditions", items, Report.Kind.CONDITION),
-                        part("condition pairs", items, Report.Kind.PAIR),
-                        part("switch labels", items, Report.Kind.CASE),
-                        part("function entries", items, Report.Kind.ENTRY))
+                        part("conditions", items, Target.Kind.CONDITION),
+                        part("condition pairs", items, Target.Kind.PAIR),
+                        part("switch labels", items, Target.Kind.SWITCH_CASE),
+                        part("function entries", items, Target.Kind.ENTRY))
                     .flatMap(Optional::stream)
                     .collect(Collectors.joining(", ")));
   }
 
-  private static Optional<String> part(String name, List<Report.Item> items, Report.Kind kind) {
+  private static Optional<String> part(String name, List<Report.Item> items, Target.Kind kind) {
     Totals totals = Totals.of(items.stream().filter(item -> item.kind() == kind).toList());
     return totals.all() == 0
         ? Optional.empty()

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import org.farkas.model.Assumption;
 
 /** Words that several parts of a summary use. */
-final class Phrases {
+public final class Phrases {
   private Phrases() {}
 
   static String joined(String claim, List<Assumption> assumptions) {
@@ -27,11 +27,11 @@ final class Phrases {
             .collect(Collectors.joining("; "));
   }
 
-  static String count(long number, String one, String several) {
+  public static String count(long number, String one, String several) {
     return number + " " + (number == 1 ? one : several);
   }
 
-  static String count(long number, String noun) {
+  public static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

@@ -66,7 +66,7 @@ final class PlaceLines {
     return switch (item.kind()) {
       case CONDITION,
           DECISION,
-          CASE,
+          SWITCH_CASE,
           ROW,
           PAIR,
           VALUE,
@@ -108,7 +108,7 @@ final class PlaceLines {
     return switch (item.kind()) {
       case CONDITION, DECISION, VALUE, STATEMENT, ENTRY, EXCEPTION, DEF_USE, BOUNDARY, MUTANT ->
           new Outcome(" ", item.outcome());
-      case CASE -> new Outcome(" ", "taken");
+      case SWITCH_CASE -> new Outcome(" ", "taken");
       case ROW -> new Outcome(" evaluated as ", item.outcome());
       case PAIR -> new Outcome(" ", "independent effect");
       case PATH, POSTCONDITION -> new Outcome("", "");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.ShortList;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.report.AppliedJustification;
 import org.farkas.report.ExistingTestRun;
@@ -270,9 +271,7 @@ public final class ProjectSummary {
   private static String names(List<Untested> group) {
     List<String> names =
         group.stream().map(Untested::function).filter(each -> !each.isEmpty()).distinct().toList();
-    int shown = Math.min(names.size(), MAX_NAMES);
-    return (names.isEmpty() ? "" : ": " + String.join(", ", names.subList(0, shown)))
-        + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
+    return names.isEmpty() ? "" : ": " + ShortList.of(names, MAX_NAMES);
   }
 
   private String finding(ModuleReport.RankedFinding finding) {

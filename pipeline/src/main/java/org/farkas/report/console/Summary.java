@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.ProbeCriterion;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
 import org.farkas.report.ModuleReport;
@@ -92,7 +93,7 @@ public final class Summary {
   }
 
   private static boolean isMutant(Report.Item item) {
-    return item.kind() == Report.Kind.MUTANT;
+    return item.kind() == Target.Kind.MUTANT;
   }
 
   /** Most Java classes have no dead branch; their summaries do not speak of feasibility. */
@@ -236,7 +237,7 @@ public final class Summary {
     boolean deciding =
         items.stream()
             .anyMatch(
-                item -> item.kind() == Report.Kind.CONDITION && item.criteria().contains("mcdc"));
+                item -> item.kind() == Target.Kind.CONDITION && item.criteria().contains("mcdc"));
     line(
         style.bold(title)
             + " ("

@@ -3,8 +3,8 @@ package org.farkas.report.coverage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.TargetTree;
-import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,7 +44,7 @@ public record TargetResult(
   }
 
   public boolean mutant() {
-    return kind.equals(Report.Kind.MUTANT.label());
+    return kind.equals(Target.Kind.MUTANT.label());
   }
 
   /** Its status in the words for its kind. */

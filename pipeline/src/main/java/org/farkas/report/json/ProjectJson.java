@@ -49,9 +49,9 @@ public final class ProjectJson {
     JsonText.objects(json, "requirements", report.requirements(), this::requirement);
     JsonText.objects(json, "files", report.modules(), this::module);
     if (!report.orphanedTests().isEmpty()) {
-      JsonText.objects(json, "orphanedTests", report.orphanedTests(), this::change);
+      RecordJson.write(json, "orphanedTests", report.orphanedTests());
     }
-    JsonText.objects(json, "failures", report.failures(), this::failure);
+    RecordJson.write(json, "failures", report.failures());
     JsonText.objects(json, "untested", report.untested(), this::untested);
     JsonText.objects(json, "justifications", report.justifications(), this::justification);
     JsonText.objects(json, "findings", report.findings(), this::finding);
@@ -64,11 +64,7 @@ public final class ProjectJson {
 
   private void targets(Totals totals, long justified) throws IOException {
     json.writeObjectFieldStart("targets");
-    json.writeNumberField("total", totals.all());
-    json.writeNumberField("covered", totals.covered());
-    json.writeNumberField("infeasible", totals.infeasible());
-    json.writeNumberField("open", totals.open());
-    json.writeNumberField("notInSuite", totals.notInSuite());
+    CommonMembers.counts(json, totals);
     json.writeNumberField("justified", justified);
     if (report.existing().isPresent()) {
       json.writeNumberField("byExistingTests", totals.byExistingTests());
@@ -78,9 +74,7 @@ public final class ProjectJson {
 
   private void requirement(ProjectReport.Requirement requirement) throws IOException {
     json.writeStringField("criterion", requirement.criterion());
-    if (requirement.existingOnly()) {
-      json.writeBooleanField("existingOnly", true);
-    }
+    CommonMembers.flag(json, "existingOnly", requirement.existingOnly());
     json.writeNumberField("required", requirement.percent());
     json.writeNumberField("reached", report.reached(requirement));
     json.writeBooleanField("met", report.meets(requirement));
@@ -107,13 +101,7 @@ public final class ProjectJson {
           json.writeBooleanField("reused", function.reused());
         });
     JsonText.objects(json, "gaps", module.gaps(), this::gap);
-    JsonText.objects(json, "changes", module.changes(), this::change);
-  }
-
-  private void change(ModuleReport.Change change) throws IOException {
-    json.writeStringField("function", change.function());
-    json.writeStringField("test", change.test());
-    json.writeStringField("difference", change.difference());
+    RecordJson.write(json, "changes", module.changes());
   }
 
   private void gap(ModuleReport.Gap gap) throws IOException {
@@ -136,19 +124,11 @@ public final class ProjectJson {
           "provedFor",
           gap.kind() == ModuleReport.GapKind.INFEASIBLE ? "direct call" : "every caller");
       json.writeStringField("certificate", gap.detail());
-      if (gap.assumed()) {
-        json.writeBooleanField("assumed", true);
-      }
+      CommonMembers.flag(json, "assumed", gap.assumed());
     }
     if (report.isJustified(gap)) {
       justifiedBy(report.justified().get(gap.key()));
     }
-  }
-
-  private void failure(ProjectReport.Failure failure) throws IOException {
-    json.writeStringField("file", failure.file());
-    json.writeStringField("code", failure.code());
-    json.writeStringField("message", failure.message());
   }
 
   private void untested(Untested code) throws IOException {

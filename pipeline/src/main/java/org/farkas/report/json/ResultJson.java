@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.farkas.base.SourceSpan;
 import org.farkas.base.json.JsonText;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Verdict;
@@ -20,7 +19,6 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
-import org.farkas.schedule.RefinementCounts;
 
 /** Writes a report as {@code result.json}; see {@code docs/formats/result.schema.json}. */
 public final class ResultJson {
@@ -47,9 +45,7 @@ public final class ResultJson {
     array("conditions", report.conditions(), this::condition);
     array("decisions", report.decisions(), this::decision);
     array("tests", report.tests(), this::test);
-    if (report.minimalSuite()) {
-      json.writeBooleanField("minimalSuite", true);
-    }
+    CommonMembers.flag(json, "minimalSuite", report.minimalSuite());
     paths(report.paths());
     boolean java = report.header().language().equals("java");
     array("findings", report.findings(), each -> finding(each, java));
@@ -91,7 +87,7 @@ public final class ResultJson {
       json.writeNumberField("volatileReads", header.volatileReads());
     }
     if (header.missingProtection().isPresent()) {
-      strings("missingProtection", header.missingProtection().get());
+      RecordJson.write(json, "missingProtection", header.missingProtection().get());
     }
     json.writeNumberField("seed", header.seed());
     totals(report.totals());
@@ -103,16 +99,12 @@ public final class ResultJson {
   private void criterion(Report report, String name) throws IOException {
     json.writeStringField("criterion", name);
     totals(report.totalsOf(name));
-    strings("items", report.itemsOf(name).stream().map(Report.Item::id).toList());
+    RecordJson.write(json, "items", report.itemsOf(name).stream().map(Report.Item::id).toList());
   }
 
   private void totals(Totals totals) throws IOException {
     json.writeObjectFieldStart("targets");
-    json.writeNumberField("total", totals.all());
-    json.writeNumberField("covered", totals.covered());
-    json.writeNumberField("infeasible", totals.infeasible());
-    json.writeNumberField("open", totals.open());
-    json.writeNumberField("notInSuite", totals.notInSuite());
+    CommonMembers.counts(json, totals);
     if (totals.byExistingTests() > 0) {
       json.writeNumberField("byExistingTests", totals.byExistingTests());
     }
@@ -128,7 +120,7 @@ public final class ResultJson {
     json.writeStringField("key", item.key());
     json.writeStringField("function", item.function());
     json.writeStringField("kind", item.kind().label());
-    place(item.where());
+    CommonMembers.place(json, item.where());
     json.writeStringField("text", item.text());
     json.writeStringField("outcome", item.outcome());
     if (item.defUse().isPresent()) {
@@ -150,13 +142,9 @@ public final class ResultJson {
       String name, Report.Item item, Verdict.Infeasible infeasible, Verdict.Open open)
       throws IOException {
     json.writeStringField("verdict", name);
-    strings("tests", item.tests());
-    if (item.notInSuite()) {
-      json.writeBooleanField("notInSuite", true);
-    }
-    if (item.byExistingTests()) {
-      json.writeBooleanField("byExistingTests", true);
-    }
+    RecordJson.write(json, "tests", item.tests());
+    CommonMembers.flag(json, "notInSuite", item.notInSuite());
+    CommonMembers.flag(json, "byExistingTests", item.byExistingTests());
     json.writeStringField("certificate", infeasible == null ? null : infeasible.certificate());
     assumptions(infeasible == null ? List.of() : infeasible.assumptions());
     json.writeStringField("reason", open == null ? null : open.summary());
@@ -167,7 +155,7 @@ public final class ResultJson {
   }
 
   private void assumptions(List<Assumption> all) throws IOException {
-    strings("assumptions", all.stream().map(Assumption::toString).toList());
+    RecordJson.write(json, "assumptions", all.stream().map(Assumption::toString).toList());
     if (!all.isEmpty()) {
       RecordJson.write(
           json, "assumptionForms", all.stream().map(each -> each.form().orElse(null)).toList());
@@ -177,7 +165,7 @@ public final class ResultJson {
   private void condition(Report.ConditionEntry condition) throws IOException {
     json.writeStringField("id", condition.id());
     json.writeStringField("decision", condition.decision());
-    place(condition.where());
+    CommonMembers.place(json, condition.where());
     json.writeStringField("text", condition.text());
     pair("masking", condition.masking());
     pair("uniqueCause", condition.uniqueCause());
@@ -185,7 +173,8 @@ public final class ResultJson {
       Coupling coupling = condition.coupling().get();
       json.writeObjectFieldStart("coupling");
       json.writeStringField("kind", coupling.strong() ? "strong" : "weak");
-      strings("conditions", coupling.conditions().stream().map(each -> "c" + each.id()).toList());
+      RecordJson.write(
+          json, "conditions", coupling.conditions().stream().map(each -> "c" + each.id()).toList());
       json.writeEndObject();
     }
   }
@@ -210,17 +199,10 @@ public final class ResultJson {
   private void decision(Report.DecisionEntry decision) throws IOException {
     json.writeStringField("id", decision.id());
     json.writeStringField("function", decision.function());
-    place(decision.where());
+    CommonMembers.place(json, decision.where());
     json.writeStringField("text", decision.text());
-    strings("conditions", decision.conditions());
-    array(
-        "rows",
-        decision.rows(),
-        row -> {
-          json.writeStringField("values", row.values());
-          json.writeBooleanField("outcome", row.outcome());
-          strings("tests", row.tests());
-        });
+    RecordJson.write(json, "conditions", decision.conditions());
+    RecordJson.write(json, "rows", decision.rows());
     array(
         "missing",
         decision.missing(),
@@ -238,9 +220,9 @@ public final class ResultJson {
     if (test.calls() > 1) {
       json.writeNumberField("calls", test.calls());
     }
-    inputs(test.inputs());
+    inputs(json, test.inputs());
     json.writeStringField("outcome", test.outcome().name().toLowerCase(Locale.ROOT));
-    strings("covers", test.covers());
+    RecordJson.write(json, "covers", test.covers());
     String program = "compared";
     String reason = null;
     if (test.remark().isPresent()) {
@@ -261,12 +243,8 @@ public final class ResultJson {
       json.writeStringField("fault", test.fault().get().text());
       RecordJson.write(json, "faultKind", test.fault().get().kind());
     }
-    if (test.faultsInSuite()) {
-      json.writeBooleanField("faultsInSuite", true);
-    }
-    if (test.nativeOnly()) {
-      json.writeBooleanField("nativeOnly", true);
-    }
+    CommonMembers.flag(json, "faultsInSuite", test.faultsInSuite());
+    CommonMembers.flag(json, "nativeOnly", test.nativeOnly());
     json.writeStringField("program", program);
     json.writeStringField("reason", reason);
     if (test.oracle().isPresent()) {
@@ -276,11 +254,7 @@ public final class ResultJson {
 
   private void mismatch(Report.MismatchEntry mismatch) throws IOException {
     json.writeStringField("message", mismatch.message());
-    inputs(mismatch.inputs());
-  }
-
-  private void inputs(SequencedMap<String, InputValue> inputs) throws IOException {
-    inputs(json, inputs);
+    inputs(json, mismatch.inputs());
   }
 
   /** Writes the member {@code inputs} of a test. */
@@ -317,14 +291,14 @@ public final class ResultJson {
   }
 
   private void enumeration(Report.Enumeration found) throws IOException {
-    strings("incompleteBecause", found.incompleteBecause());
+    RecordJson.write(json, "incompleteBecause", found.incompleteBecause());
     assumptions(found.assumptions());
     json.writeStringField("aliases", found.aliases());
     json.writeNumberField("tests", found.tests());
     json.writeNumberField("confirmed", found.confirmed());
     json.writeNumberField("cut", found.cut());
     json.writeNumberField("faulty", found.faulty());
-    strings("infeasiblePrefixes", found.infeasiblePrefixes());
+    RecordJson.write(json, "infeasiblePrefixes", found.infeasiblePrefixes());
     array(
         "worst",
         found.worst(),
@@ -341,13 +315,7 @@ public final class ResultJson {
         json.writeNumberField(verdict.label(), found.verdicts().getOrDefault(verdict, 0L));
       }
       json.writeEndObject();
-      array(
-          "failing",
-          found.failing(),
-          path -> {
-            json.writeNumberField("number", path.number());
-            json.writeStringField("path", path.path());
-          });
+      RecordJson.write(json, "failing", found.failing());
     }
     json.writeNumberField("engineMillis", found.engineMillis());
     json.writeNumberField("confirmationMillis", found.confirmationMillis());
@@ -365,7 +333,7 @@ public final class ResultJson {
 
   private void precondition(Report.PreconditionEntry precondition) throws IOException {
     json.writeStringField("parameter", precondition.parameter());
-    place(precondition.where());
+    CommonMembers.place(json, precondition.where());
     json.writeStringField("message", precondition.message());
     RecordJson.write(json, "kind", precondition.kind());
   }
@@ -379,28 +347,9 @@ public final class ResultJson {
     json.writeNumberField("states", effort.states());
     json.writeNumberField("peakMemoryBytes", effort.peakMemoryBytes());
     if (effort.refinement().isPresent()) {
-      RefinementCounts counts = effort.refinement().get();
-      json.writeObjectFieldStart("refinement");
-      json.writeNumberField("places", counts.places());
-      json.writeNumberField("largestModel", counts.largestModel());
-      json.writeNumberField("predicates", counts.predicates());
-      json.writeNumberField("refinements", counts.refinements());
-      json.writeNumberField("coarsenings", counts.coarsenings());
-      json.writeEndObject();
+      RecordJson.write(json, "refinement", effort.refinement().get());
     }
     json.writeEndObject();
-  }
-
-  private void place(SourceSpan where) throws IOException {
-    CommonMembers.place(json, where);
-  }
-
-  private void strings(String name, Collection<String> values) throws IOException {
-    json.writeArrayFieldStart(name);
-    for (String value : values) {
-      json.writeString(value);
-    }
-    json.writeEndArray();
   }
 
   private <T> void array(String name, Collection<T> elements, JsonText.Members<T> members)

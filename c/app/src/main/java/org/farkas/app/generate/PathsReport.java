@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.ContentHash;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.emit.request.OracleCheck;
 import org.farkas.model.OpenReason;
@@ -78,14 +79,17 @@ final class PathsReport {
               id,
               keys.of(function.name(), ordinal(path)),
               function.name(),
-              Report.Kind.PATH,
+              Target.Kind.PATH,
               function.where(),
               kept.statements(),
               "taken",
               new Verdict.Covered(new TreeSet<>(List.of(test.test()))),
               List.of(test.name()),
               !inSuite.contains(test.name()),
-              List.of()));
+              List.of(),
+              Optional.empty(),
+              Optional.empty(),
+              false));
     }
     if (found.confirmed() < found.feasible()) {
       items.add(
@@ -93,7 +97,7 @@ final class PathsReport {
               "unconfirmed",
               keys.of(function.name(), "unconfirmed"),
               function.name(),
-              Report.Kind.PATH,
+              Target.Kind.PATH,
               function.where(),
               found.feasible() - found.confirmed() == 1
                   ? "1 path"
@@ -105,7 +109,10 @@ final class PathsReport {
                   function.where()),
               List.of(),
               false,
-              List.of()));
+              List.of(),
+              Optional.empty(),
+              Optional.empty(),
+              false));
     }
     List<Report.TestEntry> tests = new ArrayList<>();
     for (Report.TestEntry test : report.tests()) {

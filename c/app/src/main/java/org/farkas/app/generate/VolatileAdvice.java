@@ -2,6 +2,7 @@ package org.farkas.app.generate;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.report.Report;
 
@@ -24,7 +25,7 @@ public final class VolatileAdvice {
                 item ->
                     switch (item.verdict()) {
                       case Verdict.Covered _ ->
-                          item.kind() != Report.Kind.PAIR && !clean.contains(item.id());
+                          item.kind() != Target.Kind.PAIR && !clean.contains(item.id());
                       case Verdict.Infeasible _ -> false;
                       case Verdict.Open _ -> true;
                     });

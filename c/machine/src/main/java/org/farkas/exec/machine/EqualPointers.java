@@ -117,7 +117,8 @@ final class EqualPointers {
     for (int i = 0; i < slot.choices().size(); i++) {
       if (slot.choices().get(i) instanceof PointerTarget.Into into && pointee.sizeBytes() > 0) {
         InputObject there = layout.objects().get(into.object());
-        Term when = terms.and(way.to().when(), chosen(way.to().object(), slot, i));
+        Term when =
+            terms.and(way.to().when(), InputMemory.chosen(terms, way.to().object(), slot, i));
         for (PointerSlot inner : there.slots()) {
           long offset = inner.offsetBytes() - into.offsetBytes();
           if (offset >= 0) {
@@ -172,12 +173,6 @@ final class EqualPointers {
     return InputPath.parse(path).filter(given::names).isPresent();
   }
 
-  private Term chosen(InputObject object, PointerSlot slot, int choice) {
-    return slot.choices().size() == 1
-        ? terms.bool(true)
-        : terms.eq(InputMemory.selector(terms, object.id(), slot), terms.constant(8, choice));
-  }
-
   /** Where a pointer can lead; that it is not NULL is never a guess. */
   private static Set<PointerTarget> places(Named pointer) {
     return pointer.slot().choices().stream()
@@ -194,8 +189,8 @@ final class EqualPointers {
               terms.or(
                   any,
                   terms.and(
-                      chosen(one.object(), one.slot(), i),
-                      chosen(other.object(), other.slot(), j)));
+                      InputMemory.chosen(terms, one.object(), one.slot(), i),
+                      InputMemory.chosen(terms, other.object(), other.slot(), j)));
         }
       }
     }

@@ -14,6 +14,7 @@ import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
+import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.model.Assumption;
 import org.farkas.source.CallHistory;
@@ -401,5 +402,12 @@ final class InputMemory {
     return x.program.source().language().has(Trait.CALL_SEQUENCES)
         ? ONE_CALL
         : "one call, starting as initialised";
+  }
+
+  /** Whether a pointer of an input object has this one of its choices. */
+  public static Term chosen(TermContext terms, InputObject owner, PointerSlot slot, int choice) {
+    return slot.choices().size() == 1
+        ? terms.bool(true)
+        : terms.eq(selector(terms, owner.id(), slot), terms.constant(8, choice));
   }
 }

@@ -51,16 +51,10 @@ final class SharedFacts {
                           && into.offsetBytes() > 0);
       if (slot.offsetBytes() == pointee.ownerOffset() && middle) {
         int start = slot.choices().indexOf(new PointerTarget.Into(object.id(), 0));
-        return Optional.of(chosen(owner, slot, start));
+        return Optional.of(InputMemory.chosen(terms, owner, slot, start));
       }
     }
     return Optional.empty();
-  }
-
-  private Term chosen(InputObject owner, PointerSlot slot, int choice) {
-    return slot.choices().size() == 1
-        ? terms.bool(true)
-        : terms.eq(InputMemory.selector(terms, owner.id(), slot), terms.constant(8, choice));
   }
 
   /** What holds of the objects that a pointer leads into beside its own one. */
@@ -68,7 +62,7 @@ final class SharedFacts {
     List<Term> facts = new ArrayList<>();
     for (int i = 0; i < slot.choices().size(); i++) {
       if (slot.choices().get(i) instanceof PointerTarget.Into into && !isOwn(owner, slot, into)) {
-        Term chosen = chosen(owner, slot, i);
+        Term chosen = InputMemory.chosen(terms, owner, slot, i);
         facts(slot, into).forEach(fact -> facts.add(terms.or(terms.not(chosen), fact)));
       }
     }

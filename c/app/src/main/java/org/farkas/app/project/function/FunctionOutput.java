@@ -13,6 +13,7 @@ import org.farkas.app.generate.VolatileAdvice;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateJson;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.Delivered;
 import org.farkas.job.Subject;
@@ -90,14 +91,14 @@ record FunctionOutput(
   @Override
   public Report complete(Report report, SuitePlan plan) {
     boolean onlyValues =
-        report.items().stream().allMatch(item -> item.kind() == Report.Kind.ENTRY)
+        report.items().stream().allMatch(item -> item.kind() == Target.Kind.ENTRY)
             && !options.criterion().onRequest().contains(Decision.Kind.VALUE)
             && engine.compares(unit.function());
     if (onlyValues) {
       return report.withHint(VALUES_HINT);
     }
     return report.items().stream()
-        .filter(item -> item.kind() == Report.Kind.POSTCONDITION)
+        .filter(item -> item.kind() == Target.Kind.POSTCONDITION)
         .findFirst()
         .map(item -> report.withHint(postcondition(item)))
         .orElse(report);
