@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.replay.store.StoredJson;
@@ -19,6 +20,12 @@ class ScenariosTest extends CommandLineFixture {
         .valueStream()
         .map(each -> each.get("scenario"))
         .toList();
+  }
+
+  /** All but the names of the stubs of function pointers, which depend on the sizes of types. */
+  private static List<Object> values(JsonNode scenario) {
+    return List.of(
+        scenario.get("operations"), scenario.findValues("size"), scenario.findValues("result"));
   }
 
   private static List<String> calls(JsonNode scenario) {
@@ -74,5 +81,38 @@ class ScenariosTest extends CommandLineFixture {
     assertThat(scenarios("unlock"))
         .extracting(each -> each.findValuesAsText("key"))
         .contains(List.of("5", "2"));
+  }
+
+  @Test
+  void storedTestsFollowAReorderedParameterAndANewMember() throws IOException {
+    String before =
+        """
+        struct job { int size; int (*done)(struct job *); };
+        int fetch(int channel, struct job *into);
+        int take(struct job *job, long limit) {
+          struct job next;
+          if (fetch(1, &next) == 4711 && next.size == 815) return 1;
+          if (job && job->size == 1234 && limit == 99 && job->done && job->done(job) == 7) return 2;
+          return 0;
+        }
+        """;
+    generate(before, "--function=take");
+    List<JsonNode> old = scenarios("take");
+    Path seeds = Files.move(results(), folder.resolve("old"));
+
+    generate(
+        before
+            .replace("struct job *job, long limit", "long limit, struct job *job")
+            .replace("{ int size;", "{ long id; int size;")
+            .replace("return 2", "return 3"),
+        "--function=take",
+        "--seeds=" + seeds);
+
+    assertThat(errors.toString())
+        .contains("returned value is 3, expected 2")
+        .doesNotContain("is left out", "is not kept", "*job is");
+    assertThat(scenarios("take"))
+        .extracting(ScenariosTest::values)
+        .containsAll(old.stream().map(ScenariosTest::values).toList());
   }
 }

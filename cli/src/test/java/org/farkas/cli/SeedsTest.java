@@ -113,8 +113,8 @@ class SeedsTest extends CommandLineFixture {
     String[] changes = {
       "int f(struct node *list, const char *name)|int f(struct node *list, const char *name, int n)"
           + "|'f' has 3 parameters now, not 2",
-      "int v; struct|long v; struct|has another type now",
-      "static int mode|static long mode|'mode' has another type now",
+      "int v; struct|char *v; struct|has another type now",
+      "static int mode|static char *mode|'mode' has another type now",
       "static int mode;|enum { mode = 4 };|the variable 'mode' no longer exists",
       "extern int sensor(int channel);|static int sensor(int channel) { return channel * 20;"
           + " }|'sensor' is no longer a stub",

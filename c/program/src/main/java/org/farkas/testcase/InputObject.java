@@ -226,8 +226,24 @@ public record InputObject(
   }
 
   /** The value that call number {@code call} (from 0) of a stub returns. Dynamic. */
-  public record StubResult(String function, int call) implements Origin {}
+  public record StubResult(String function, int call) implements Origin {
+    /** What readers call the object. */
+    public String name() {
+      return function + "()" + (call == 0 ? "" : "#" + (call + 1));
+    }
+  }
 
   /** What call number {@code call} of a stub writes through its parameter. Dynamic. */
-  public record StubOutput(String function, int call, int parameter) implements Origin {}
+  public record StubOutput(String function, int call, int parameter) implements Origin {
+    /** What readers call the object. */
+    public String name() {
+      String what =
+          parameter >= 0
+              ? "*argument " + (parameter + 1)
+              : parameter == StubCall.ERRNO
+                  ? "errno"
+                  : "pointer offset " + (StubCall.ERRNO - parameter);
+      return what + " of " + function + (call == 0 ? "" : "#" + (call + 1));
+    }
+  }
 }

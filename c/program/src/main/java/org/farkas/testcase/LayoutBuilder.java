@@ -32,7 +32,8 @@ public final class LayoutBuilder {
   /** Larger variables that keep their initialisers are not watched cell by cell. */
   public static final long MAX_WATCHED_BYTES = 2L << 10;
 
-  static final CType.Int OCTET = new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
+  public static final CType.Int OCTET =
+      new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
 
   private static final CType.Int CHARACTER = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
 

@@ -49,6 +49,58 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
     };
   }
 
+  /** The value of an integer cell. */
+  public BigInteger integer(ObjectValue value) {
+    BigInteger bits = value.number(bitOffset, bitWidth);
+    return signed() && bits.testBit(bitWidth - 1)
+        ? bits.subtract(BigInteger.ONE.shiftLeft(bitWidth))
+        : bits;
+  }
+
+  /** The value in decimal, or the name of its enumerator. */
+  public String text(ObjectValue value) {
+    BigInteger number = integer(value);
+    return switch (type) {
+      case CType.Floating _ when extended() -> ExtendedFloat.ofBits(number).toString();
+      case CType.Floating _ when bitWidth == Float.SIZE ->
+          Float.toString(Float.intBitsToFloat(number.intValue()));
+      case CType.Floating _ -> Double.toString(Double.longBitsToDouble(number.longValue()));
+      case CType.Enumeration it ->
+          it.constants().stream()
+              .filter(each -> BigInteger.valueOf(each.value()).equals(number))
+              .map(CType.EnumConstant::name)
+              .findFirst()
+              .orElse(number.toString());
+      default -> number.toString();
+    };
+  }
+
+  /** The bits that a {@link #text} stands for; empty if it is no value of this cell. */
+  public Optional<BigInteger> parse(String text) {
+    try {
+      if (type instanceof CType.Floating) {
+        return Optional.of(
+            switch (bitWidth) {
+              case Float.SIZE -> BigInteger.valueOf(Float.floatToIntBits(Float.parseFloat(text)));
+              case Double.SIZE ->
+                  BigInteger.valueOf(Double.doubleToLongBits(Double.parseDouble(text)));
+              default -> ExtendedFloat.of(Double.parseDouble(text)).bits();
+            });
+      }
+      List<CType.EnumConstant> constants =
+          type instanceof CType.Enumeration it ? it.constants() : List.of();
+      return Optional.of(
+              constants.stream()
+                  .filter(each -> each.name().equals(text))
+                  .map(each -> BigInteger.valueOf(each.value()))
+                  .findFirst()
+                  .orElseGet(() -> new BigInteger(text)))
+          .filter(number -> number.compareTo(least()) >= 0 && number.compareTo(greatest()) <= 0);
+    } catch (NumberFormatException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Whether inputs of a floating type are varied. */
   public static boolean varies(CType.Floating type) {
     return type.valueBits() == 32

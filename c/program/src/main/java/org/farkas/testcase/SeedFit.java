@@ -15,8 +15,8 @@ import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 
 /**
- * Whether stored inputs still fit a function, which may have changed since. If they do, they get
- * the types that the source has now.
+ * Whether the bytes of stored inputs still fit a function, which may have changed since. If they
+ * do, they get the types that the source has now. Otherwise only their scenario can help.
  */
 public final class SeedFit {
   private final SourceModel source;
@@ -35,10 +35,15 @@ public final class SeedFit {
    * The result.
    *
    * @param inputs absent if they don't fit
-   * @param reason why not; empty if they do
+   * @param reason why the stored bytes do not; empty if they do
    * @param changed whether that is because something has changed, rather than that it can't be told
    */
-  public record Fitted(Optional<InputVector> inputs, String reason, boolean changed) {}
+  public record Fitted(Optional<InputVector> inputs, String reason, boolean changed) {
+    /** Whether the inputs were built from the scenario, because the stored bytes do not fit. */
+    public boolean byName() {
+      return inputs.isPresent() && !reason.isEmpty();
+    }
+  }
 
   /** Stored inputs as inputs of the function as it is now. */
   public static Fitted of(SourceModel source, FunctionInfo function, InputVector stored) {
@@ -50,12 +55,12 @@ public final class SeedFit {
   }
 
   /** Why they don't fit. */
-  private static final class Misfit extends Exception {
+  public static final class Misfit extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final boolean changed;
 
-    Misfit(String reason) {
+    public Misfit(String reason) {
       this(reason, true);
     }
 
@@ -78,7 +83,9 @@ public final class SeedFit {
       objects.add(retyped(object, type));
     }
     for (StubCall call : stored.stubCalls()) {
-      stub(call.function());
+      if (!StubNames.isPointerStub(call.function())) {
+        stub(source, call.function());
+      }
     }
     int own = stored.layout().objects().size();
     return new InputVector(
@@ -113,7 +120,7 @@ public final class SeedFit {
       case InputObject.Pointee pointee -> pointee(object, pointee.owner(), pointee.ownerOffset());
       case InputObject.Global global -> variable(object, global.irName());
       case InputObject.InitialVariable variable -> variable(object, variable.irName());
-      case InputObject.Fixed fixed -> fixed(object, fixed.address());
+      case InputObject.Fixed fixed -> fixed(source, object, fixed.address());
       case InputObject.StandardInput _, InputObject.EnvironmentVariable _ -> object.elementType();
       case InputObject.StubResult result -> result(object, result.function());
       case InputObject.StubOutput output -> output(object, output.function(), output.parameter());
@@ -149,22 +156,31 @@ public final class SeedFit {
     };
   }
 
-  private CType variable(InputObject object, String irName) throws Misfit {
-    for (VariableInfo variable : source.variables()) {
-      if (variable.irName().equals(irName) && !variable.constant()) {
-        CType type = variable.type();
-        boolean array = type instanceof CType.Array known && known.count() >= 0;
-        long count = array ? ((CType.Array) type).count() : 1;
-        if (count != object.count()) {
-          throw new Misfit("'" + variable.name() + "' has another number of elements now");
-        }
-        return array ? ((CType.Array) type).element() : type;
-      }
-    }
-    throw new Misfit("the variable '" + irName + "' no longer exists");
+  /** A variable that tests may set. */
+  public static VariableInfo variable(SourceModel source, String irName) throws Misfit {
+    return source.variables().stream()
+        .filter(each -> each.irName().equals(irName) && !each.constant())
+        .findFirst()
+        .orElseThrow(() -> new Misfit("the variable '" + irName + "' no longer exists"));
   }
 
-  private CType fixed(InputObject object, long address) throws Misfit {
+  /** A variable as an input object holds it. */
+  public static InputObject.Contents contents(VariableInfo variable) {
+    return variable.type() instanceof CType.Array(CType element, long count) && count >= 0
+        ? new InputObject.Contents(element, count)
+        : new InputObject.Contents(variable.type(), 1);
+  }
+
+  private CType variable(InputObject object, String irName) throws Misfit {
+    VariableInfo variable = variable(source, irName);
+    if (contents(variable).count() != object.count()) {
+      throw new Misfit("'" + variable.name() + "' has another number of elements now");
+    }
+    return contents(variable).element();
+  }
+
+  /** The type of the memory at an address. */
+  public static CType fixed(SourceModel source, InputObject object, long address) throws Misfit {
     if (BaseAddresses.input(object).isPresent()) {
       return object.elementType();
     }
@@ -177,14 +193,14 @@ public final class SeedFit {
   }
 
   private CType result(InputObject object, String name) throws Misfit {
-    return StubNames.isPointerStub(name) ? untyped(object) : stub(name).type().result();
+    return StubNames.isPointerStub(name) ? untyped(object) : stub(source, name).type().result();
   }
 
   private CType output(InputObject object, String name, int parameter) throws Misfit {
     if (parameter < 0 || StubNames.isPointerStub(name)) {
       return untyped(object);
     }
-    List<CType> parameters = stub(name).type().parameters();
+    List<CType> parameters = stub(source, name).type().parameters();
     if (parameter < parameters.size() && parameters.get(parameter) instanceof CType.Pointer to) {
       if (!(to.pointee() instanceof CType.Void)) {
         return to.pointee();
@@ -196,15 +212,11 @@ public final class SeedFit {
   }
 
   /** A function that is replaced. */
-  private FunctionInfo stub(String name) throws Misfit {
-    if (StubNames.isPointerStub(name)) {
-      return function; // which has no say in it
-    }
-    Optional<FunctionInfo> known = source.function(name).filter(each -> !each.defined());
-    if (known.isEmpty()) {
-      throw new Misfit("'" + name + "' is no longer a stub");
-    }
-    return known.get();
+  public static FunctionInfo stub(SourceModel source, String name) throws Misfit {
+    return source
+        .function(name)
+        .filter(each -> !each.defined())
+        .orElseThrow(() -> new Misfit("'" + name + "' is no longer a stub"));
   }
 
   /** The first of the types that a pointer may lead to, or the one that the object has. */

@@ -99,7 +99,13 @@ public final class InputsFile {
                   StoredResults.of(
                       source, candidate.inputs(), candidate.run(), Masks.of(candidate.unknown())))
               : Optional.empty();
-      tests.add(new StoredTest(planned.name(), candidate.inputs(), candidate.run().end(), results));
+      tests.add(
+          new StoredTest(
+              planned.name(),
+              candidate.inputs(),
+              candidate.run().end(),
+              results,
+              Scenario.of(candidate.inputs(), source)));
       if (!planned.clean()) {
         unclean.add(planned.name());
         vouched.add(planned.name() + "=" + candidate.usable().size());
@@ -108,7 +114,13 @@ public final class InputsFile {
     for (int i = 0; i < delivery.result().findings().size(); i++) {
       Finding finding = delivery.result().findings().get(i);
       String name = delivery.plan().findings().get(i);
-      tests.add(new StoredTest(name, finding.inputs(), finding.run().end()));
+      tests.add(
+          new StoredTest(
+              name,
+              finding.inputs(),
+              finding.run().end(),
+              Optional.empty(),
+              Scenario.of(finding.inputs(), source)));
     }
     SortedMap<String, String> settings = new TreeMap<>();
     settings.put(CRITERION, options.criterion().name());
@@ -134,7 +146,6 @@ public final class InputsFile {
     StoredSuite suite =
         new StoredSuite(
             delivery.function(), paths.file(), engine.sourceHash(), paths.flags(), settings, tests);
-    return OutputFile.text(
-        PATH, SuiteStore.text(suite, inputs -> Scenario.of(inputs, source)), false);
+    return OutputFile.text(PATH, SuiteStore.text(suite), false);
   }
 }

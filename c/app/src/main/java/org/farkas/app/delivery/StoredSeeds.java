@@ -23,9 +23,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.EntryKind;
-import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.SeedFit;
@@ -65,34 +63,21 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
           Set<String> unclean =
               Set.of(suite.settings().getOrDefault(InputsFile.UNCLEAN, "").split(" "));
           for (StoredTest test : suite.tests()) {
-            boolean clean = !unclean.contains(test.id());
-            String entry = test.inputs().layout().function();
-            int calls = Repetitions.calls(test.inputs());
-            String unit = EntryKind.of(entry).withoutReads().name();
-            Optional<FunctionInfo> run =
-                source.function(
-                    EntryKind.of(entry).readsVolatile() ? VolatileReads.nameOf(unit) : unit);
-            if (run.isEmpty()) {
+            SeedFit.Fitted fitted = test.fitted(source);
+            if (fitted.inputs().isPresent()) {
+              InputVector inputs = fitted.inputs().get();
+              tests.add(
+                  new Seed(
+                      fitted.byName() ? test.with(inputs, source) : test,
+                      inputs,
+                      !unclean.contains(test.id())));
+            } else {
               messages.add(
                   "stored test %s of %s is left out: %s"
                       .formatted(
                           test.id(),
                           file,
-                          source.function(unit).isPresent()
-                              ? "it sets values for volatile reads, but --volatile-reads is not"
-                                  + " given"
-                              : EntryKind.of(entry).isPrepared()
-                                  ? "its setup function or the API of its handles has changed"
-                                  : "it makes %d calls, more than --calls allows"
-                                      .formatted(calls)));
-              continue;
-            }
-            SeedFit.Fitted fitted = SeedFit.of(source, run.get(), test.inputs());
-            fitted.inputs().ifPresent(inputs -> tests.add(new Seed(test, inputs, clean)));
-            if (fitted.inputs().isEmpty()) {
-              messages.add(
-                  "stored test %s of %s is left out: %s"
-                      .formatted(test.id(), file, fitted.reason()));
+                          missingEntry(test.inputs(), source).orElse(fitted.reason())));
             }
           }
         }
@@ -101,6 +86,21 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
       }
     }
     return new StoredSeeds(tests, messages);
+  }
+
+  /** Why the program lacks the entry that a test runs; empty if it has it. */
+  private static Optional<String> missingEntry(InputVector inputs, SourceModel source) {
+    EntryKind kind = inputs.kind();
+    if (source.function(kind.name()).isPresent()) {
+      return Optional.empty();
+    }
+    if (source.function(kind.withoutReads().name()).isPresent()) {
+      return Optional.of("it sets values for volatile reads, but --volatile-reads is not given");
+    }
+    return Optional.of(
+        kind.isPrepared()
+            ? "its setup function or the API of its handles has changed"
+            : "it makes %d calls, more than --calls allows".formatted(Repetitions.calls(inputs)));
   }
 
   /** Fails if there is no such folder. */

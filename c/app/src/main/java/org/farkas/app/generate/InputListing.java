@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
-import org.farkas.base.ExtendedFloat;
 import org.farkas.report.InputValue;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
@@ -73,7 +72,7 @@ public final class InputListing {
     cells.removeIf(cell -> others.stream().anyMatch(slot -> slot.hides(cell, value)));
     List<ScalarCell> shown = new ArrayList<>(cells);
     if (sparse || cells.size() > MAX_CELLS) {
-      shown.removeIf(cell -> bits(value, cell).signum() == 0);
+      shown.removeIf(cell -> cell.integer(value).signum() == 0);
     }
     shown.forEach(cell -> put(cell.path(), read(cell, value)));
     if (sparse || shown.size() < cells.size()) {
@@ -128,46 +127,15 @@ public final class InputListing {
   }
 
   private static InputValue read(ScalarCell cell, ObjectValue value) {
-    BigInteger bits = bits(value, cell);
-    return switch (cell.type()) {
-      case CType.Floating floating when floating.valueBits() == 32 ->
-          new InputValue.Real(Float.intBitsToFloat(bits.intValue()), true);
-      case CType.Floating _ when cell.extended() ->
-          new InputValue.Word(ExtendedFloat.ofBits(bits).toString());
-      case CType.Floating _ ->
-          new InputValue.Real(Double.longBitsToDouble(bits.longValue()), false);
-      case CType.Enumeration enumeration -> {
-        BigInteger number = extend(bits, cell, enumeration.underlying().signed());
-        yield enumeration.constants().stream()
-            .filter(constant -> BigInteger.valueOf(constant.value()).equals(number))
-            .findFirst()
-            .<InputValue>map(constant -> new InputValue.Word(constant.name()))
-            .orElse(new InputValue.Whole(number));
-      }
-      case CType.Int integer -> new InputValue.Whole(extend(bits, cell, integer.signed()));
-      case CType.Void _,
-          CType.Pointer _,
-          CType.Array _,
-          CType.Function _,
-          CType.Record _,
-          CType.Opaque _ ->
-          throw new IllegalArgumentException("no scalar: " + cell.path());
-    };
-  }
-
-  private static BigInteger extend(BigInteger bits, ScalarCell cell, boolean signed) {
-    return signed && bits.testBit(cell.bitWidth() - 1)
-        ? bits.subtract(BigInteger.ONE.shiftLeft(cell.bitWidth()))
-        : bits;
-  }
-
-  private static BigInteger bits(ObjectValue value, ScalarCell cell) {
-    BigInteger result = BigInteger.ZERO;
-    for (int done = 0; done < cell.bitWidth(); done += 32) {
-      int width = Math.min(32, cell.bitWidth() - done);
-      long part = value.bits(cell.bitOffset() + done, width);
-      result = result.or(BigInteger.valueOf(part).shiftLeft(done));
+    BigInteger number = cell.integer(value);
+    if (cell.type() instanceof CType.Floating && !cell.extended()) {
+      return cell.bitWidth() == Float.SIZE
+          ? new InputValue.Real(Float.intBitsToFloat(number.intValue()), true)
+          : new InputValue.Real(Double.longBitsToDouble(number.longValue()), false);
     }
-    return result;
+    String text = cell.text(value);
+    return text.equals(number.toString())
+        ? new InputValue.Whole(number)
+        : new InputValue.Word(text);
   }
 }

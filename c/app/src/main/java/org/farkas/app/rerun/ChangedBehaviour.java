@@ -2,7 +2,6 @@ package org.farkas.app.rerun;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.farkas.app.search.UnitSearches;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.store.StoredTest;
@@ -11,7 +10,6 @@ import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
-import org.farkas.testcase.SeedFit;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs stored tests on the code as it is now, and says how their results differ. */
@@ -37,14 +35,6 @@ public final class ChangedBehaviour {
                 "%s is %s, expected %s"
                     .formatted(each.what(), each.actual().orElse("gone"), each.expected()))
         .toList();
-  }
-
-  /** The stored inputs with the types that their function has now. */
-  public static SeedFit.Fitted fitted(StoredTest test, SourceModel source) {
-    return source
-        .function(test.inputs().layout().function())
-        .map(function -> SeedFit.of(source, function, test.inputs()))
-        .orElse(new SeedFit.Fitted(Optional.empty(), "the options no longer allow it", false));
   }
 
   /** How a run ended, in words. */

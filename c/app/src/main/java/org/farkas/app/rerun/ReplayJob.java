@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -108,10 +109,9 @@ public final class ReplayJob {
               + file
               + ", or another file of its program, has changed since the suite was generated");
     }
-    if (changed || othersChanged) {
-      noteOtherTypes(suite, engine.source());
-    }
-    return run(suite, engine, changed || othersChanged);
+    return changed || othersChanged
+        ? run(fitted(suite, engine.source()), engine, true)
+        : run(suite, engine, false);
   }
 
   /** The calls before the unit's must still exist, with the same inputs. */
@@ -136,23 +136,29 @@ public final class ReplayJob {
     }
   }
 
-  /** Says of which inputs the stored bytes mean something else now, or nothing. */
-  private void noteOtherTypes(StoredSuite suite, SourceModel source) {
-    suite.tests().stream()
-        .map(StoredTest::inputs)
-        .flatMap(
-            inputs ->
-                source.function(inputs.layout().function()).stream()
-                    .map(function -> SeedFit.of(source, function, inputs)))
-        .filter(SeedFit.Fitted::changed)
-        .map(SeedFit.Fitted::reason)
-        .distinct()
-        .forEach(
-            reason ->
-                user.note(
-                    reason
-                        + ": the stored inputs use the old memory layout, so differences may be"
-                        + " false alarms; generate the suite again"));
+  /** Follows a changed memory layout by name, and says where the stored bytes no longer fit. */
+  private StoredSuite fitted(StoredSuite suite, SourceModel source) {
+    Set<String> notes = new LinkedHashSet<>();
+    List<StoredTest> tests = new ArrayList<>();
+    for (StoredTest test : suite.tests()) {
+      SeedFit.Fitted fitted = test.fitted(source);
+      tests.add(
+          fitted.changed() && fitted.byName()
+              ? test.with(fitted.inputs().orElseThrow(), source)
+              : test);
+      if (fitted.changed()) {
+        notes.add(
+            fitted.reason()
+                + ": the stored inputs use the old memory layout, so "
+                + (fitted.byName()
+                    ? "they are matched by name, and only numbers are compared"
+                    : "differences may be false alarms")
+                + "; generate the suite again");
+      }
+    }
+    notes.forEach(user::note);
+    return new StoredSuite(
+        suite.function(), suite.file(), suite.sourceHash(), suite.flags(), suite.settings(), tests);
   }
 
   /** How the tests call the function. */

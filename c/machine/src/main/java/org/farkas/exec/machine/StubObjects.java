@@ -16,7 +16,6 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
 import org.farkas.testcase.UsedMembers;
 
@@ -173,7 +172,7 @@ public final class StubObjects {
 
   /** What users read of a call's result, a pointer in it included that is the whole of it. */
   static String nameOfResult(String function, int call) {
-    return function + "()" + (call == 0 ? "" : "#" + (call + 1));
+    return new InputObject.StubResult(function, call).name();
   }
 
   /**
@@ -200,15 +199,9 @@ public final class StubObjects {
 
   static List<InputObject> output(
       String function, int call, int parameter, StubBuffers.Extent extent, Room room) {
-    String what =
-        parameter >= 0
-            ? "*argument " + (parameter + 1)
-            : parameter == StubCall.ERRNO
-                ? "errno"
-                : "pointer offset " + (StubCall.ERRNO - parameter);
-    String name = what + " of " + function + (call == 0 ? "" : "#" + (call + 1));
-    InputObject.Origin origin = new InputObject.StubOutput(function, call, parameter);
-    List<InputObject> made = build(origin, name, extent.element(), extent.count(), room, true);
+    InputObject.StubOutput origin = new InputObject.StubOutput(function, call, parameter);
+    List<InputObject> made =
+        build(origin, origin.name(), extent.element(), extent.count(), room, true);
     if (extent.guessed()) {
       made.set(0, made.getFirst().withGuessedCount());
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Lists the pointers in objects, with the types of what they may point to. */
 @NullMarked
-record PointerPlaces(SourceModel source, UsedMembers members) {
+public record PointerPlaces(SourceModel source, UsedMembers members) {
   private static final int MAX_PLACES = 512;
 
   /**
@@ -27,7 +27,7 @@ record PointerPlaces(SourceModel source, UsedMembers members) {
    * @param used whether the unit names its member
    * @param mayBeNumber whether a union may hold a number there
    */
-  record Place(
+  public record Place(
       long offset,
       String path,
       CType.Pointer type,
@@ -40,7 +40,7 @@ record PointerPlaces(SourceModel source, UsedMembers members) {
    *
    * @param pointees what the elements point to, if they are untyped pointers
    */
-  List<Place> of(String name, InputObject.Contents contents, List<Container> pointees) {
+  public List<Place> of(String name, InputObject.Contents contents, List<Container> pointees) {
     List<Place> places = new ArrayList<>();
     CType element = contents.element();
     for (long i = 0; element.containsPointer() && i < contents.count(); i++) {

@@ -22,10 +22,8 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.scenario.Scenario.Form;
 import org.farkas.testcase.scenario.Scenario.Operation;
-import org.jspecify.annotations.NullMarked;
 
 /** Lists the calls that an input vector selects in a {@link CppEntry}. */
-@NullMarked
 final class CppOperations {
   private final CppFunction function;
   private final CppEntry entry;

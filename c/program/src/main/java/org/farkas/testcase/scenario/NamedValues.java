@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,7 +15,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.farkas.base.ExtendedFloat;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
@@ -32,13 +30,14 @@ import org.farkas.testcase.scenario.ScenarioValue.Members;
 import org.farkas.testcase.scenario.ScenarioValue.Null;
 import org.farkas.testcase.scenario.ScenarioValue.Scalar;
 import org.farkas.testcase.scenario.ScenarioValue.Text;
-import org.jspecify.annotations.NullMarked;
 
 /** Reads the bytes of input objects by their types, and names the objects that pointers reach. */
-@NullMarked
 final class NamedValues {
   /** Bytes are listed in hexadecimal unless they are further apart than this on average. */
   private static final int MOST_GAP_BYTES = 16;
+
+  /** Starts a number that is an address. */
+  static final String HEXADECIMAL = "0x";
 
   private final InputVector inputs;
   private final SourceModel source;
@@ -101,36 +100,36 @@ final class NamedValues {
     };
   }
 
-  private static CType typeOf(InputObject object) {
-    InputObject.Contents contents = object.contents();
-    return contents.count() == 1
-        ? contents.element()
-        : new CType.Array(contents.element(), contents.count());
+  /**
+   * The type of a whole object. Where the source does not declare the number of elements, a value
+   * with a length always gives that number.
+   */
+  static CType typeOf(InputObject object) {
+    CType element = object.contents().element();
+    boolean declared =
+        !(object.origin() instanceof InputObject.Pointee
+            || object.origin() instanceof InputObject.StubOutput);
+    boolean mayHaveLength =
+        element instanceof CType.Array
+            || element instanceof CType.Floating
+            || element instanceof CType.Opaque;
+    return object.count() == 1 && (declared || !mayHaveLength)
+        ? element
+        : new CType.Array(element, object.count());
   }
 
-  private static Scalar scalar(CType type, ObjectValue value, long bitOffset, int width) {
-    BigInteger bits = value.number(bitOffset, width);
+  /** Decimal text cannot hold the payload of a NaN, and is read with the precision of a double. */
+  private static ScenarioValue scalar(CType type, ObjectValue value, long bitOffset, int width) {
     ScalarCell cell = new ScalarCell(bitOffset, width, width, type, "");
-    if (type instanceof CType.Floating) {
-      return new Scalar(
-          switch (width) {
-            case Float.SIZE -> Float.toString(Float.intBitsToFloat(bits.intValue()));
-            case Double.SIZE -> Double.toString(Double.longBitsToDouble(bits.longValue()));
-            default -> ExtendedFloat.ofBits(bits).toString();
-          });
+    String text = cell.text(value);
+    if (type instanceof CType.Floating
+        && !cell.parse(text)
+            .orElseThrow()
+            .mod(BigInteger.TWO.pow(width))
+            .equals(cell.integer(value))) {
+      return bytes(used(value, bitOffset / Byte.SIZE, width / Byte.SIZE), type.sizeBytes());
     }
-    BigInteger number =
-        cell.signed() && bits.testBit(width - 1)
-            ? bits.subtract(BigInteger.ONE.shiftLeft(width))
-            : bits;
-    List<CType.EnumConstant> constants =
-        type instanceof CType.Enumeration it ? it.constants() : List.of();
-    return new Scalar(
-        constants.stream()
-            .filter(each -> BigInteger.valueOf(each.value()).equals(number))
-            .map(CType.EnumConstant::name)
-            .findFirst()
-            .orElse(number.toString()));
+    return new Scalar(text);
   }
 
   private ScenarioValue elements(int id, CType.Array array, long offsetBytes, String name) {
@@ -174,28 +173,26 @@ final class NamedValues {
         members.put(field.name(), at(id, field.type(), offset, field.name()));
       }
     }
+    members.values().removeIf(Null.class::isInstance); // another member of a union has the bytes
+
     return members;
   }
 
   private ScenarioValue pointer(
       ObjectValue value, CType.Pointer type, long offsetBytes, String name) {
-    PointerTarget target = value.pointers().get(offsetBytes);
-    if (target == null) { // in a union, the bytes may be those of a number
-      BigInteger number = value.number(offsetBytes * Byte.SIZE, (int) type.sizeBytes() * Byte.SIZE);
-      return number.signum() == 0 ? new Null() : new Scalar(number.toString());
-    }
-    return switch (target) {
+    return switch (value.pointers().getOrDefault(offsetBytes, new PointerTarget.Null())) {
       case PointerTarget.Into into -> address(into, type.pointee(), name);
       case PointerTarget.Function function -> new ScenarioValue.Callback(function.name());
       case PointerTarget.Variable it ->
           new Address(
-              variableName(it.irName()),
+              variableName(source, it.irName()),
               true,
-              path(
-                  variable(it.irName()).map(VariableInfo::type).orElse(new CType.Void()),
+              ObjectPaths.of(
+                  variable(source, it.irName()).map(VariableInfo::type).orElse(new CType.Void()),
                   it.offsetBytes(),
-                  type.pointee()));
-      case PointerTarget.Raw raw -> new Scalar(Long.toUnsignedString(raw.address()));
+                  type.pointee()),
+              "");
+      case PointerTarget.Raw raw -> new Scalar(HEXADECIMAL + Long.toHexString(raw.address()));
       case PointerTarget.Null _,
           PointerTarget.Elsewhere _,
           PointerTarget.Beyond _,
@@ -206,9 +203,9 @@ final class NamedValues {
 
   private Address address(PointerTarget.Into into, CType pointee, String wanted) {
     InputObject object = inputs.object(into.object());
-    String path = path(typeOf(object), into.offsetBytes(), pointee);
+    String path = ObjectPaths.of(typeOf(object), into.offsetBytes(), pointee);
     if (object.variable().isPresent()) {
-      return new Address(variableName(object.variable().get()), true, path);
+      return new Address(variableName(source, object.variable().get()), true, path, "");
     }
     String name =
         names.computeIfAbsent(
@@ -217,37 +214,24 @@ final class NamedValues {
               pending.add(id);
               return fresh(wanted);
             });
-    return new Address(name, false, path);
+    String type = ElementTypes.name(object.elementType());
+    return new Address(
+        name,
+        false,
+        path,
+        type.equals(ElementTypes.name(ElementTypes.elementFor(pointee))) ? "" : type);
   }
 
-  /** The place of an offset in a type, down to the type that the pointer has. */
-  private static String path(CType type, long offset, CType pointee) {
-    if (type instanceof CType.Array array && array.element().sizeBytes() > 0 && offset > 0) {
-      long size = array.element().sizeBytes();
-      return "[" + offset / size + "]" + path(array.element(), offset % size, pointee);
-    } else if (type instanceof CType.Record record
-        && (offset > 0 || !(pointee.equals(type) || pointee instanceof CType.Void))) {
-      for (CType.Field field : record.fields()) {
-        long inside = offset - field.offsetBits() / Byte.SIZE;
-        if (!field.bitField() && inside >= 0 && inside < field.type().sizeBytes()) {
-          return (field.name().isEmpty() ? "" : "." + field.name())
-              + path(field.type(), inside, pointee);
-        }
-      }
-    }
-    return offset == 0 ? "" : (offset > 0 ? "+" : "") + offset;
+  static String variableName(SourceModel source, String irName) {
+    return variable(source, irName).map(NamedValues::variableName).orElse(irName);
   }
 
-  String variableName(String irName) {
-    return variable(irName)
-        .map(
-            each ->
-                each.enclosingFunction().filter(it -> !it.isEmpty()).map(it -> it + "::").orElse("")
-                    + each.name())
-        .orElse(irName);
+  static String variableName(VariableInfo variable) {
+    return variable.enclosingFunction().filter(it -> !it.isEmpty()).map(it -> it + "::").orElse("")
+        + variable.name();
   }
 
-  private Optional<VariableInfo> variable(String irName) {
+  private static Optional<VariableInfo> variable(SourceModel source, String irName) {
     return source.variables().stream().filter(each -> each.irName().equals(irName)).findFirst();
   }
 

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.Stop;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * What a test does, in the names of the user's code. C++ stubs keep their generated names, and the
@@ -18,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
  * @param objects what the {@linkplain ScenarioValue.Address pointers} point to
  * @param failingAllocations numbered from 0
  */
-@NullMarked
 public record Scenario(
     List<Operation> operations,
     SequencedMap<String, ScenarioValue> variables,
@@ -68,5 +68,18 @@ public record Scenario(
   /** Converts the inputs of any kind of entry; empty if the source does not have that entry. */
   public static Optional<Scenario> of(InputVector inputs, SourceModel source) {
     return new ScenarioConverter(inputs, source).convert();
+  }
+
+  /**
+   * Converts back, by the names of parameters and members. A member that the scenario does not name
+   * is zero.
+   *
+   * @param layout gives the entry, the variables and the bounds; it may be one for an earlier
+   *     source. The types are those of {@code source}, and pointers point to the scenario's own
+   *     objects.
+   * @throws Misfit if a name or a value has no place, or if the function is one of C++
+   */
+  public InputVector inputs(InputLayout layout, SourceModel source) throws Misfit {
+    return new ScenarioInputs(this, layout, source).build();
   }
 }

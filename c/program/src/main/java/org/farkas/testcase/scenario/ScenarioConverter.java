@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Consumer;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.source.SourceModel;
@@ -22,10 +21,8 @@ import org.farkas.testcase.StubCall;
 import org.farkas.testcase.scenario.Scenario.Form;
 import org.farkas.testcase.scenario.Scenario.Operation;
 import org.farkas.testcase.scenario.Scenario.StubAnswer;
-import org.jspecify.annotations.NullMarked;
 
 /** Turns an input vector into a scenario, whichever way its entry encodes the calls. */
-@NullMarked
 final class ScenarioConverter {
   private final InputVector inputs;
   private final SourceModel source;
@@ -54,7 +51,13 @@ final class ScenarioConverter {
     }
     SequencedMap<String, ScenarioValue> variables = new LinkedHashMap<>();
     SequencedMap<String, ScenarioValue> surroundings = new LinkedHashMap<>();
-    inputs.layout().objects().forEach(each -> addState(each, variables, surroundings));
+    for (InputObject each : inputs.layout().objects()) {
+      boolean variable =
+          each.variable().filter(name -> !name.equals(VolatileReads.VALUES)).isPresent();
+      stateName(each, source)
+          .ifPresent(
+              name -> (variable ? variables : surroundings).put(name, values.of(each.id(), name)));
+    }
     List<StubAnswer> stubs = inputs.stubCalls().stream().map(this::answer).toList();
     return Optional.of(
         new Scenario(
@@ -127,43 +130,28 @@ final class ScenarioConverter {
     return new ScenarioValue.Made(Objects.requireNonNull(handles.get(handle)), address);
   }
 
-  private void addState(
-      InputObject object,
-      Map<String, ScenarioValue> variables,
-      Map<String, ScenarioValue> surroundings) {
-    Consumer<String> around = name -> surroundings.put(name, values.of(object.id(), name));
-    switch (object.origin()) {
+  /** The name of a variable or of a part of the surroundings; empty for other objects. */
+  static Optional<String> stateName(InputObject object, SourceModel source) {
+    return switch (object.origin()) {
       case InputObject.Global it when it.irName().equals(VolatileReads.VALUES) ->
-          around.accept("volatile reads");
-      case InputObject.Global it when !Repetitions.holdsTimes(object) -> {
-        String name = values.variableName(it.irName());
-        variables.put(name, values.of(object.id(), name));
-      }
-      case InputObject.Fixed it -> around.accept("0x" + Long.toHexString(it.address()));
-      case InputObject.StandardInput _ -> around.accept(InputObject.StandardInput.NAME);
-      case InputObject.EnvironmentVariable it -> around.accept("$" + it.name());
-      case InputObject.Global _,
-          InputObject.InitialVariable _,
-          InputObject.Parameter _,
-          InputObject.Pointee _,
-          InputObject.StubResult _,
-          InputObject.StubOutput _ -> {}
-    }
+          Optional.of("volatile reads");
+      case InputObject.Global it when !Repetitions.holdsTimes(object) ->
+          Optional.of(NamedValues.variableName(source, it.irName()));
+      case InputObject.Fixed it ->
+          Optional.of(NamedValues.HEXADECIMAL + Long.toHexString(it.address()));
+      case InputObject.StandardInput _ -> Optional.of(InputObject.StandardInput.NAME);
+      case InputObject.EnvironmentVariable it -> Optional.of("$" + it.name());
+      default -> Optional.empty();
+    };
   }
 
   private StubAnswer answer(StubCall call) {
-    Optional<FunctionInfo> stub = source.function(call.function());
+
     SequencedMap<String, ScenarioValue> outputs = new LinkedHashMap<>();
     call.outputs()
         .forEach(
             (key, id) -> {
-              String name;
-              if (key >= 0) {
-                name = stub.map(each -> parameterName(each, key)).orElse(String.valueOf(key + 1));
-              } else {
-                name =
-                    key == StubCall.ERRNO ? "errno" : "offset " + (StubCall.offsetKey(0) - key + 1);
-              }
+              String name = outputName(source, call.function(), key);
               outputs.put(name, values.of(id, name));
             });
     return new StubAnswer(
@@ -173,7 +161,18 @@ final class ScenarioConverter {
         outputs);
   }
 
-  private static String parameterName(FunctionInfo function, int index) {
+  /** The name of a key of {@link StubCall#outputs}. */
+  static String outputName(SourceModel source, String stub, int key) {
+    if (key < 0) {
+      return key == StubCall.ERRNO ? "errno" : "offset " + (StubCall.ERRNO - key);
+    }
+    return source
+        .function(stub)
+        .map(each -> parameterName(each, key))
+        .orElse(String.valueOf(key + 1));
+  }
+
+  static String parameterName(FunctionInfo function, int index) {
     String name =
         index < function.parameters().size() ? function.parameters().get(index).name() : "";
     return name.isEmpty() ? String.valueOf(index + 1) : name;

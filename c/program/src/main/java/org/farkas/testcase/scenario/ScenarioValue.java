@@ -2,18 +2,16 @@ package org.farkas.testcase.scenario;
 
 import java.util.SequencedMap;
 import java.util.SortedMap;
-import org.jspecify.annotations.NullMarked;
 
 /** A value in a {@link Scenario}. Members and elements that are not listed are zero. */
-@NullMarked
 public sealed interface ScenarioValue {
-  /** A number in decimal, or the name of an enumerator. */
+  /** A number in decimal, the name of an enumerator, or an address in hexadecimal. */
   record Scalar(String text) implements ScenarioValue {}
 
   /** An array of characters that holds printable text and then zeros. */
   record Text(String text, long length) implements ScenarioValue {}
 
-  /** An array of bytes, or a value of an unknown type, without the zeros at its end. */
+  /** An array of bytes, or a value that has no exact text, without the zeros at its end. */
   record Bytes(String hexadecimal, long length) implements ScenarioValue {}
 
   record Elements(SortedMap<Long, ScenarioValue> elements, long length) implements ScenarioValue {}
@@ -27,8 +25,10 @@ public sealed interface ScenarioValue {
    * A pointer to one of the scenario's objects, or to a variable.
    *
    * @param path the place in it, such as {@code [2].next}; {@code +N} adds bytes
+   * @param type of the object's elements; empty if that is what the pointer declares
    */
-  record Address(String name, boolean variable, String path) implements ScenarioValue {}
+  record Address(String name, boolean variable, String path, String type)
+      implements ScenarioValue {}
 
   /** The address of a function or a stub. */
   record Callback(String function) implements ScenarioValue {}

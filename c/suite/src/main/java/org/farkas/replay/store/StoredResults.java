@@ -3,11 +3,14 @@ package org.farkas.replay.store;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.emit.request.SkippedBytes;
+import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
@@ -84,6 +87,22 @@ public record StoredResults(SortedMap<String, Value> values) {
       }
     }
     return new StoredResults(values);
+  }
+
+  /** Only the returned value and the variables, if they are numbers. */
+  StoredResults numbers(SourceModel source, InputVector inputs) {
+    Map<String, CType> types = new HashMap<>();
+    source
+        .function(inputs.layout().function())
+        .ifPresent(unit -> types.put(RETURNED, unit.type().result()));
+    source.variables().forEach(each -> types.put("variable " + each.irName(), each.type()));
+    SortedMap<String, Value> kept = new TreeMap<>(values);
+    kept.keySet()
+        .removeIf(
+            what ->
+                !(types.get(what) instanceof CType.Int
+                    || types.get(what) instanceof CType.Floating));
+    return new StoredResults(kept);
   }
 
   /** An argument is the callee's own, and variables are read as such. */

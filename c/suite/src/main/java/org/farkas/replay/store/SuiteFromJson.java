@@ -33,7 +33,6 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ShapeGuess;
-import org.farkas.testcase.Stop;
 import org.farkas.testcase.StubCall;
 
 /** Rebuilds a suite from its JSON; see {@link SuiteToJson}. */
@@ -93,12 +92,15 @@ final class SuiteFromJson {
             values,
             calls,
             list(node, "failingAllocations", JsonNode::intValue),
-            new Stop(
-                node.has("stopInStubCall") ? index(node, "stopInStubCall") : 0,
-                node.has("stopWhenIdle") && flag(node, "stopWhenIdle")));
+            ScenarioJson.stop(node));
     RunEnd end = new RunEnd(constant(node, "end", RunEnd.Kind.class), index(node, "code"));
     Optional<StoredResults> results = Optional.ofNullable(node.get("results")).map(this::results);
-    return new StoredTest(string(node, "id"), inputs, end, results);
+    return new StoredTest(
+        string(node, "id"),
+        inputs,
+        end,
+        results,
+        Optional.ofNullable(node.get("scenario")).map(ScenarioJson::read));
   }
 
   private StoredResults results(JsonNode node) {
@@ -152,13 +154,16 @@ final class SuiteFromJson {
     }
   }
 
-  private void put(String hexadecimal, String member, long offset, byte[] bytes) {
-    byte[] used;
+  static byte[] bytes(String hexadecimal, String member) {
     try {
-      used = HexFormat.of().parseHex(hexadecimal);
+      return HexFormat.of().parseHex(hexadecimal);
     } catch (IllegalArgumentException _) {
       throw new Damaged("'" + member + "' is not hexadecimal");
     }
+  }
+
+  private void put(String hexadecimal, String member, long offset, byte[] bytes) {
+    byte[] used = bytes(hexadecimal, member);
     if (offset < 0 || offset > bytes.length - used.length) {
       throw new Damaged("'" + member + "' is longer than 'size'");
     }

@@ -14,15 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Optional;
-import java.util.function.Function;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.json.JsonMembers.Damaged;
-import org.farkas.testcase.InputVector;
-import org.farkas.testcase.scenario.Scenario;
 
 /**
  * Keeps suites as JSON, see {@code docs/internals/formats/inputs.md}. What is read equals what was
@@ -38,16 +34,11 @@ public final class SuiteStore {
 
   /** The suite as text; the same suite always gives the same text. */
   public static String text(StoredSuite suite) {
-    return text(suite, _ -> Optional.empty());
-  }
 
-  /** The same with the scenarios of its tests. */
-  public static String text(
-      StoredSuite suite, Function<InputVector, Optional<Scenario>> scenarios) {
     DefaultIndenter lines = new DefaultIndenter(" ", "\n");
     ObjectWriter writer = JSON.writer(new DefaultPrettyPrinter().withObjectIndenter(lines));
     try {
-      return writer.writeValueAsString(new SuiteToJson().suite(suite, scenarios)) + "\n";
+      return writer.writeValueAsString(new SuiteToJson().suite(suite)) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a tree of plain values can't fail to be written", e);
     }

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -18,7 +16,6 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.scenario.Scenario;
 
 /** Builds the JSON of one suite. Layouts and types are listed once and referred to by index. */
 final class SuiteToJson {
@@ -28,15 +25,9 @@ final class SuiteToJson {
   private final TypesToJson types = new TypesToJson();
   private final List<InputLayout> layouts = new ArrayList<>();
 
-  ObjectNode suite(StoredSuite suite, Function<InputVector, Optional<Scenario>> scenarios) {
+  ObjectNode suite(StoredSuite suite) {
     ArrayNode tests = NODES.arrayNode();
-    for (StoredTest test : suite.tests()) {
-      ObjectNode node = test(test);
-      scenarios
-          .apply(test.inputs())
-          .ifPresent(each -> node.set("scenario", ScenarioJson.write(each)));
-      tests.add(node);
-    }
+    suite.tests().forEach(test -> tests.add(test(test)));
     ArrayNode layoutNodes = NODES.arrayNode();
     for (InputLayout layout : layouts) {
       layoutNodes.add(layout(layout));
@@ -69,13 +60,9 @@ final class SuiteToJson {
     inputs.stubCalls().forEach(call -> calls.add(stubCall(call)));
     ArrayNode failing = node.putArray("failingAllocations");
     inputs.failingAllocations().forEach(failing::add);
-    if (inputs.stop().stubCall() > 0) {
-      node.put("stopInStubCall", inputs.stop().stubCall());
-    }
-    if (inputs.stop().timer()) {
-      node.put("stopWhenIdle", true);
-    }
+    ScenarioJson.write(inputs.stop(), node);
     test.results().ifPresent(results -> node.set("results", results(results)));
+    test.scenario().ifPresent(each -> node.set("scenario", ScenarioJson.write(each)));
     return node;
   }
 

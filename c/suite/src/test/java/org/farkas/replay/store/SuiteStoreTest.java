@@ -117,7 +117,8 @@ class SuiteStoreTest {
         List.of("-I", "include", "-DX=\"ü\""),
         new TreeMap<>(java.util.Map.of("criterion", "mcdc", "scope", "static")),
         List.of(
-            new StoredTest("test_f_1", first, RunEnd.RETURNED, Optional.of(results())),
+            new StoredTest(
+                "test_f_1", first, RunEnd.RETURNED, Optional.of(results()), Optional.empty()),
             new StoredTest("test_f_2", more.vector(), new RunEnd(RunEnd.Kind.EXITED, 4))));
   }
 

@@ -18,7 +18,6 @@ import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.store.Fingerprint;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
@@ -149,8 +148,7 @@ final class FunctionStore {
     Stream<InputVector> stored =
         suite.stream()
             .flatMap(each -> each.tests().stream())
-            .flatMap(
-                test -> ChangedBehaviour.fitted(test, module.engine.source()).inputs().stream());
+            .flatMap(test -> test.fitted(module.engine.source()).inputs().stream());
     List<InputVector> inputs = Stream.concat(stored, seeds().stream()).distinct().toList();
     StrategyResult confirmed =
         inputs.isEmpty() || !module.isCallable(function)

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.report.ModuleReport;
 import org.farkas.search.Candidate;
@@ -56,7 +55,7 @@ final class KeptTests {
     Iterator<InputVector> adapted = clean.stream().filter(it -> !given.contains(it)).iterator();
     List<Test> tests = new ArrayList<>();
     for (StoredTest test : committed) {
-      SeedFit.Fitted fitted = ChangedBehaviour.fitted(test, source);
+      SeedFit.Fitted fitted = test.fitted(source);
       if (fitted.inputs().isEmpty()) {
         tests.add(new Test(test.id(), Optional.empty(), fitted.reason()));
       } else if (superseded.contains(fitted.inputs().get())) {

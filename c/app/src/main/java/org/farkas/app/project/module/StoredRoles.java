@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.app.project.store.FunctionState;
-import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.model.Mutant;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.search.Candidate;
@@ -52,7 +51,7 @@ final class StoredRoles {
     for (var test : suite.tests()) {
       FunctionState.Role role = roles.get(test.id());
       if (role != null) {
-        ChangedBehaviour.fitted(test, module.engine.source())
+        test.fitted(module.engine.source())
             .inputs()
             .ifPresent(inputs -> byInputs.put(inputs, role));
       }
