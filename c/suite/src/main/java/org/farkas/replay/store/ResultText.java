@@ -10,6 +10,7 @@ import org.farkas.source.CType;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.ScalarCell;
 
 /**
  * Values in words. The same value always gives the same words, and other values others, except that
@@ -37,17 +38,11 @@ final class ResultText {
       return Optional.empty();
     }
     boolean single = skipped.isEmpty() && value.sizeBytes() == element.sizeBytes();
-    if (single && element instanceof CType.Floating floating) {
-      if (floating.valueBits() == 32) {
-        return Optional.of(Float.toString(Float.intBitsToFloat((int) value.bits(0, 32))));
-      }
-      if (floating.valueBits() == 64) {
-        return Optional.of(Double.toString(Double.longBitsToDouble(value.bits(0, 64))));
-      }
-    }
-    Optional<CType.Int> integer = integer(element).filter(type -> type.sizeBytes() <= Long.BYTES);
-    if (single && integer.isPresent()) {
-      return Optional.of(decimal(integer.get(), value));
+    CType number = element instanceof CType.Enumeration it ? it.underlying() : element;
+    int bits = value.sizeBytes() * Byte.SIZE;
+    boolean real = number instanceof CType.Floating it && ScalarCell.varies(it);
+    if (single && bits <= Long.SIZE && (real || number instanceof CType.Int)) {
+      return Optional.of(new ScalarCell(0, bits, bits, number, "").text(value));
     }
     return Optional.of(
         shortened(
@@ -55,29 +50,6 @@ final class ResultText {
                 .filter(_ -> skipped.isEmpty())
                 .orElseGet(
                     () -> digits(value, skipped, pointerBytes(element).orElse(Long.BYTES)))));
-  }
-
-  private static Optional<CType.Int> integer(CType type) {
-    return switch (type) {
-      case CType.Int integer -> Optional.of(integer);
-      case CType.Enumeration enumeration -> Optional.of(enumeration.underlying());
-      case CType.Void _,
-          CType.Floating _,
-          CType.Pointer _,
-          CType.Array _,
-          CType.Function _,
-          CType.Opaque _,
-          CType.Record _ ->
-          Optional.empty();
-    };
-  }
-
-  private static String decimal(CType.Int type, ObjectValue value) {
-    int width = Math.toIntExact(type.sizeBytes() * 8);
-    long bits = value.bits(0, width);
-    return type.signed()
-        ? Long.toString(bits << Long.SIZE - width >> Long.SIZE - width)
-        : Long.toUnsignedString(bits);
   }
 
   /** A printable string with nothing but zeros behind it. */

@@ -49,10 +49,8 @@ final class SuiteFromJson {
     types = new TypesFromJson(list(node, "types", type -> type));
     layouts = list(node, "layouts", this::layout);
     SortedMap<String, String> settings = new TreeMap<>();
-    JsonNode settingNodes = member(node, "settings");
-    settingNodes
-        .fieldNames()
-        .forEachRemaining(name -> settings.put(name, string(settingNodes, name)));
+    JsonNode given = member(node, "settings");
+    given.forEachEntry((name, _) -> settings.put(name, string(given, name)));
     return new StoredSuite(
         string(node, "function"),
         path(string(node, "file")),
@@ -178,13 +176,9 @@ final class SuiteFromJson {
     byte[] bytes = new byte[size];
     put(string(node, "bytes"), "bytes", 0, bytes);
     node.path("blocks")
-        .properties()
-        .forEach(block -> put(block.getValue().asText(), "blocks", offset(block.getKey()), bytes));
+        .forEachEntry((at, block) -> put(block.asText(), "blocks", offset(at), bytes));
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
-    JsonNode targets = member(node, "pointers");
-    targets
-        .fieldNames()
-        .forEachRemaining(offset -> pointers.put(offset(offset), target(targets.get(offset))));
+    member(node, "pointers").forEachEntry((at, to) -> pointers.put(offset(at), target(to)));
     return new ObjectValue(bytes, pointers);
   }
 
@@ -215,11 +209,8 @@ final class SuiteFromJson {
   private StubCall stubCall(JsonNode node) {
     SortedMap<Integer, Integer> outputs = new TreeMap<>();
     JsonNode objects = member(node, "outputs");
-    objects
-        .fieldNames()
-        .forEachRemaining(
-            parameter ->
-                outputs.put(Math.toIntExact(offset(parameter)), index(objects, parameter)));
+    objects.forEachEntry(
+        (key, _) -> outputs.put(Math.toIntExact(offset(key)), index(objects, key)));
     return new StubCall(
         string(node, "function"),
         index(node, "call"),

@@ -1,6 +1,7 @@
 package org.farkas.replay.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,11 +14,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.FullDisk;
 import org.farkas.base.json.JsonMembers.Damaged;
 
 /**
@@ -41,31 +38,6 @@ public final class SuiteStore {
       return writer.writeValueAsString(new SuiteToJson().suite(suite)) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a tree of plain values can't fail to be written", e);
-    }
-  }
-
-  /**
-   * Writes a suite; a reader never sees half of it.
-   *
-   * @throws DiagnosticException category RESOURCES if it can't be written
-   */
-  public static void write(StoredSuite suite, Path file) {
-    try {
-      Path partial = file.resolveSibling(file.getFileName() + ".part");
-      Files.writeString(partial, text(suite), StandardCharsets.UTF_8);
-      Files.move(
-          partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      if (FullDisk.caused(e, file)) {
-        throw FullDisk.failure(file, "free some disk space", e);
-      }
-      throw new DiagnosticException(
-          Diagnostic.of(
-              Category.RESOURCES,
-              "suite-not-written",
-              "can't write " + file + ": " + e.getMessage(),
-              "check that the folder is writable and has free space"),
-          e);
     }
   }
 
@@ -105,7 +77,9 @@ public final class SuiteStore {
       JsonNode tree = JSON.readTree(text);
       return new SuiteFromJson().suite(tree);
     } catch (JsonProcessingException e) {
-      throw damaged(name, NoJson.where(e));
+      String what = e instanceof JsonEOFException ? "it is truncated" : "it is not valid JSON";
+      throw damaged(
+          name, e.getLocation() == null ? what : what + " in line " + e.getLocation().getLineNr());
     } catch (Damaged e) {
       throw damaged(name, e.getMessage());
     }

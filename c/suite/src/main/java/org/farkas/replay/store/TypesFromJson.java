@@ -100,19 +100,13 @@ final class TypesFromJson {
     }
     List<CType.EnumConstant> constants = new ArrayList<>();
     JsonNode values = member(node, "constants");
-    values
-        .fieldNames()
-        .forEachRemaining(
-            name -> constants.add(new CType.EnumConstant(name, longNumber(values, name))));
+    values.forEachEntry(
+        (name, _) -> constants.add(new CType.EnumConstant(name, longNumber(values, name))));
     return new CType.Enumeration(string(node, "spelling"), underlying, constants);
   }
 
   private CType function(JsonNode node) {
-    List<CType> parameters = new ArrayList<>();
-    JsonNode numbers = member(node, "parameters");
-    for (int i = 0; i < numbers.size(); i++) {
-      parameters.add(shallow(wrap(numbers.get(i)), "type"));
-    }
+    List<CType> parameters = list(node, "parameters", number -> shallow(wrap(number), "type"));
     return new CType.Function(
         shallow(node, "result"), parameters, flag(node, "variadic"), flag(node, "prototyped"));
   }

@@ -123,10 +123,10 @@ class SuiteStoreTest {
   }
 
   @Test
-  void whatIsReadIsWrittenTheSameAgain() {
+  void whatIsReadIsWrittenTheSameAgain() throws Exception {
     StoredSuite suite = suite();
     Path file = scratch.resolve("inputs.json");
-    SuiteStore.write(suite, file);
+    Files.writeString(file, SuiteStore.text(suite));
     StoredSuite read = SuiteStore.read(file);
     assertThat(SuiteStore.text(read)).isEqualTo(SuiteStore.text(suite));
     assertThat(read.file()).isEqualTo(suite.file());
@@ -255,8 +255,6 @@ class SuiteStoreTest {
     assertThatThrownBy(() -> SuiteStore.parse(half, "inputs.json"))
         .hasMessageMatching("(?s).*for this version: it is truncated in line \\d+.*");
     assertThatThrownBy(() -> SuiteStore.read(scratch.resolve("missing")))
-        .isInstanceOf(DiagnosticException.class);
-    assertThatThrownBy(() -> SuiteStore.write(suite(), scratch.resolve("missing/x.json")))
         .isInstanceOf(DiagnosticException.class);
   }
 

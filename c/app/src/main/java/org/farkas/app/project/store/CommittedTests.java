@@ -86,7 +86,7 @@ public final class CommittedTests {
     return ResultFolders.in(folder).stream().flatMap(each -> read(each).stream()).findFirst();
   }
 
-  private static Optional<StoredSuite> read(Path function) {
+  static Optional<StoredSuite> read(Path function) {
     try {
       return Optional.of(SuiteStore.read(function.resolve(InputsFile.PATH)));
     } catch (DiagnosticException _) {
