@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Runs plain C suites on a board, in as many images and boots as they need. */
 @NullMarked
-public final class BoardDriver implements ProgramRunner {
+public final class BoardDriver {
   /** The cause of a test that did not run because the user stopped the command. */
   public static final String INTERRUPTED = "the run was interrupted";
 
@@ -41,6 +41,13 @@ public final class BoardDriver implements ProgramRunner {
 
   /** Whether an image can start at any of its tests; otherwise each boot needs a build. */
   private boolean startsAnywhere;
+
+  /**
+   * The run of one test.
+   *
+   * @param records those that the suite printed during the test and that {@link Boot} does not know
+   */
+  public record TestRun(TestOutcome outcome, List<String> records) {}
 
   /**
    * Prepares a board.
@@ -65,12 +72,6 @@ public final class BoardDriver implements ProgramRunner {
     this.startsAnywhere = runCommand.has("first");
   }
 
-  @Override
-  public String name() {
-    return board.name();
-  }
-
-  @Override
   public BoardRun.Compiler compiler() {
     return Boards.compiler(board.compiler(), board.folder());
   }
@@ -85,7 +86,7 @@ public final class BoardDriver implements ProgramRunner {
     return builder.takeReadFiles();
   }
 
-  @Override
+  /** The suite after the board's preprocessor, with its macro definitions, in ISO 8859-1. */
   public Optional<String> preprocess(Path folder, SuiteBuild build) {
     return builder.preprocess(folder, build);
   }
@@ -100,17 +101,13 @@ public final class BoardDriver implements ProgramRunner {
     }
   }
 
-  @Override
-  public List<TestRun> run(Path folder, SuiteBuild build) {
-    return runChosen(folder, build, _ -> true);
-  }
-
-  @Override
-  public List<TestRun> run(Path folder, SuiteBuild build, Set<Integer> only) {
-    return runChosen(folder, build, only::contains);
-  }
-
-  private List<TestRun> runChosen(Path folder, SuiteBuild build, IntPredicate chosen) {
+  /**
+   * Returns one run for each chosen test, in order, also if the suite does not build or a test
+   * crashes.
+   *
+   * @param folder the paths of the build are relative to it
+   */
+  public List<TestRun> run(Path folder, SuiteBuild build, IntPredicate chosen) {
     List<String> titles = titles(folder, build).orElse(List.of());
     SuiteRun suite = new SuiteRun(folder, build, titles);
     int first = 1;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.farkas.app.board.ProgramRunner.TestRun;
+import org.farkas.app.board.BoardDriver.TestRun;
 import org.farkas.base.DebugLog;
 import org.farkas.job.board.Board;
 import org.farkas.replay.trial.TapVerdict;

@@ -9,16 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
+import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * A finished build command.
- *
- * @param exitCode -1 if it was stopped
- * @param output its first lines
- */
+/** Runs a build command that the user can interrupt, and explains its failure. */
 @NullMarked
-public record BuildStep(int exitCode, List<String> output) {
+public final class BuildStep {
   private static final long TIMEOUT_MILLIS = 600_000;
   private static final int KEPT_LINES = 20_000;
   private static final int SHOWN_LINES = 3;
@@ -27,11 +23,16 @@ public record BuildStep(int exitCode, List<String> output) {
           "(?i)(?<!collect2: )\\berror\\b ?[:\\[]|undefined (reference|symbol)|multiple definition"
               + "|will not fit|overflow(ed)? by|not within region|cannot (find|open)");
 
-  public static BuildStep run(List<String> command, Path folder, Budget budget) {
+  private BuildStep() {}
+
+  /**
+   * The result has the first lines of the output, and the exit code -1 if the command was stopped.
+   */
+  public static ToolRun run(List<String> command, Path folder, Budget budget) {
     return run(command, folder, Map.of(), budget);
   }
 
-  static BuildStep run(
+  static ToolRun run(
       List<String> command, Path folder, Map<String, String> variables, Budget budget) {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("LC_ALL", "C");
@@ -45,29 +46,27 @@ public record BuildStep(int exitCode, List<String> output) {
         }
       }
       int exitCode = event == RunningCommand.Stop.ENDED ? running.exitCode() : -1;
-      if (exitCode != 0) {
-        DebugLog.log("its output: %.4000s", String.join("\n", output));
+      ToolRun run = new ToolRun(exitCode, String.join("\n", output));
+      if (!run.succeeded()) {
+        DebugLog.log("its output: %.4000s", run.output());
       }
-      return new BuildStep(exitCode, output);
+      return run;
     }
-  }
-
-  public boolean succeeded() {
-    return exitCode == 0;
   }
 
   /** The first errors, or else the last lines. Files are named without their folders. */
-  public String cause() {
-    if (exitCode < 0) {
+  public static String cause(ToolRun run) {
+    if (run.exitCode() < 0) {
       return "the build did not finish";
     }
+    List<String> output = run.output().lines().toList();
     List<String> errors = output.stream().filter(ERROR.asPredicate()).toList();
     List<String> shown =
         errors.isEmpty()
             ? output.subList(Math.max(0, output.size() - SHOWN_LINES), output.size())
             : errors;
     return shown.isEmpty()
-        ? "the build command exited with status " + exitCode
+        ? "the build command exited with status " + run.exitCode()
         : shown.stream()
             .map(line -> line.replaceFirst("^/[^:]*/", "").replaceFirst(":\\(\\.text[^)]*\\)", ""))
             .distinct()

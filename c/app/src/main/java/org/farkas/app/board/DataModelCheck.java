@@ -39,9 +39,7 @@ final class DataModelCheck {
         suite.flags().stream()
             .filter(flag -> flag.matches("-f(no-)?((un)?signed-char|short-enums)"))
             .toList();
-    String answer =
-        answers.computeIfAbsent(
-            flags, _ -> String.join("\n", builder.compile(PROBE, flags).output()));
+    String answer = answers.computeIfAbsent(flags, _ -> builder.compile(PROBE, flags).output());
     boolean narrow = answer.contains("farkas_32_bit_long");
     if (narrow == answer.contains("farkas_64_bit_long")) {
       return List.of();

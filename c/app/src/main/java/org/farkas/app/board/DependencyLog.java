@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -47,7 +48,7 @@ public final class DependencyLog {
   }
 
   /** Runs a build command, and adds what its compilers have read. */
-  public BuildStep run(List<String> command, Path folder, Scope scope, Budget budget) {
+  public ToolRun run(List<String> command, Path folder, Scope scope, Budget budget) {
     Path rules = scratch.resolve("read.d");
     Path lines = scratch.resolve("read.txt");
     Map<String, String> environment =
@@ -55,7 +56,7 @@ public final class DependencyLog {
     if (!rules.toString().contains(" ")) { // for gcc, a blank ends the name of the file
       environment.put(scope.variable, rules.toString());
     }
-    BuildStep step = BuildStep.run(command, folder, environment, budget);
+    ToolRun step = BuildStep.run(command, folder, environment, budget);
     prerequisites(take(rules)).forEach(each -> add(folder, each));
     take(lines).lines().forEach(each -> add(folder, each));
     return step;

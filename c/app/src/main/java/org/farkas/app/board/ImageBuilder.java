@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.farkas.app.FlagPaths;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.ToolRun;
 import org.farkas.job.board.Board;
 import org.farkas.job.board.CommandTemplate;
 import org.farkas.replay.build.NativeBuild;
@@ -88,14 +89,15 @@ final class ImageBuilder {
 
   /** Builds an image with further flags, and checks its size. */
   Optional<Failure> build(Path folder, SuiteBuild suite, List<String> flags) {
-    BuildStep step = compile(folder, suite, flags);
+    ToolRun step = compile(folder, suite, flags);
     if (!step.succeeded()) {
-      String output = String.join("\n", step.output());
+      String output = step.output();
       Failure.Kind other =
           OF_LINKER.matcher(output).find() ? Failure.Kind.LINKER : Failure.Kind.COMPILER;
       return Optional.of(
           new Failure(
-              TOO_LARGE.matcher(output).find() ? Failure.Kind.TOO_LARGE : other, step.cause()));
+              TOO_LARGE.matcher(output).find() ? Failure.Kind.TOO_LARGE : other,
+              BuildStep.cause(step)));
     }
     try {
       return ImageSize.of(Files.readAllBytes(image()))
@@ -113,14 +115,7 @@ final class ImageBuilder {
     SuiteBuild suite = build.forBoard();
     SuiteBuild alone =
         new SuiteBuild(
-            suite.program(),
-            false,
-            suite.flags(),
-            suite.parts().subList(0, 1),
-            List.of(),
-            "",
-            false,
-            "");
+            suite.program(), false, suite.flags(), suite.parts().subList(0, 1), List.of());
     try {
       for (Path old : preprocessed()) {
         Files.delete(old);
@@ -149,7 +144,7 @@ final class ImageBuilder {
    * One command compiles all files. So each is included by a file that holds its own macros and the
    * headers of {@code -include}, which must not reach the board's start-up code either.
    */
-  private BuildStep compile(Path folder, SuiteBuild build, List<String> more) {
+  private ToolRun compile(Path folder, SuiteBuild build, List<String> more) {
     SuiteBuild suite = build.forBoard();
     Path absolute = folder.toAbsolutePath();
     List<String> flags = new ArrayList<>(FlagPaths.beneath(suite.flags(), absolute));
@@ -194,12 +189,12 @@ final class ImageBuilder {
   }
 
   /** Builds a program that is one file with this text. */
-  BuildStep compile(String text, List<String> flags) {
+  ToolRun compile(String text, List<String> flags) {
     List<String> sources = List.of(write("probe.c", text).toString());
     return run(flags, sources, ofBoard, DependencyLog.Scope.SOURCES_AND_OWN_HEADERS);
   }
 
-  private BuildStep run(
+  private ToolRun run(
       List<String> flags, List<String> sources, DependencyLog log, DependencyLog.Scope scope) {
     try {
       Files.deleteIfExists(image());
@@ -210,8 +205,8 @@ final class ImageBuilder {
         new CommandTemplate(board.build())
             .filled(
                 Map.of("image", image().toString()), Map.of("flags", flags, "sources", sources));
-    BuildStep step = log.run(command, workingFolder(), scope, budget);
-    requirePrograms(board, step.exitCode(), step.output());
+    ToolRun step = log.run(command, workingFolder(), scope, budget);
+    requirePrograms(board, step.exitCode(), step.output().lines().toList());
     return step;
   }
 

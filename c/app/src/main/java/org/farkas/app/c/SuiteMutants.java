@@ -179,14 +179,7 @@ final class SuiteMutants {
     }
     SuiteBuild mutated =
         new SuiteBuild(
-            build.program(),
-            true,
-            ClangFrontEnd.widthFlags(flags),
-            parts,
-            build.libraries(),
-            "",
-            false,
-            "");
+            build.program(), true, ClangFrontEnd.widthFlags(flags), parts, build.libraries());
     return new MutantTrial(program.toolchain(), mutated, program.source().mutants().size(), work);
   }
 

@@ -7,7 +7,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +16,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.suite.MarkedSuite;
 import org.farkas.model.Decision;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the tests of an instrumented suite on this machine, one at a time, for their paths. */
@@ -49,7 +49,10 @@ final class HostPaths {
   Optional<MarkedSuite> build(Reference reference, Set<Decision.Kind> marks) throws IOException {
     SuiteBuild.Part suite = build.parts().getFirst();
     Path expanded = scratch.resolve("suite.i");
-    compile(build.flagsOf(suite), List.of("-E", "-dD", suite.source()), expanded);
+    require(
+        run(
+            compilerOf(build)
+                .command(suite, List.of("-w", "-E", "-dD", "-o", expanded.toString()))));
     Optional<MarkedSuite> marked =
         MarkedSuite.write(
             reference.source(),
@@ -65,33 +68,39 @@ final class HostPaths {
             scratch.resolve("farkas_host_trace.c"),
             Resources.text(HostPaths.class, "host_trace.c")
                 .replace("@MAX_STEPS@", Integer.toString(MAX_STEPS)));
-    List<String> link = new ArrayList<>(List.of("-Wl,--wrap=main", runtime.toString()));
-    for (SuiteBuild.Part part : build.parts()) {
-      String source = part.equals(suite) ? marked.get().file().toString() : part.source();
-      Path object = scratch.resolve(link.size() + ".o");
-      compile(build.flagsOf(part), List.of("-iquote", ".", "-c", source), object);
-      link.add(object.toString());
-    }
-    link.addAll(build.libraries());
-    compile(build.widthFlags(), link, program());
+    List<String> link = List.of("-w", "-Wl,--wrap=main", runtime.toString());
+    SuiteCompiler compiler = compilerOf(build.withTests(marked.get().file()));
+    require(compiler.program(List.of("-w", "-iquote", "."), link, program(), this::run));
     return marked;
   }
 
-  private void compile(List<String> flags, List<String> arguments, Path output) throws IOException {
-    List<String> command =
-        new ArrayList<>(List.of(build.needsClang() ? "clang" : build.hostCompiler(false)));
-    command.addAll(flags);
-    command.addAll(arguments);
-    command.addAll(List.of("-w", "-o", output.toString()));
-    ToolRun run =
-        ToolRun.run(command, tests, Path.of("/dev/null"), scratch.resolve("log"), COMPILE_MILLIS);
+  private String compiler() {
+    return build.needsClang() ? "clang" : build.hostCompiler(false);
+  }
+
+  private SuiteCompiler compilerOf(SuiteBuild files) {
+    return new SuiteCompiler(
+        _ -> List.of(compiler()),
+        Optional.empty(),
+        files,
+        SuiteCompiler.Variant.PLAIN,
+        tests,
+        scratch);
+  }
+
+  private ToolRun run(List<String> command) {
+    return ToolRun.run(
+        command, tests, Path.of("/dev/null"), scratch.resolve("log"), COMPILE_MILLIS);
+  }
+
+  private void require(ToolRun run) throws IOException {
     if (!run.succeeded()) {
       throw new IOException(
           run.output()
               .lines()
               .filter(line -> line.contains("error"))
               .findFirst()
-              .orElse(command.getFirst() + " failed"));
+              .orElse(compiler() + " failed"));
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.board.ProgramRunner;
+import org.farkas.app.board.BoardDriver;
 import org.farkas.base.Budget;
 import org.farkas.frontend.clang.suite.MarkedSuite;
 import org.farkas.replay.build.NativeBuild;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SuiteMeter {
   /** The runner for all tests, and one that allows for the slower instrumented code. */
-  record Runners(ProgramRunner usual, ProgramRunner patient) {}
+  record Runners(BoardDriver usual, BoardDriver patient) {}
 
   private final Runners runners;
   private final Path tests;
@@ -76,7 +76,7 @@ final class SuiteMeter {
 
   /** Traces the tests that have run without instrumentation. */
   void runOnBoard(List<TestOutcome> outcomes) {
-    Map<Integer, ProgramRunner.TestRun> runs = new HashMap<>();
+    Map<Integer, BoardDriver.TestRun> runs = new HashMap<>();
     runs.putAll(
         run(
             runners.patient(),
@@ -88,7 +88,7 @@ final class SuiteMeter {
             BoardPath.Window.UNBUFFERED,
             numbers(outcomes, TestOutcome.Status.FAULT, TestOutcome.Status.TIMEOUT)));
     for (TestOutcome plain : outcomes) {
-      ProgramRunner.TestRun run = runs.get(plain.number());
+      BoardDriver.TestRun run = runs.get(plain.number());
       BoardPath path = BoardPath.read(run == null ? List.of() : run.records());
       if (run != null && run.outcome().status() == plain.status()) {
         paths.put(plain.number(), path);
@@ -106,8 +106,8 @@ final class SuiteMeter {
         .collect(Collectors.toSet());
   }
 
-  private Map<Integer, ProgramRunner.TestRun> run(
-      ProgramRunner runner, BoardPath.Window window, Set<Integer> only) {
+  private Map<Integer, BoardDriver.TestRun> run(
+      BoardDriver runner, BoardPath.Window window, Set<Integer> only) {
     if (only.isEmpty() || budget.cancelled()) {
       return Map.of();
     }
@@ -117,15 +117,13 @@ final class SuiteMeter {
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(runtime, e);
     }
-    List<SuiteBuild.Part> parts = new ArrayList<>(build.parts());
-    parts.set(0, new SuiteBuild.Part(marked.file().toString(), parts.getFirst().flags()));
-    parts.add(new SuiteBuild.Part(runtime.toString(), List.of()));
-    List<String> flags = new ArrayList<>(build.flags());
-    flags.addAll(List.of("-w", "-iquote", tests.toString()));
     SuiteBuild variant =
-        new SuiteBuild(
-            build.program(), build.needsClang(), flags, parts, build.libraries(), "", false, "");
-    return runner.run(tests, variant, only).stream()
+        build
+            .withTests(marked.file())
+            .plus(
+                new SuiteBuild.Part(runtime.toString(), List.of()),
+                List.of("-w", "-iquote", tests.toString()));
+    return runner.run(tests, variant, only::contains).stream()
         .collect(Collectors.toMap(each -> each.outcome().number(), each -> each));
   }
 

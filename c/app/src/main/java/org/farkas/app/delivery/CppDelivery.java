@@ -369,7 +369,7 @@ public final class CppDelivery {
             incomplete ? CppTrial.WITHOUT_OTHER_FILES : List.of(),
             List.copyOf(quiet),
             renamed,
-            trial.build().otherParts().stream().map(CppDelivery::arguments).toList(),
+            trial.build().otherParts().stream().map(SuiteBuild.Part::argumentsForCpp).toList(),
             gccRefusal),
         doubles,
         variables,
@@ -391,16 +391,6 @@ public final class CppDelivery {
 
   private List<String> flags() {
     return trial.build().parts().getFirst().flags();
-  }
-
-  /** What a compiler for C++ needs to read a linked file. */
-  private static List<String> arguments(SuiteBuild.Part part) {
-    List<String> arguments = new ArrayList<>(part.flags());
-    if (!part.cpp()) {
-      arguments.addAll(List.of("-x", "c"));
-    }
-    arguments.add(part.source());
-    return arguments;
   }
 
   private Path source() {

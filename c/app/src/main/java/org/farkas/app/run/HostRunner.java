@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.app.board.BoardDriver;
 import org.farkas.app.board.Boards;
 import org.farkas.app.board.BuildStep;
@@ -17,10 +16,14 @@ import org.farkas.app.board.DependencyLog;
 import org.farkas.app.board.RunningCommand;
 import org.farkas.base.Budget;
 import org.farkas.base.Executables;
+import org.farkas.base.ToolRun;
+import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.report.BoardRun;
 import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Builds and runs C and C++ suites on this machine, as their Makefile does. */
@@ -41,7 +44,7 @@ final class HostRunner {
   private final long timeoutMillis;
   private final Budget budget;
   private final SortedSet<String> usedCompilers = new TreeSet<>();
-  private Optional<SandboxTools> sandbox = Optional.empty();
+  private boolean contained;
 
   HostRunner(Path scratch, Optional<Long> timeoutMillis, Budget budget) {
     this.read = new DependencyLog(scratch);
@@ -53,7 +56,7 @@ final class HostRunner {
   /** A runner whose suites run in the sandbox, whatever compilers the environment names. */
   static HostRunner inSandbox(Path scratch, long timeoutMillis, Budget budget) {
     HostRunner runner = new HostRunner(scratch, Optional.of(timeoutMillis), budget);
-    runner.sandbox = Optional.of(new SandboxTools(scratch));
+    runner.contained = true;
     return runner;
   }
 
@@ -133,56 +136,42 @@ final class HostRunner {
     if (missing.isPresent()) {
       return missing;
     }
-    List<String> link = new ArrayList<>();
-    for (SuiteBuild.Part part : build.parts()) {
-      String object = scratch.resolve(link.size() + ".o").toString();
-      List<String> command = compiler(build, part.cpp());
-      command.addAll(build.flagsOf(part));
-      command.addAll(headers);
-      command.add("-DFARKAS_SECONDS=" + Math.ceilDiv(timeoutMillis, 1000));
-      command.addAll(List.of("-c", part.source(), "-o", object));
-      BuildStep compiled = read.run(command, folder, DependencyLog.Scope.ALL_HEADERS, budget);
-      if (!compiled.succeeded()) {
-        return Optional.of(compiled.cause());
-      }
-      link.add(object);
-    }
-    link.addAll(libraries);
-    link.addAll(build.libraries());
-    BuildStep linked = link(folder, build, link, program);
-    return linked.succeeded() ? Optional.empty() : Optional.of(linked.cause());
-  }
-
-  private BuildStep link(Path folder, SuiteBuild build, List<String> inputs, Path program) {
-    if (sandbox.isPresent()) {
-      return sandbox.get().link(build, inputs, program);
-    }
-    List<String> command = compiler(build, build.cpp());
-    command.addAll(build.widthFlags());
-    command.addAll(inputs);
-    command.addAll(List.of("-o", program.toString()));
-    return BuildStep.run(command, folder, budget);
+    headers.add("-DFARKAS_SECONDS=" + Math.ceilDiv(timeoutMillis, 1000));
+    SuiteCompiler compiler =
+        contained
+            ? SandboxTools.compiler(build, folder, scratch)
+            : new SuiteCompiler(
+                language -> compiler(build, language == Language.CPP),
+                Optional.empty(),
+                build,
+                SuiteCompiler.Variant.PLAIN,
+                folder,
+                scratch);
+    ToolRun built =
+        compiler.program(
+            headers,
+            libraries,
+            program,
+            command -> read.run(command, folder, DependencyLog.Scope.ALL_HEADERS, budget));
+    return built.succeeded() ? Optional.empty() : Optional.of(BuildStep.cause(built));
   }
 
   private boolean pkgConfig(SuiteBuild build, String option, List<String> words) {
-    if (Executables.find("pkg-config").isEmpty()) {
-      return false;
-    }
-    List<String> command = new ArrayList<>(List.of("pkg-config", option));
-    command.addAll(split(build.pkgConfig()));
-    BuildStep step = BuildStep.run(command, scratch, budget);
-    words.addAll(split(String.join(" ", step.output())));
-    return step.succeeded();
+    Optional<List<String>> answer = FrameworkLibrary.pkgConfig(option, build.pkgConfig(), scratch);
+    answer.ifPresent(words::addAll);
+    return answer.isPresent();
   }
 
   /** The start of a command, from the variables that the Makefile reads. */
   private List<String> compiler(SuiteBuild build, boolean cpp) {
-    if (sandbox.isPresent()) {
-      return sandbox.get().compiler(build, cpp);
-    }
+
     String usual = variable(cpp ? "CXX" : "CC", build.hostCompiler(cpp));
     List<String> words =
-        new ArrayList<>(split(build.needsClang() ? variable("CLANG", "clang") : usual));
+        new ArrayList<>(
+            List.of(
+                (build.needsClang() ? variable("CLANG", "clang") : usual)
+                    .strip()
+                    .split("\\s+", -1)));
     String usedCompiler = words.getFirst();
     usedCompilers.add(usedCompiler);
     if (!usedCompiler.contains("/") && Executables.find(usedCompiler).isEmpty()) {
@@ -197,9 +186,5 @@ final class HostRunner {
   private static String variable(String name, String otherwise) {
     String value = System.getenv().getOrDefault(name, "");
     return value.isBlank() ? otherwise : value;
-  }
-
-  private static List<String> split(String text) {
-    return Stream.of(text.split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
   }
 }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.board.BoardDriver;
-import org.farkas.app.board.ProgramRunner.TestRun;
+import org.farkas.app.board.BoardDriver.TestRun;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -49,11 +49,6 @@ public final class RunJob {
     this.board = board;
     this.user = user;
     this.budget = budget;
-  }
-
-  /** Runs the C and C++ suites. */
-  public BoardRun run() {
-    return run(new Hooks(Optional.empty(), _ -> List.of(), _ -> {}));
   }
 
   /**
@@ -135,7 +130,10 @@ public final class RunJob {
                     + " ordinary RAM, so no real device is tested")
                 .formatted(build.program()));
       }
-      tests = driver.get().run(stored.tests(), build).stream().map(TestRun::outcome).toList();
+      tests =
+          driver.get().run(stored.tests(), build, _ -> true).stream()
+              .map(TestRun::outcome)
+              .toList();
     }
     hashes.addReported(driver.map(BoardDriver::takeReadFiles).orElseGet(host.read::takeFiles));
     return new BoardRun.Suite(suite.folder(), suite.file(), hashes.byPath(), notes, tests);

@@ -3,14 +3,11 @@ package org.farkas.app.run;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.app.board.BuildStep;
-import org.farkas.base.ToolRun;
+import java.util.Optional;
 import org.farkas.frontend.clang.driver.BuildToolchain;
-import org.farkas.frontend.clang.driver.ClangTools;
-import org.farkas.replay.build.LinkCommand;
-import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
+import org.farkas.replay.trial.SuiteCompiler.Variant;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,16 +16,28 @@ import org.jspecify.annotations.NullMarked;
  * tried the suite before its delivery: gcc if the machine has it, else the clang of Farkas.
  */
 @NullMarked
-record SandboxTools(Path scratch) {
+final class SandboxTools {
   /** The Makefile gives this flag to C++ suites, if the compiler knows it. */
   private static final String FILL = "-ftrivial-auto-var-init=pattern";
 
+  private SandboxTools() {}
+
+  static SuiteCompiler compiler(SuiteBuild build, Path folder, Path scratch) {
+    return new SuiteCompiler(
+        language -> command(build, language == Language.CPP, scratch),
+        Optional.of(toolchain(build, build.cpp())),
+        build,
+        ResultSyntax.of(build) == ResultSyntax.TAP ? Variant.PLAIN : Variant.FRAMEWORK,
+        folder,
+        scratch);
+  }
+
   /** The start of a command that compiles one file. */
-  List<String> compiler(SuiteBuild build, boolean cpp) {
+  private static List<String> command(SuiteBuild build, boolean cpp, Path scratch) {
     BuildToolchain toolchain = toolchain(build, cpp);
     Path compiler = toolchain.gcc().filter(_ -> !build.needsClang()).orElseGet(toolchain::clang);
-    List<String> words = toolchain.command(compiler.toString(), List.of("-fno-pie"));
-    if (build.parts().stream().allMatch(SuiteBuild.Part::cpp) && knowsFill(compiler)) {
+    List<String> words = toolchain.command(compiler.toString(), List.of());
+    if (build.parts().stream().allMatch(SuiteBuild.Part::cpp) && knowsFill(compiler, scratch)) {
       words.add(FILL);
     }
     return words;
@@ -40,31 +49,9 @@ record SandboxTools(Path scratch) {
     return BuildToolchain.of(cpp ? Language.CPP : Language.C, flags);
   }
 
-  private boolean knowsFill(Path compiler) {
+  private static boolean knowsFill(Path compiler, Path scratch) {
     List<String> command =
         List.of(compiler.toString(), "-Werror", FILL, "-x", "c++", "-E", "/dev/null");
-    return ToolRun.run(command, log(), NativeBuild.TIMEOUT_MILLIS).succeeded();
-  }
-
-  /** Links objects and libraries, which have absolute paths. */
-  BuildStep link(SuiteBuild build, List<String> inputs, Path program) {
-    Path clang = ClangTools.unpacked().clang();
-    String entry =
-        ResultSyntax.of(build) == ResultSyntax.TAP
-            ? ReplayRuntime.TRIAL_FILE
-            : ReplayRuntime.FRAMEWORK_TRIAL_FILE;
-    List<String> all = new ArrayList<>();
-    all.add(ReplayRuntime.object(entry, clang, build.widthFlags(), scratch).toString());
-    all.addAll(inputs);
-    if (build.cpp()) {
-      all.add("-lstdc++");
-    }
-    ToolRun linked =
-        new LinkCommand(toolchain(build, build.cpp()), build.widthFlags()).run(all, program, log());
-    return new BuildStep(linked.exitCode(), linked.output().lines().toList());
-  }
-
-  private Path log() {
-    return scratch.resolve("output.txt");
+    return SuiteCompiler.run(command, Path.of(""), scratch).succeeded();
   }
 }

@@ -67,7 +67,7 @@ final class SourceHashes {
       isValue = !isValue && TAKES_VALUE.matcher(flag).matches();
     }
     command.addAll(List.of("-w", "-fno-caret-diagnostics", "-MM", "-MG", part.source()));
-    String rule = String.join("\n", BuildStep.run(command, tests, budget).output());
+    String rule = BuildStep.run(command, tests, budget).output();
     return DependencyLog.prerequisites(rule).stream()
         .map(tests::resolve)
         .filter(Files::isRegularFile);

@@ -106,9 +106,7 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
     List<String> command = command(compiler);
     command.addAll(List.of("-w", "-fsyntax-only", source.toString()));
     try {
-      Path log = Files.createTempFile(builds.scratch, "output", ".txt");
-      ToolRun checked =
-          ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+      ToolRun checked = SuiteCompiler.run(command, folder, builds.scratch);
       return Stream.concat(
               Stream.of(checked),
               compilerOf(compiler, Variant.PLAIN).others().stream().map(Compiled::run))

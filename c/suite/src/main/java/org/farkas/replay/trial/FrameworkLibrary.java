@@ -27,7 +27,6 @@ public record FrameworkLibrary(
     List<String> compileFlags,
     List<String> linkFlags,
     Optional<Path> source) {
-  private static final long TIMEOUT_MILLIS = 60_000;
 
   private static final Pattern WORD = Pattern.compile("(?:[^\\s\\\\]|\\\\.)+");
 
@@ -58,25 +57,24 @@ public record FrameworkLibrary(
   }
 
   private static Optional<FrameworkLibrary> packaged(TestFramework framework, Path work) {
-    if (Executables.find("pkg-config").isEmpty()) {
-      return Optional.empty();
-    }
     String name = framework.packageName().orElseThrow();
-    Optional<String> version = asked("--modversion", name, work);
-    return version.map(
-        each ->
-            new FrameworkLibrary(
-                framework,
-                each,
-                words(asked("--cflags", name, work).orElse("")),
-                words(asked("--libs", name, work).orElse("")),
-                Optional.empty()));
+    return pkgConfig("--modversion", name, work)
+        .map(
+            version ->
+                new FrameworkLibrary(
+                    framework,
+                    String.join(" ", version),
+                    pkgConfig("--cflags", name, work).orElse(List.of()),
+                    pkgConfig("--libs", name, work).orElse(List.of()),
+                    Optional.empty()));
   }
 
-  private static Optional<String> asked(String what, String name, Path work) {
-    ToolRun process =
-        ToolRun.run(List.of("pkg-config", what, name), work.resolve("log"), TIMEOUT_MILLIS);
-    return process.succeeded() ? Optional.of(process.output().strip()) : Optional.empty();
+  /** The words of pkg-config's answer; empty if it or the package is missing. */
+  public static Optional<List<String>> pkgConfig(String option, String name, Path scratch) {
+    return Executables.find("pkg-config")
+        .map(_ -> SuiteCompiler.run(List.of("pkg-config", option, name), Path.of(""), scratch))
+        .filter(ToolRun::succeeded)
+        .map(run -> words(run.output()));
   }
 
   /** Words between spaces, where a backslash stands before characters that belong to a word. */
@@ -99,8 +97,7 @@ public record FrameworkLibrary(
     List<String> command = new ArrayList<>(List.of(gcc.get()));
     command.addAll(flags);
     command.addAll(List.of("-M", file.toString()));
-    ToolRun process =
-        ToolRun.run(command, folder, Path.of("/dev/null"), work.resolve("log"), TIMEOUT_MILLIS);
+    ToolRun process = SuiteCompiler.run(command, folder, work);
     if (!process.succeeded()) {
       return Optional.empty();
     }
@@ -138,8 +135,7 @@ public record FrameworkLibrary(
       command.addAll(compileFlags);
       command.addAll(List.of("-o", work.resolve("probe").toString(), file.toString()));
       command.addAll(linkFlags);
-      return ToolRun.run(command, folder, Path.of("/dev/null"), work.resolve("log"), TIMEOUT_MILLIS)
-          .succeeded();
+      return SuiteCompiler.run(command, folder, work).succeeded();
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(work, e);
     }

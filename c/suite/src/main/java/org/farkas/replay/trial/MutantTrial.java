@@ -54,31 +54,22 @@ public final class MutantTrial {
     this.work = work;
     this.program = work.resolve("program");
     this.log = work.resolve("output.txt");
+
+    Path runner =
+        Files.writeString(
+            work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c"));
+    SuiteBuild.Part part =
+        new SuiteBuild.Part(
+            runner.toString(), List.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants));
     SuiteCompiler compiler =
         new SuiteCompiler(
             toolchain,
             toolchain.clang().toString(),
-            build,
+            build.plus(part, List.of()),
             SuiteCompiler.Variant.MUTANTS,
             Path.of("").toAbsolutePath(),
             work);
-    Path runner =
-        Files.writeString(
-            work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c"));
-    List<SuiteBuild.Part> parts = new ArrayList<>(build.parts());
-    parts.add(
-        new SuiteBuild.Part(
-            runner.toString(), List.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants)));
-    List<String> objects = new ArrayList<>();
-    for (SuiteBuild.Part each : parts) {
-      SuiteCompiler.Compiled compiled = compiler.compile(each);
-      require(compiled.run());
-      objects.add(compiled.object());
-    }
-    require(compiler.link(objects, List.of(), program));
-  }
-
-  private static void require(ToolRun built) {
+    ToolRun built = compiler.program(List.of("-w"), List.of(), program, compiler::run);
     if (!built.succeeded()) {
       throw failure("it does not build: " + TrialSource.reason(built.output()));
     }

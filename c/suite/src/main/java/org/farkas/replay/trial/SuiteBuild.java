@@ -59,25 +59,19 @@ public record SuiteBuild(
    */
   public record Redirected(List<String> flags, List<Part> others) {}
 
-  /** A build that is the same on boards. */
+  /** A build without a framework, which is the same on boards. */
   public SuiteBuild(
       String program,
       boolean needsClang,
       List<String> flags,
       List<Part> parts,
-      List<String> libraries,
-      String pkgConfig,
-      boolean needsUnity,
-      String unity) {
-    this(program, needsClang, flags, parts, libraries, pkgConfig, needsUnity, unity, List.of(), "");
+      List<String> libraries) {
+    this(program, needsClang, flags, parts, libraries, "", false, "", List.of(), "");
   }
 
   /** The same for the compiler of a toolchain. */
   public SuiteBuild with(BuildToolchain toolchain) {
-    return withCompiler(toolchain.named());
-  }
 
-  private SuiteBuild withCompiler(String name) {
     return new SuiteBuild(
         program,
         needsClang,
@@ -88,7 +82,7 @@ public record SuiteBuild(
         needsUnity,
         unity,
         redirected,
-        name);
+        toolchain.named());
   }
 
   /** The build's compiler for the files of a language, if it is not the usual one. */
@@ -117,6 +111,16 @@ public record SuiteBuild(
   public record Part(String source, List<String> flags) {
     public boolean cpp() {
       return Language.of(Path.of(source)) == Language.CPP;
+    }
+
+    /** The words that name the file to a compiler; one for C++ must be told of a C file. */
+    public List<String> input(boolean cppCompiler) {
+      return cppCompiler && !cpp() ? List.of("-x", "c", source) : List.of(source);
+    }
+
+    /** The file with its own flags, for a compiler for C++. */
+    public List<String> argumentsForCpp() {
+      return Stream.concat(flags.stream(), input(true).stream()).toList();
     }
   }
 
@@ -158,9 +162,7 @@ public record SuiteBuild(
    */
   public SuiteBuild forBoard() {
     Redirected own =
-        redirected.isEmpty()
-            ? new Redirected(flags, parts.subList(1, parts.size()))
-            : redirected.getFirst();
+        redirected.isEmpty() ? new Redirected(flags, otherParts()) : redirected.getFirst();
     return new SuiteBuild(
         program,
         needsClang,
@@ -169,7 +171,9 @@ public record SuiteBuild(
         forBoard(libraries, List.of("-Wl,--gc-sections")),
         pkgConfig,
         needsUnity,
-        unity);
+        unity,
+        List.of(),
+        "");
   }
 
   /**
@@ -208,10 +212,7 @@ public record SuiteBuild(
         needsClang,
         ClangFrontEnd.widthFlags(flags),
         Stream.concat(Stream.of(new Part(file, flags)), others.stream()).toList(),
-        libraries,
-        "",
-        false,
-        "");
+        libraries);
   }
 
   private static String unityFolder(List<String> flags, Path folder) {
@@ -233,15 +234,16 @@ public record SuiteBuild(
     Stream<Part> own = ownParts().stream().map(part -> new Part(part.source(), ownFlags));
     Stream<Part> linked = other.parts.stream().filter(part -> !other.ownParts().contains(part));
     return new SuiteBuild(
-            program,
-            other.needsClang,
-            other.flags,
-            Stream.concat(own, linked).toList(),
-            libraries,
-            pkgConfig,
-            needsUnity,
-            unity)
-        .withCompiler(other.compiler);
+        program,
+        other.needsClang,
+        other.flags,
+        Stream.concat(own, linked).toList(),
+        libraries,
+        pkgConfig,
+        needsUnity,
+        unity,
+        List.of(),
+        other.compiler);
   }
 
   public boolean cpp() {
@@ -270,5 +272,22 @@ public record SuiteBuild(
   /** The parts after the first, which has the tests. */
   public List<Part> otherParts() {
     return parts.subList(1, parts.size());
+  }
+
+  /** The build with another file in place of that with the tests, and without a framework. */
+  public SuiteBuild withTests(Path file) {
+    List<Part> all = new ArrayList<>(parts);
+    all.set(0, new Part(file.toString(), parts.getFirst().flags()));
+    return new SuiteBuild(program, needsClang, flags, all, libraries);
+  }
+
+  /** The build with one more file and further flags, and without a framework. */
+  public SuiteBuild plus(Part part, List<String> more) {
+    return new SuiteBuild(
+        program,
+        needsClang,
+        Stream.concat(flags.stream(), more.stream()).toList(),
+        Stream.concat(parts.stream(), Stream.of(part)).toList(),
+        libraries);
   }
 }

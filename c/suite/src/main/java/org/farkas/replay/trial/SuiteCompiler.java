@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ToolRun;
@@ -13,18 +15,23 @@ import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Compiles and links one variant of a suite for a run in the container.
+ * Turns the build of a suite and a variant into commands, and runs them. A board has a build
+ * command of its own.
  *
+ * @param compilers gives the start of a command for the files of a language
+ * @param container links the program so that it enters the container; empty for a program that is
+ *     linked as its Makefile does
  * @param folder where the suite will stand; the paths of the build start there
  * @param scratch keeps the objects of the user's files for later suites
  */
 @NullMarked
-record SuiteCompiler(
-    BuildToolchain toolchain,
-    String compiler,
+public record SuiteCompiler(
+    Function<Language, List<String>> compilers,
+    Optional<BuildToolchain> container,
     SuiteBuild build,
     Variant variant,
     Path folder,
@@ -52,7 +59,7 @@ record SuiteCompiler(
           .toList();
 
   /** What the program is built for. */
-  enum Variant {
+  public enum Variant {
     PLAIN,
     FRAMEWORK,
     /** Prints what C++ tests can observe, and checks them with UBSan. */
@@ -63,11 +70,28 @@ record SuiteCompiler(
   /** An object file; it exists if the run has succeeded. */
   record Compiled(ToolRun run, String object) {}
 
+  /** For a trial in the container, in which one compiler reads all files. */
+  SuiteCompiler(
+      BuildToolchain toolchain,
+      String compiler,
+      SuiteBuild build,
+      Variant variant,
+      Path folder,
+      Path scratch) {
+    this(
+        _ -> toolchain.command(compiler, List.of()),
+        Optional.of(toolchain),
+        build,
+        variant,
+        folder,
+        scratch);
+  }
+
   /** The start of a command that reads the file with the tests. */
   List<String> command() {
     SuiteBuild.Part tests = build.parts().getFirst();
     List<String> command = command(List.of("-Wall", "-Wextra"), tests);
-    if (tests.cpp() && compiler.equals(toolchain.clang().toString())) {
+    if (tests.cpp() && command.getFirst().equals(container.orElseThrow().clang().toString())) {
       command.add("-ferror-limit=0");
     }
     command.addAll(List.of("-x", tests.cpp() ? "c++" : "c"));
@@ -75,14 +99,25 @@ record SuiteCompiler(
   }
 
   private List<String> command(List<String> warnings, SuiteBuild.Part part) {
-    List<String> command = toolchain.command(compiler, warnings);
+    List<String> command = new ArrayList<>(compilers.apply(part.cpp() ? Language.CPP : Language.C));
+    command.addAll(1, warnings);
     command.addAll(build.flagsOf(part));
-    command.add("-fno-pie");
-    if (variant == Variant.RECORDER) {
-      command.addAll(RECORDER_FLAGS);
-    } else if (variant == Variant.MUTANTS || !build.cpp()) {
-      command.add(SECONDS);
+    if (container.isPresent()) {
+      command.add("-fno-pie");
+      if (variant == Variant.RECORDER) {
+        command.addAll(RECORDER_FLAGS);
+      } else if (variant == Variant.MUTANTS || !build.cpp()) {
+        command.add(SECONDS);
+      }
     }
+    return command;
+  }
+
+  /** The command that reads a part from its file, with flags beside those of the build. */
+  public List<String> command(SuiteBuild.Part part, List<String> more) {
+    List<String> command = command(List.of(), part);
+    command.addAll(more);
+    command.addAll(part.input(build.parts().getFirst().cpp()));
     return command;
   }
 
@@ -114,11 +149,7 @@ record SuiteCompiler(
 
   /** Compiles a file without warnings, once for all suites. */
   Compiled compile(SuiteBuild.Part part) throws IOException {
-    List<String> command = command(List.of("-w"), part);
-    if (build.cpp() && !part.cpp()) {
-      command.addAll(List.of("-x", "c"));
-    }
-    command.addAll(List.of("-c", part.source()));
+    List<String> command = command(part, List.of("-w", "-c"));
     // The suites of functions stand in OUT/FUNCTION/tests, so their relative paths are the same.
     String from = folder.toAbsolutePath().resolve("../..").normalize().toString();
     Path kept = scratch.resolve("other-" + new ContentHash().add(from).add(command) + ".o");
@@ -128,31 +159,56 @@ record SuiteCompiler(
     Files.createDirectories(folder);
     Path work = Files.createTempDirectory(scratch, "other");
     command.addAll(List.of("-o", work.resolve("other.o").toString()));
-    ToolRun run =
-        ToolRun.run(
-            command, folder, Path.of("/dev/null"), work.resolve("log"), NativeBuild.TIMEOUT_MILLIS);
+    ToolRun run = run(command);
     if (run.succeeded()) {
       Files.move(work.resolve("other.o"), kept, StandardCopyOption.ATOMIC_MOVE);
     }
     return new Compiled(run, kept.toString());
   }
 
-  /** The object that puts a program into the container. */
-  String container() {
-    String file =
-        variant == Variant.FRAMEWORK
-            ? ReplayRuntime.FRAMEWORK_TRIAL_FILE
-            : ReplayRuntime.TRIAL_FILE;
-    return ReplayRuntime.object(file, toolchain.clang(), build.widthFlags(), scratch).toString();
+  /**
+   * Compiles all parts anew, and links them. Returns the first step that fails, or else the last.
+   *
+   * @param flags for all parts, beside those of the build
+   * @param runner runs a command in the folder
+   */
+  public ToolRun program(
+      List<String> flags,
+      List<String> libraries,
+      Path program,
+      Function<List<String>, ToolRun> runner) {
+    List<String> inputs = new ArrayList<>();
+    for (SuiteBuild.Part part : build.parts()) {
+      inputs.add(program + "-" + inputs.size() + ".o");
+      List<String> command = command(part, flags);
+      command.addAll(List.of("-c", "-o", inputs.getLast()));
+      ToolRun compiled = runner.apply(command);
+      if (!compiled.succeeded()) {
+        return compiled;
+      }
+    }
+    inputs.addAll(libraries);
+    if (container.isPresent()) {
+      return link(inputs, List.of(), program);
+    }
+    List<String> command =
+        new ArrayList<>(compilers.apply(build.cpp() ? Language.CPP : Language.C));
+    Stream.of(build.widthFlags(), inputs, build.libraries(), List.of("-o", program.toString()))
+        .forEach(command::addAll);
+    return runner.apply(command);
   }
 
   /** Links objects with the container, the libraries of the build, and further ones. */
   ToolRun link(List<String> objects, List<String> libraries, Path program) {
-    List<String> all = new ArrayList<>(objects);
-    // Start-up code runs in the order of the objects, and that of mutants never returns.
-    all.add(variant == Variant.MUTANTS ? 0 : all.size(), container());
-    all.addAll(build.libraries());
-    all.addAll(libraries);
+    BuildToolchain toolchain = container.orElseThrow();
+    String entry =
+        variant == Variant.FRAMEWORK
+            ? ReplayRuntime.FRAMEWORK_TRIAL_FILE
+            : ReplayRuntime.TRIAL_FILE;
+    // Start-up code runs in the order of the objects, so the container comes first.
+    List<String> all = new ArrayList<>();
+    all.add(ReplayRuntime.object(entry, toolchain.clang(), build.widthFlags(), scratch).toString());
+    Stream.of(objects, build.libraries(), libraries).forEach(all::addAll);
     if (variant == Variant.RECORDER) {
       all.addAll(RECORDER_LINK_FLAGS);
     }
@@ -161,5 +217,20 @@ record SuiteCompiler(
     }
     return new LinkCommand(toolchain, build.widthFlags())
         .run(all, program, program.resolveSibling("link.log"));
+  }
+
+  /** Runs a command in the folder. */
+  ToolRun run(List<String> command) {
+    return run(command, folder, scratch);
+  }
+
+  /** Runs a tool without input; its output passes through a file in the scratch folder. */
+  public static ToolRun run(List<String> command, Path folder, Path scratch) {
+    try {
+      Path log = Files.createTempFile(scratch, "output", ".txt");
+      return ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
   }
 }

@@ -136,7 +136,7 @@ public record SuiteTrial(TrialSource source) {
       boolean avoidable =
           TrialSource.usesPoisonedName(built.output()) && !file.partsAt(failure.lines()).isEmpty();
       if (!built.succeeded() && !avoidable) {
-        Optional<String> why = source.refusal(compiler, built.output(), log);
+        Optional<String> why = source.refusal(compiler, built.output(), work.resolve("alone.o"));
         if (why.isPresent()) {
           return Result.refused(new Refusal(!source.isOurs(compiler), why.get(), false));
         }

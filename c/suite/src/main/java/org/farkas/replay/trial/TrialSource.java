@@ -87,8 +87,7 @@ public record TrialSource(
     List<SuiteBuild.Part> parts =
         new ArrayList<>(List.of(new SuiteBuild.Part("tests.c", List.of())));
     parts.addAll(SuiteBuild.partsOf(others));
-    SuiteBuild build =
-        new SuiteBuild("tests", !suited.withGcc(), flags, parts, suited.libraries(), "", false, "");
+    SuiteBuild build = new SuiteBuild("tests", !suited.withGcc(), flags, parts, suited.libraries());
     return new SuiteCompiler(toolchain, compiler, build, variant, folder, scratch);
   }
 
@@ -123,16 +122,16 @@ public record TrialSource(
    *
    * @param said what it, or its linker, said of the emitted file
    */
-  Optional<String> refusal(String compiler, String said, Path log) {
+  Optional<String> refusal(String compiler, String said, Path object) {
     SortedSet<String> unknown = new TreeSet<>();
     for (String file : files()) {
-      ToolRun plain = check(compiler, file, List.of("-w"), log);
+      ToolRun plain = check(compiler, file, List.of("-w"), object);
       if (!plain.succeeded()) {
         return Optional.of(reason(plain.output()));
       }
       // Older compilers take what they don't know, builtins included, for functions.
       List<String> loud = List.of("-Wimplicit-function-declaration", "-Wno-error");
-      Matcher implicit = IMPLICIT.matcher(check(compiler, file, loud, log).output());
+      Matcher implicit = IMPLICIT.matcher(check(compiler, file, loud, object).output());
       while (implicit.find()) {
         unknown.add(implicit.group(1));
       }
@@ -176,13 +175,12 @@ public record TrialSource(
   }
 
   /** Compiles a file by itself: what sections may hold together, and assembler code, comes late. */
-  private ToolRun check(String compiler, String file, List<String> warnings, Path log) {
-    String object = log.resolveSibling("alone.o").toString();
+  private ToolRun check(String compiler, String file, List<String> warnings, Path object) {
     List<String> command = toolchain.command(compiler, List.of("-fno-pie"));
     command.addAll(flags);
     command.addAll(warnings);
-    command.addAll(List.of("-x", "c", "-c", file, "-o", object));
-    return ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+    command.addAll(List.of("-x", "c", "-c", file, "-o", object.toString()));
+    return SuiteCompiler.run(command, folder, scratch);
   }
 
   /** The first error, without its place: that names folders of this machine. */
