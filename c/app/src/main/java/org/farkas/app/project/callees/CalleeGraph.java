@@ -83,17 +83,18 @@ public final class CalleeGraph {
 
   /** Adds symbols and all that they use. */
   void add(Collection<String> symbols) {
-    add(symbols, code::candidates);
+    add(symbols, name -> code.index().candidates(name));
   }
 
   /** Looks for the symbols that are still missing in all files, because a macro may name them. */
   void addFromAnyFile(Collection<String> symbols) {
     List<String> missing = symbols.stream().filter(name -> !definers.containsKey(name)).toList();
-    List<ModuleSource> all = ProjectCode.in(Language.C, code.files());
+    List<ModuleSource> all =
+        code.files().stream().filter(each -> Language.of(each.file()) == Language.C).toList();
     if (!missing.isEmpty() && all.size() <= limits.files()) {
       code.compile(all);
       missing.forEach(sought::remove);
-      add(missing, name -> missing.contains(name) ? all : code.candidates(name));
+      add(missing, name -> missing.contains(name) ? all : code.index().candidates(name));
     }
   }
 

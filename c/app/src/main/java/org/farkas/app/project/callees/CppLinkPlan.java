@@ -198,7 +198,7 @@ public final class CppLinkPlan {
   }
 
   private Stream<ModuleSource> candidates(String symbol) {
-    return code.candidatesForCpp(symbol).stream().filter(each -> !ownFiles.contains(each.file()));
+    return code.index().candidatesForCpp(symbol).filter(each -> !ownFiles.contains(each.file()));
   }
 
   /** The files in the order in which they were found. */

@@ -22,22 +22,19 @@ record Declaration(List<String> head, boolean braces) {
   /**
    * The declarations of a file; none if it cannot be read. As a module, the file reports that
    * error.
-   *
-   * @param punctuation the characters that heads keep
    */
-  static List<Declaration> in(Path file, String punctuation) {
+  static List<Declaration> in(Path file) {
     try {
       return in(
-          Files.readString(file, StandardCharsets.ISO_8859_1),
-          punctuation,
-          Language.of(file) == Language.CPP);
+          Files.readString(file, StandardCharsets.ISO_8859_1), Language.of(file) == Language.CPP);
     } catch (IOException e) {
       DebugLog.failure("indexing " + file, e);
       return List.of();
     }
   }
 
-  private static List<Declaration> in(String text, String punctuation, boolean namespaces) {
+  private static List<Declaration> in(String text, boolean cpp) {
+    String punctuation = cpp ? "()=[:" : "()=[,";
     List<Declaration> all = new ArrayList<>();
     List<String> head = new ArrayList<>();
     int depth = 0;
@@ -52,7 +49,7 @@ record Declaration(List<String> head, boolean braces) {
       } else if (depth > 0) {
         depth += first == '{' ? 1 : 0;
       } else if (first == '{' || first == ';') {
-        if (!(namespaces && head.contains("namespace")) && !head.equals(List.of("extern"))) {
+        if (!(cpp && head.contains("namespace")) && !head.equals(List.of("extern"))) {
           all.add(new Declaration(List.copyOf(head), first == '{'));
           depth += first == '{' ? 1 : 0;
         }

@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,60 +25,95 @@ final class DefinitionIndex {
 
   private static final int MAX_GUESSES = 4;
 
-  /** By name, the files in which it is followed by a parameter list and a body. */
-  private final Map<String, SequencedSet<ModuleSource>> functions = new HashMap<>();
+  private static final String OPERATOR = "operator";
 
-  /** The same for other names at file scope: variables, prototypes and the arguments of macros. */
-  private final Map<String, SequencedSet<ModuleSource>> others = new HashMap<>();
+  /** The ways in which a name stands at file scope. */
+  private enum Use {
+    /** In C, before a parameter list and a body. */
+    FUNCTION,
+    /** In C, as a variable, a prototype or the argument of a macro. */
+    OTHER,
+    /** In C, as a macro's argument in the head of a function, as in {@code API(open)(…) {…}}. */
+    PART,
+    /** In C++, as {@code name}, {@code Scope::name} or {@code Scope::}. */
+    CPP
+  }
 
-  /** The same for the macro arguments in the heads of functions, as in {@code API(open)(…) {…}}. */
-  private final Map<String, SequencedSet<ModuleSource>> parts = new HashMap<>();
+  private record Key(Use use, String name) {}
+
+  private final Map<Key, SequencedSet<ModuleSource>> definers = new HashMap<>();
 
   DefinitionIndex(Path root, List<ModuleSource> files) {
-    for (ModuleSource file : ProjectCode.in(Language.C, files)) {
-      for (Declaration each : Declaration.in(root.resolve(file.file()), "()=[,")) {
-        List<String> head = each.head();
-        add(head, each.braces() && !head.isEmpty() && head.getLast().equals(")"), file);
-      }
+    for (ModuleSource file : files) {
+      Declaration.in(root.resolve(file.file())).forEach(each -> add(each, file));
     }
   }
 
-  private void add(List<String> head, boolean hasBody, ModuleSource file) {
-    if (head.contains("static") || (!hasBody && head.contains("extern"))) {
+  private void add(Declaration declaration, ModuleSource file) {
+    List<String> head = declaration.head();
+    if (head.isEmpty()
+        || head.contains("static")
+        || (!declaration.braces() && head.contains("extern") && !head.contains("="))) {
       return;
     }
+    boolean cpp = Language.of(file.file()) == Language.CPP;
+    boolean hasBody = declaration.braces() && head.getLast().equals(")");
     int depth = 0;
-    for (int i = 0; i < head.size(); i++) {
+    for (int i = 0; i < head.size() && !(cpp && head.get(i).equals("=")); i++) {
       String word = head.get(i);
       String next = i + 1 < head.size() ? head.get(i + 1) : ";";
       depth += word.equals("(") ? 1 : word.equals(")") ? -1 : 0;
-      if (depth == 0 && "(=[,;".contains(next)) {
-        add(hasBody && next.equals("(") ? functions : others, word, file);
-      } else if (depth == 1 && next.equals(")") && head.get(i - 1).equals("(")) {
-        add(parts, word, file);
+      boolean declared = depth == 0 && "(=[,;".contains(next);
+      if (cpp && (declared || (depth == 0 && word.equals(OPERATOR)))) {
+        boolean qualified = i >= 3 && head.subList(i - 2, i).equals(List.of(":", ":"));
+        String scope = qualified ? head.get(i - 3) + "::" : "";
+        add(Use.CPP, scope + word, file);
+        add(Use.CPP, scope, file);
+      } else if (declared) {
+        add(hasBody && next.equals("(") ? Use.FUNCTION : Use.OTHER, word, file);
+      } else if (!cpp && depth == 1 && next.equals(")") && head.get(i - 1).equals("(")) {
+        add(Use.PART, word, file);
       }
     }
   }
 
-  private static void add(
-      Map<String, SequencedSet<ModuleSource>> map, String word, ModuleSource file) {
-    map.computeIfAbsent(word, _ -> new LinkedHashSet<>()).add(file);
+  private void add(Use use, String name, ModuleSource file) {
+    definers.computeIfAbsent(new Key(use, name), _ -> new LinkedHashSet<>()).add(file);
   }
 
-  /** Whether some file has the text of an external function of this name. */
+  /** Whether some C file has the text of an external function of this name. */
   boolean hasFunction(String name) {
-    return functions.containsKey(name);
+    return definers.containsKey(new Key(Use.FUNCTION, name));
   }
 
-  /** The files that may define a symbol, the likeliest first. */
+  /** The C files that may define a symbol, the likeliest first. */
   List<ModuleSource> candidates(String symbol) {
     Stream<ModuleSource> guesses =
         Stream.concat(
-            in(others, symbol),
-            partsOf(symbol).flatMap(part -> Stream.concat(in(parts, part), in(functions, part))));
-    return Stream.concat(in(functions, symbol), guesses.distinct().limit(MAX_GUESSES))
+            in(Use.OTHER, symbol),
+            partsOf(symbol)
+                .flatMap(part -> Stream.concat(in(Use.PART, part), in(Use.FUNCTION, part))));
+    return Stream.concat(in(Use.FUNCTION, symbol), guesses.distinct().limit(MAX_GUESSES))
         .distinct()
         .toList();
+  }
+
+  /** The files of both languages that may define a symbol, the likeliest first. */
+  Stream<ModuleSource> candidatesForCpp(String symbol) {
+    String name =
+        Demangler.readable(symbol)
+            .replaceFirst("^[\\w -]+ (for|to) ", "")
+            .replaceFirst("\\boperator\\b.*", OPERATOR)
+            .replaceAll("\\[abi:\\w+]|~|[(<].*", "");
+    List<String> parts = List.of(name.split("::", -1));
+    String last = parts.getLast();
+    Stream<String> keys =
+        symbol.matches("_ZT[VIST].*")
+            ? Stream.of(last + "::")
+            : Stream.of(parts.get(Math.max(0, parts.size() - 2)) + "::" + last, last);
+    return Stream.concat(
+        keys.flatMap(key -> in(Use.CPP, key)).distinct().limit(MAX_GUESSES),
+        symbol.startsWith("_Z") ? Stream.empty() : candidates(symbol).stream());
   }
 
   /** What a macro may have made a name from, the longest first: at least half of it. */
@@ -92,7 +127,7 @@ final class DefinitionIndex {
                     .mapToObj(start -> name.substring(start, start + length)));
   }
 
-  private static Stream<ModuleSource> in(Map<String, SequencedSet<ModuleSource>> map, String word) {
-    return Optional.ofNullable(map.get(word)).stream().flatMap(Collection::stream);
+  private Stream<ModuleSource> in(Use use, String name) {
+    return Stream.ofNullable(definers.get(new Key(use, name))).flatMap(Collection::stream);
   }
 }

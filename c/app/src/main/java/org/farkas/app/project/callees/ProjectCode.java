@@ -12,13 +12,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.frontend.clang.PlainBitcode;
-import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,7 @@ public final class ProjectCode implements AutoCloseable {
   private final Map<Path, FutureTask<Optional<CalleeFile>>> compiled = new ConcurrentHashMap<>();
   private final Supplier<DefinitionIndex> indexer;
   private @Nullable DefinitionIndex index;
-  private @Nullable CppDefinitionIndex cppIndex;
+
   private volatile boolean missesHeaders;
   private @Nullable ScratchFolder scratch;
 
@@ -62,30 +60,12 @@ public final class ProjectCode implements AutoCloseable {
     return files;
   }
 
-  static List<ModuleSource> in(Language language, List<ModuleSource> files) {
-    return files.stream().filter(each -> Language.of(each.file()) == language).toList();
-  }
-
-  /** The C files whose text suggests that they define a symbol, the likeliest first. */
-  List<ModuleSource> candidates(String symbol) {
-    return index().candidates(symbol);
-  }
-
-  /** The same among the files of both languages. */
-  synchronized List<ModuleSource> candidatesForCpp(String symbol) {
-    if (cppIndex == null) {
-      cppIndex = new CppDefinitionIndex(root, in(Language.CPP, files));
-    }
-    List<ModuleSource> ofC = symbol.startsWith("_Z") ? List.of() : candidates(symbol);
-    return Stream.concat(cppIndex.candidates(symbol).stream(), ofC.stream()).toList();
-  }
-
   /** Whether some file has the text of an external function of this name. */
   public boolean hasFunction(String name) {
     return index().hasFunction(name);
   }
 
-  private synchronized DefinitionIndex index() {
+  synchronized DefinitionIndex index() {
     if (index == null) {
       index = indexer.get();
     }
