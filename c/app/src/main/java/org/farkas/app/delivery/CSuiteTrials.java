@@ -1,6 +1,5 @@
 package org.farkas.app.delivery;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,7 +11,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -46,6 +44,7 @@ final class CSuiteTrials {
   private boolean numbers;
 
   private boolean numbersTried;
+  private boolean macrosKnown;
 
   /**
    * Prepares the trials.
@@ -114,52 +113,72 @@ final class CSuiteTrials {
     return output.get().of(request(withFindings, omitted), source.suitedTo(whole.compilers()));
   }
 
-  /**
-   * Tries tests of one kind as a plain program. Each round undefines a macro, gives up a compiler,
-   * silences a warning or weakens a test, so the rounds end.
-   */
+  /** Tries tests of one kind as a plain program. */
   private Attempt<List<EmittedFile>> plain(Set<String> chosen, Set<String> omitted) {
-    boolean macrosKnown = false;
-    while (!tests.among(chosen).isEmpty()) {
-      EmissionRequest request = request(tests.among(chosen), omitted);
-      EmittedFile file;
-      try {
-        file = emit(request);
-      } catch (RuntimeException e) {
-        return unwritable(request, e);
-      }
-      TrialSource tried = source.suitedTo(whole.compilers());
-      if (!macrosKnown) {
-        macrosKnown = true;
-        SortedSet<String> macros = new TreeSet<>(whole.workarounds().macros());
-        if (macros.addAll(tried.hiddenNames(file, whole.source(), List.of()))) {
-          whole = whole.undefining(macros);
-          continue;
-        }
-      }
-      SuiteTrial.Result result =
-          new SuiteTrial(tried).of(file, file.kind() == EmittedFile.Kind.TESTS, whole.quiet());
-      if (result.refusal().isPresent()) {
-        // Many of the warnings were about what gcc does not know.
-        whole = whole.compiledBy(others(result.refusal().get()), QuietWarnings.NONE);
-        macrosKnown = false;
-      } else if (!result.warnings().equals(QuietWarnings.NONE)) {
-        whole = whole.compiledBy(whole.compilers(), whole.quiet().with(result.warnings()));
-      } else if (doesBetterWithNumbers(request, file, result)) {
-        numbers = true;
-      } else if (result.problem().isPresent()) {
-        return Attempt.refused(file, result.problem().get());
-      } else if (result.failedTests().isEmpty()) {
-        return new Attempt.Passed<>(List.of(file));
-      } else {
-        Set<String> unwritten =
-            file.leftOut().stream().map(EmittedFile.LeftOut::id).collect(Collectors.toSet());
-        List<EmissionTest> numbered = new ArrayList<>(request.tests());
-        numbered.removeIf(test -> unwritten.contains(test.id()));
-        result.failedTests().forEach((number, why) -> tests.weaken(numbered.get(number - 1), why));
-      }
+    macrosKnown = false;
+    return RepairRound.repeat(
+        () -> !tests.among(chosen).isEmpty(),
+        List.of(),
+        () -> round(request(tests.among(chosen), omitted)));
+  }
+
+  private RepairRound<List<EmittedFile>> round(EmissionRequest request) {
+    EmittedFile file;
+    try {
+      file = emit(request);
+    } catch (RuntimeException e) {
+      return RepairRound.last(unwritable(request, e));
     }
-    return new Attempt.Passed<>(List.of());
+    if (undefinesMacros(file)) {
+      return RepairRound.again();
+    }
+    SuiteTrial.Result result = tried(file);
+    return new RepairRound<>(
+        List.of(
+            () -> changesCompilers(result),
+            () -> silences(result.warnings()),
+            () -> prefersNumbers(request, file, result),
+            () -> result.problem().isEmpty() && weakens(request, file, result)),
+        () ->
+            result.problem().isPresent()
+                ? Attempt.refused(file, result.problem().get())
+                : new Attempt.Passed<>(List.of(file)));
+  }
+
+  private SuiteTrial.Result tried(EmittedFile file) {
+    return new SuiteTrial(source.suitedTo(whole.compilers()))
+        .of(file, file.kind() == EmittedFile.Kind.TESTS, whole.quiet());
+  }
+
+  private boolean undefinesMacros(EmittedFile file) {
+    SortedSet<String> macros = new TreeSet<>(whole.workarounds().macros());
+    boolean more =
+        !macrosKnown
+            && macros.addAll(
+                source.suitedTo(whole.compilers()).hiddenNames(file, whole.source(), List.of()));
+    macrosKnown = true;
+    whole = more ? whole.undefining(macros) : whole;
+    return more;
+  }
+
+  private boolean changesCompilers(SuiteTrial.Result result) {
+    if (result.refusal().isPresent()) {
+      // Many of the warnings were about what gcc does not know.
+      whole = whole.compiledBy(others(result.refusal().get()), QuietWarnings.NONE);
+      macrosKnown = false;
+    }
+    return result.refusal().isPresent();
+  }
+
+  private boolean silences(QuietWarnings warnings) {
+    whole = whole.compiledBy(whole.compilers(), whole.quiet().with(warnings));
+    return !warnings.equals(QuietWarnings.NONE);
+  }
+
+  private boolean weakens(EmissionRequest request, EmittedFile file, SuiteTrial.Result result) {
+    List<EmissionTest> numbered = file.written(request.tests());
+    result.failedTests().forEach((number, why) -> tests.weaken(numbered.get(number - 1), why));
+    return !result.failedTests().isEmpty();
   }
 
   private EmissionRequest request(List<EmissionTest> some, Set<String> omitted) {
@@ -173,9 +192,9 @@ final class CSuiteTrials {
   }
 
   /** A constant may mean something else in the tests: a system header may define it anew. */
-  private boolean doesBetterWithNumbers(
+  private boolean prefersNumbers(
       EmissionRequest request, EmittedFile file, SuiteTrial.Result result) {
-    if (numbersTried || failures(result) == 0) {
+    if (numbers || numbersTried || failures(result) == 0) {
       return false;
     }
     numbersTried = true;
@@ -183,11 +202,10 @@ final class CSuiteTrials {
     if (plain.content().equals(file.content())) {
       return false;
     }
-    SuiteTrial.Result other =
-        new SuiteTrial(source.suitedTo(whole.compilers()))
-            .of(plain, plain.kind() == EmittedFile.Kind.TESTS, whole.quiet());
+    SuiteTrial.Result other = tried(plain);
     boolean ran = other.refusal().isEmpty() && other.warnings().equals(QuietWarnings.NONE);
-    return ran && failures(other) < failures(result);
+    numbers = ran && failures(other) < failures(result);
+    return numbers;
   }
 
   private static int failures(SuiteTrial.Result result) {

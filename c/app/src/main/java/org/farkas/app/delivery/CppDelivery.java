@@ -1,7 +1,6 @@
 package org.farkas.app.delivery;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.farkas.app.FlagPaths;
 import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppSuite;
@@ -22,13 +20,11 @@ import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
-import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
-import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.lowering.UsedDoubles;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
@@ -37,7 +33,6 @@ import org.farkas.replay.trial.CppTrial;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.source.SourceWords;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.InputVector;
@@ -48,8 +43,7 @@ import org.jspecify.annotations.NullMarked;
 public final class CppDelivery {
   private final Program program;
   private final SuiteOrder order;
-  private final Set<String> stateful;
-  private final Optional<SuiteFormat> format;
+  private final Form form;
   private final CppDoubles doubles;
   private final StubVariables variables;
   private final Set<String> sourceMacros;
@@ -57,7 +51,7 @@ public final class CppDelivery {
   private final CppTrial trial;
   private final TestStates tests;
   private final CppRecordings recordings;
-  private final boolean allCalls;
+
   private final TestPlanner planner;
 
   // What the trials have shown so far.
@@ -95,56 +89,34 @@ public final class CppDelivery {
     this.program = program;
     this.order = order;
     this.gcc = program.toolchain().gcc().map(Path::toString);
-    this.stateful = form.stateful();
-    this.format = form.format();
+    this.form = form;
     this.doubles = UsedDoubles.of(program.doubles(), program.module());
     SourceWords words = program.words();
     this.variables = new StubVariables(doubles.stubs(), words.all());
     this.sourceMacros = words.macros();
     this.enumerations = words.enumerations();
-    List<String> flags =
-        new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
-    flags.addAll(BuildSettings.SEMANTICS_FLAGS);
-    this.trial =
-        new CppTrial(
-            program.toolchain(),
-            order.folder(),
-            SuiteBuild.ofCpp("tests.cpp", flags, others(flags), List.of(), false),
-            builds);
+
+    this.trial = new CppTrial(program.toolchain(), order.folder(), order.cppBuild(program), builds);
     this.recordings = new CppRecordings(trial);
-    this.allCalls = form.allCalls();
+
     this.planner =
         new TestPlanner(
             program.source(),
-            allCalls
+            form.allCalls()
                 ? AssertedCalls.ALL
                 : AssertedCalls.commandsOf(program.module(), program.source()),
             doubles.stubs());
-    Set<String> undefined = words.undefined();
+
     this.constants =
         program
             .source()
             .constants()
-            .without(CppSuite.OWN_MACRO.asMatchPredicate().or(undefined::contains));
+            .without(CppSuite.OWN_MACRO.asMatchPredicate().or(words.undefined()::contains));
     this.tests =
         new TestStates(
             order.tests().stream()
                 .map(test -> test.finding().isEmpty() ? TestStates.observing(test, observer) : test)
                 .toList());
-  }
-
-  private List<SuiteBuild.Part> others(List<String> flags) {
-    List<SuiteBuild.Part> others = new ArrayList<>();
-    for (Program.Companion each : program.companions()) {
-      Path file = each.originalFile().toAbsolutePath().normalize();
-      List<String> own = new ArrayList<>(flags);
-      own.removeIf(flag -> !Language.of(file).takesFlag(flag));
-      if (each.definesMain()) {
-        own.add(OtherFile.RENAMES_MAIN);
-      }
-      others.add(new SuiteBuild.Part(order.folder().relativize(file).toString(), own));
-    }
-    return others;
   }
 
   /** The tests that cannot be written, or in which the recording finds undefined behaviour. */
@@ -206,56 +178,65 @@ public final class CppDelivery {
     return needs;
   }
 
-  /** Each round silences a warning, adapts to the source, or weakens a test, so the rounds end. */
   private Attempt<Optional<Passing>> attempt(Set<String> chosen, Set<String> omitted) {
-    String clang = trial.clang().toString();
-    while (!tests.among(chosen).isEmpty()) {
-      if (recorded(chosen, omitted, false)) {
-        continue;
+    return RepairRound.repeat(
+        () -> !tests.among(chosen).isEmpty(), Optional.empty(), () -> round(chosen, omitted));
+  }
+
+  /** Tries the plain program with clang, then that for GoogleTest, then the plain one with g++. */
+  private RepairRound<Optional<Passing>> round(Set<String> chosen, Set<String> omitted) {
+    if (recorded(chosen, omitted, false)) {
+      return RepairRound.again();
+    }
+    CppSuite suite = suite(chosen, omitted, false);
+    EmittedFile plain = suite.plain();
+    CppTrial.Result clang = withClang(suite, plain);
+    if (clang.problem().isEmpty() && recorded(chosen, omitted, true)) {
+      return RepairRound.again();
+    }
+    if (clang.passed() && triesGoogleTest()) {
+      EmittedFile framed = suite.googleTest(mocks);
+      CppTrial.Result framework = trial.of(gcc.orElse(trial.clang().toString()), framed, true);
+      if (framework.passed()) {
+        return RepairRound.last(passed(suite(chosen, omitted, framework.incomplete()), true));
       }
-      CppSuite suite = suite(chosen, omitted, false);
-      EmittedFile tried = suite.plain();
-      CppTrial.Result result = withClang(suite, tried);
-      if (result.problem().isEmpty() && recorded(chosen, omitted, true)) {
-        continue;
+      if (dropsMocks(framed, framework)
+          || quiet.addAll(framework.warnings())
+          || blamesRecording(framed, framework, chosen)) {
+        return RepairRound.again();
       }
-      if (result.passed() && format.filter(PlainCpp.class::isInstance).isEmpty()) {
-        EmittedFile framed = suite.googleTest(mocks);
-        CppTrial.Result framework = trial.of(gcc.orElse(clang), framed, true);
-        if (framework.passed()) {
-          return passed(suite(chosen, omitted, framework.incomplete()), true);
-        }
-        if (CppSuite.hasMocks(framed) && quiet.containsAll(framework.warnings())) {
-          DebugLog.log("the suite does without gMock: %s", framework);
-          mocks = false;
-          continue;
-        }
-        if (quiet.addAll(framework.warnings()) || blamesRecording(framed, framework, chosen)) {
-          continue;
-        }
-        result = withGcc(tried, result); // it tells which tests fail
-        if (result.passed() && format.isPresent()) {
-          if (adaptsToSource(suite)) {
-            continue;
-          }
-          return Attempt.refused(framed, framework.problem().orElseThrow());
-        }
-      } else if (result.passed()) {
-        result = withGcc(tried, result);
-      }
-      if (result.passed()) {
-        return passed(suite(chosen, omitted, result.incomplete()), false);
-      }
-      if (result.problem().isEmpty()) {
-        List<EmissionTest> numbered = tests.among(chosen);
-        result.failed().forEach((number, why) -> weaken(numbered.get(number - 1), why));
-      } else if (!quiet.addAll(result.warnings())
-          && !adaptsToSource(suite)
-          && !blamesRecording(tried, result, chosen)) {
-        return Attempt.refused(tried, result.problem().get());
+      // Otherwise the plain program tells which tests fail, or takes its place.
+      if (form.format().isPresent() && withGcc(plain, clang).passed()) {
+        return new RepairRound<>(
+            List.of(() -> adaptsToSource(suite)),
+            () -> Attempt.refused(framed, framework.problem().orElseThrow()));
       }
     }
-    return new Attempt.Passed<>(Optional.empty());
+    CppTrial.Result result = clang.passed() ? withGcc(plain, clang) : clang;
+    if (result.problem().isEmpty()) {
+      return new RepairRound<>(
+          List.of(() -> weakens(tests.among(chosen), result)),
+          () -> passed(suite(chosen, omitted, result.incomplete()), false));
+    }
+    return new RepairRound<>(
+        List.of(
+            () -> quiet.addAll(result.warnings()),
+            () -> adaptsToSource(suite),
+            () -> blamesRecording(plain, result, chosen)),
+        () -> Attempt.refused(plain, result.problem().orElseThrow()));
+  }
+
+  private boolean triesGoogleTest() {
+    return form.format().filter(PlainCpp.class::isInstance).isEmpty();
+  }
+
+  private boolean dropsMocks(EmittedFile framed, CppTrial.Result result) {
+    boolean drops = CppSuite.hasMocks(framed) && quiet.containsAll(result.warnings());
+    if (drops) {
+      DebugLog.log("the suite does without gMock: %s", result);
+      mocks = false;
+    }
+    return drops;
   }
 
   /**
@@ -281,10 +262,16 @@ public final class CppDelivery {
     return false;
   }
 
-  private void weaken(EmissionTest test, String reason) {
-    if (!recordings.weaken(test, reason)) {
-      tests.weaken(test, reason);
-    }
+  private boolean weakens(List<EmissionTest> numbered, CppTrial.Result result) {
+    result
+        .failed()
+        .forEach(
+            (number, why) -> {
+              if (!recordings.weaken(numbered.get(number - 1), why)) {
+                tests.weaken(numbered.get(number - 1), why);
+              }
+            });
+    return !result.failed().isEmpty();
   }
 
   /** Takes the recorded checks from the tests that do not compile; returns whether any had some. */
@@ -306,7 +293,7 @@ public final class CppDelivery {
       return trial.of(clang, plain, false);
     }
     String compiler = gcc.get();
-    boolean framework = format.filter(PlainCpp.class::isInstance).isEmpty();
+    boolean framework = triesGoogleTest();
     EmittedFile next = framework ? suite.googleTest(mocks) : plain;
     try (Background<CppTrial.Result> other =
         Background.start("trial", () -> trial.of(compiler, next, framework))) {
@@ -334,7 +321,7 @@ public final class CppDelivery {
     sourceChecked = true;
     gccRefusal = gcc.flatMap(compiler -> trial.refusal(compiler, source()));
     gcc = gcc.filter(_ -> gccRefusal.isEmpty());
-    boolean framework = format.filter(each -> !(each instanceof PlainCpp)).isPresent();
+    boolean framework = form.format().isPresent() && triesGoogleTest();
     renamed =
         List.copyOf(trial.libraryNames(source(), framework ? suite.googleTest() : suite.plain()));
     return gccRefusal.isPresent() || !renamed.isEmpty();
@@ -361,7 +348,7 @@ public final class CppDelivery {
         new CppSuite.Subject(
             order.unit(),
             title,
-            stateful,
+            form.stateful(),
             order.folder().relativize(source()).toString(),
             sourceMacros),
         new CppSuite.Build(
@@ -385,7 +372,7 @@ public final class CppDelivery {
             variables,
             new CppValues(constants, enumerations),
             planner,
-            allCalls);
+            form.allCalls());
     return new CppTestBody(test, context, recordings.of(test));
   }
 

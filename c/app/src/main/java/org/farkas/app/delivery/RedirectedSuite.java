@@ -137,11 +137,8 @@ final class RedirectedSuite {
 
   /** The copies do not build, so boards get the source as it is and skip these tests. */
   private Result withoutCopies(EmittedFile suite) {
-    List<EmissionTest> written = new ArrayList<>(request.tests());
-    written.removeIf(
-        test ->
-            test.finding().isPresent()
-                || suite.leftOut().stream().anyMatch(each -> each.id().equals(test.id())));
+    List<EmissionTest> written =
+        suite.written(request.only(test -> test.finding().isEmpty()).tests());
     String skipped =
         IntStream.range(0, written.size())
             .filter(i -> DeviceMemory.isUsedBy(written.get(i)))

@@ -3,15 +3,20 @@ package org.farkas.app.delivery;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.UnitEngine;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.OracleCheck;
+import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.model.OracleVerdict;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.Language;
 import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.OracleBinding;
@@ -86,5 +91,27 @@ public record SuiteOrder(
     return function.isEmpty()
         ? tests.stream().map(test -> test.inputs().kind().unit()).distinct().toList()
         : List.of(function);
+  }
+
+  /** The flags as they read from the suite's folder, and then further ones. */
+  List<String> flagsWith(List<String> more) {
+    return Stream.concat(FlagPaths.rebased(flags, flagsFrom, folder).stream(), more.stream())
+        .toList();
+  }
+
+  /** The build with which the suite of a C++ program is tried. */
+  SuiteBuild cppBuild(Program program) {
+    List<String> all = flagsWith(BuildSettings.SEMANTICS_FLAGS);
+    List<SuiteBuild.Part> others = new ArrayList<>();
+    for (Program.Companion each : program.companions()) {
+      Path file = each.originalFile().toAbsolutePath().normalize();
+      List<String> own = new ArrayList<>(all);
+      own.removeIf(flag -> !Language.of(file).takesFlag(flag));
+      if (each.definesMain()) {
+        own.add(OtherFile.RENAMES_MAIN);
+      }
+      others.add(new SuiteBuild.Part(folder.relativize(file).toString(), own));
+    }
+    return SuiteBuild.ofCpp("tests.cpp", all, others, List.of(), false);
   }
 }

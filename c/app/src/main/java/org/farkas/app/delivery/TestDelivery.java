@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.farkas.app.FlagPaths;
 import org.farkas.base.text.Include;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.board.DeviceMemory;
@@ -231,9 +230,6 @@ public final class TestDelivery {
   }
 
   private List<String> flags(SuiteOrder order) {
-    List<String> flags =
-        new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
-    flags.addAll(Program.semanticsFlags(program.source()));
-    return flags;
+    return order.flagsWith(Program.semanticsFlags(program.source()));
   }
 }

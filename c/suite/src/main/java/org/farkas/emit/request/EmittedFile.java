@@ -70,4 +70,11 @@ public record EmittedFile(
    * @param reason for a reader
    */
   public record LeftOut(String id, String title, String reason) {}
+
+  /** Those of the requested tests that the file has, in their order. */
+  public List<EmissionTest> written(List<EmissionTest> requested) {
+    return requested.stream()
+        .filter(test -> leftOut.stream().noneMatch(each -> each.id().equals(test.id())))
+        .toList();
+  }
 }
