@@ -92,12 +92,12 @@ public final class BoardDriver {
   }
 
   /** The titles of a suite's tests; empty if it cannot run on a board. */
-  public static Optional<List<String>> titles(Path folder, SuiteBuild build) {
+  public static List<String> titles(Path folder, SuiteBuild build) {
     try {
       byte[] text = Files.readAllBytes(folder.resolve(build.parts().getFirst().source()));
-      return TestTable.titles(new String(text, StandardCharsets.UTF_8));
+      return TestTable.titles(new String(text, StandardCharsets.UTF_8)).orElse(List.of());
     } catch (IOException _) {
-      return Optional.empty();
+      return List.of();
     }
   }
 
@@ -108,7 +108,7 @@ public final class BoardDriver {
    * @param folder the paths of the build are relative to it
    */
   public List<TestRun> run(Path folder, SuiteBuild build, IntPredicate chosen) {
-    List<String> titles = titles(folder, build).orElse(List.of());
+    List<String> titles = titles(folder, build);
     SuiteRun suite = new SuiteRun(folder, build, titles);
     int first = 1;
     for (int number = 1; number <= titles.size() + 1; number++) {

@@ -120,7 +120,7 @@ public final class RunJob {
       tests = TestListing.all(names, Status.NOT_BUILT, cause);
     } else if (driver.isEmpty()) {
       tests = host.run(stored.tests(), build);
-    } else if (BoardDriver.titles(stored.tests(), build).orElse(List.of()).isEmpty()) {
+    } else if (BoardDriver.titles(stored.tests(), build).isEmpty()) {
       tests = TestListing.all(names, Status.SKIPPED, notForBoards(build));
     } else {
       notes.addAll(driver.get().dataModelNotes(build));

@@ -123,7 +123,9 @@ public final class NativeBuild {
         return BuildNotes.read(replaySource.source(), kept, EXECUTABLE);
       }
       Path folder = Files.createTempDirectory(scratch, "building");
-      Path runtime = ReplayRuntime.object(replaySource.clang(), runtimeFlags(), scratch);
+      Path runtime =
+          ReplayRuntime.object(
+              ReplayRuntime.SOURCE_FILE, replaySource.clang(), runtimeFlags(), scratch);
       List<Path> objects = new ArrayList<>(companions(folder));
       objects.add(runtime);
       Harness harness = attempts(unit, folder, objects);

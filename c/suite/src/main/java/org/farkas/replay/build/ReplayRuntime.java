@@ -110,14 +110,10 @@ public final class ReplayRuntime {
   /**
    * Returns the object file, compiling it if it is not in the cache.
    *
+   * @param mainFile one of the run-time's main files
    * @param targetFlags flags that choose the processor or its conventions
    * @param scratch used for the compiler's output, and for everything if the cache can't be written
    */
-  static Path object(Path clang, List<String> targetFlags, Path scratch) {
-    return object(SOURCE_FILE, clang, targetFlags, scratch);
-  }
-
-  /** Likewise, of one of the run-time's main files. */
   public static Path object(String mainFile, Path clang, List<String> targetFlags, Path scratch) {
     Map<String, String> sources = sources();
     ContentHash hash =

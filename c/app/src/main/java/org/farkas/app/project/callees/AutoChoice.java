@@ -192,10 +192,15 @@ final class AutoChoice {
         || module.defined().contains(symbol)
         || ends(function.get())
         || symbol.startsWith("llvm.")
-        || switch (LibraryModels.treatment(symbol)) {
-          case MODELLED, BUILT_IN -> true;
-          case MODELLED_FOR_INPUT, OUTPUT_IGNORED, STUB -> false;
-        };
+        || isPure(symbol);
+  }
+
+  /** Whether a function of the C library neither reads input nor writes output. */
+  static boolean isPure(String library) {
+    return switch (LibraryModels.treatment(library)) {
+      case MODELLED, BUILT_IN -> true;
+      case MODELLED_FOR_INPUT, OUTPUT_IGNORED, STUB -> false;
+    };
   }
 
   private boolean holdsFunctions(String variable) {

@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.bitcode.BitcodeReach;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
 import org.jspecify.annotations.NullMarked;
@@ -155,10 +154,7 @@ public final class CppLinkPlan {
   private static boolean isPure(String library) {
     return RUNTIME.matcher(library).matches()
         ? !ENVIRONMENT.matcher(library).matches()
-        : switch (LibraryModels.treatment(library)) {
-          case MODELLED, BUILT_IN -> true;
-          case MODELLED_FOR_INPUT, OUTPUT_IGNORED, STUB -> false;
-        };
+        : AutoChoice.isPure(library);
   }
 
   /** A file that defines something a second time belongs to another program. */

@@ -85,11 +85,8 @@ public final class LinkPlan {
       ProjectCode code, Set<Path> ownFiles, ModuleSymbols module, List<String> wanted) {
     CalleeGraph graph = new CalleeGraph(code, ownFiles, module.defined(), CalleeGraph.Limits.CHECK);
     Set<String> linked = mathematical(graph, module);
-    List<Signature> constructors = fewOf(module.constructors(), module);
     List<String> roots = new ArrayList<>(wanted);
-    Stream.concat(constructors.stream(), fewOf(module.mutators(constructors), module).stream())
-        .filter(module::servesHandle)
-        .forEach(each -> roots.add(each.name()));
+    stateFunctions(module).filter(module::servesHandle).forEach(each -> roots.add(each.name()));
     roots.forEach(name -> graph.add(List.of(name)));
     linked.addAll(graph.closure(roots, _ -> true));
     return new LinkPlan(graph, linked);
@@ -112,9 +109,7 @@ public final class LinkPlan {
   private static Set<String> all(CalleeGraph graph, ModuleSymbols module, boolean hasSetup) {
     List<String> roots = new ArrayList<>(module.needed());
     graph.addFromAnyFile(roots.stream().filter(MATHEMATICAL.negate()).toList());
-    List<Signature> constructors = fewOf(module.constructors(), module);
-    Stream.concat(constructors.stream(), fewOf(module.mutators(constructors), module).stream())
-        .forEach(each -> roots.add(each.name()));
+    stateFunctions(module).forEach(each -> roots.add(each.name()));
     if (hasSetup) { // any function may then change the variables of a linked file
       module.declared().stream()
           .filter(name -> graph.files().stream().anyMatch(file -> file.symbols().defines(name)))
@@ -122,6 +117,13 @@ public final class LinkPlan {
     }
     graph.add(roots);
     return graph.closure(roots, _ -> true);
+  }
+
+  /** A few of the constructors, and of their mutators. */
+  private static Stream<Signature> stateFunctions(ModuleSymbols module) {
+    List<Signature> constructors = fewOf(module.constructors(), module);
+    return Stream.concat(
+        constructors.stream(), fewOf(module.mutators(constructors), module).stream());
   }
 
   /** Those that the module calls, and the first of the others. */
