@@ -1,9 +1,15 @@
 package org.farkas.emit.cpp;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.emit.cpp.tree.Printer;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Evaluation;
+import org.farkas.emit.cpp.tree.Statement.Loop;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CppCall;
@@ -11,14 +17,12 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
-import org.jspecify.annotations.NullMarked;
 
 /** The calls of a C++ test on one line, for reports of tests that no suite holds. */
-@NullMarked
 public final class CallSummary {
   private static final int MAX_LENGTH = 400;
-  private static final Pattern LOOP =
-      Pattern.compile("for \\(int (\\w+) = 0; \\1 < (\\d+); \\+\\+\\1\\) \\{ +(.*?); }");
+
+  private static final Printer PRINTER = new Printer(PlainSpelling::withoutGlobalScope, false);
 
   private CallSummary() {}
 
@@ -32,23 +36,36 @@ public final class CallSummary {
     CppCall unit = function.entry().get().unit();
     CppObjects objects =
         new CppObjects(inputs, source, new CppValues(source.constants(), Map.of()), Set.of());
-    CppCalls calls = new CppCalls(function, objects, 0, 0, (_, text) -> text + ";");
+    CppCalls calls =
+        new CppCalls(function, objects, 0, 0, (_, call) -> new Evaluation(call, false));
     calls.buildArguments(unit);
-    String last = unit.form() == CppCall.Form.VALUE ? "" : " " + calls.text(unit) + ";";
+    List<Statement> last =
+        unit.form() == CppCall.Form.VALUE
+            ? List.of()
+            : List.of(new Evaluation(calls.expression(unit), false));
     if (calls.lines().isEmpty()) {
       return Optional.empty();
     }
     String text =
-        LOOP.matcher(String.join(" ", calls.lines()) + last)
-            .replaceAll("$3 $2 times;")
-            .replace("(void)", "")
-            .replaceAll("(?<![\\w>])::(?=\\w)|;$", "")
-            .replaceAll("\\s+", " ");
+        Stream.concat(calls.lines().stream(), last.stream())
+            .flatMap(it -> brief(it).lines())
+            .map(String::strip)
+            .collect(Collectors.joining(" "));
+    text = text.substring(0, text.length() - ";".length());
     return Optional.of(
         text.length() <= MAX_LENGTH
             ? text
             : text.substring(0, MAX_LENGTH / 2)
                 + " ... "
                 + text.substring(text.length() - MAX_LENGTH / 2));
+  }
+
+  private static String brief(Statement statement) {
+    return switch (statement) {
+      case Loop(_, int times, Evaluation call) ->
+          "%s %d times;".formatted(PRINTER.print(call.value()), times);
+      case Evaluation call -> PRINTER.print(call.value()) + ";";
+      default -> PRINTER.body(List.of(statement));
+    };
   }
 }

@@ -9,19 +9,18 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
+import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The texts that a test gives to {@code std::cin} and to {@code stdin}. Kinds and outcomes are
  * those of input.cpp.
  */
-@NullMarked
 final class ConsoleText {
   private static final int MOST_EXTRACTIONS = 16;
   private static final int MOST_READINGS = 16;
@@ -41,7 +40,7 @@ final class ConsoleText {
   /** The statement that feeds {@code stdin}, if that is an input. */
   static List<String> standardInput(EmissionTest test) {
     return test.inputs().standardInput().stream()
-        .map(bytes -> literal(new String(bytes, StandardCharsets.ISO_8859_1)))
+        .map(CppValues::text)
         .map("farkas_standard_input(%s);"::formatted)
         .toList();
   }
@@ -63,9 +62,11 @@ final class ConsoleText {
         .anyMatch(recipe -> recipe.type().endsWith("stringstream"));
   }
 
-  /** The statements that feed {@code std::cin} and the clocks; none if the run has read nothing. */
+  /** The statements that feed the input streams and the clocks; none if the run reads nothing. */
   static List<String> setUp(EmissionTest test) {
-    return Stream.concat(extractions(test).stream(), clock(test).stream()).toList();
+    return Stream.of(standardInput(test).stream(), extractions(test).stream(), clock(test).stream())
+        .flatMap(it -> it)
+        .toList();
   }
 
   private static Map<String, ObjectValue> variablesAfter(EmissionTest test) {
@@ -104,14 +105,9 @@ final class ConsoleText {
       Kind kind = Kind.values()[form / KIND_FACTOR % Kind.values().length];
       text.append(token(kind, form % KIND_FACTOR, values.bits((long) i * Long.SIZE, Long.SIZE)));
     }
-    String literal = literal(text);
+    String literal = CppValues.string(text.toString().getBytes(StandardCharsets.ISO_8859_1));
     return List.of(
-        "static std::stringbuf console(%s);"
-            .formatted(
-                text.indexOf("\0") < 0
-                    ? literal
-                    : "std::string(%s, %d)".formatted(literal, text.length())),
-        "std::cin.rdbuf(&console);");
+        "static std::stringbuf console(%s);".formatted(literal), "std::cin.rdbuf(&console);");
   }
 
   private static String token(Kind kind, int outcome, long bits) {
@@ -136,17 +132,5 @@ final class ConsoleText {
       case CHARACTER, WORD ->
           (char) (bits & 0xff) + (bits >>> Byte.SIZE == 0 ? "" : value(kind, bits >>> Byte.SIZE));
     };
-  }
-
-  private static String literal(CharSequence text) {
-    return text.chars().mapToObj(ConsoleText::escaped).collect(Collectors.joining("", "\"", "\""));
-  }
-
-  private static String escaped(int character) {
-    if (character == '\n') {
-      return "\\n";
-    }
-    boolean plain = character >= ' ' && character <= '~' && "\"\\?".indexOf(character) < 0;
-    return plain ? Character.toString(character) : "\\%03o".formatted(character);
   }
 }

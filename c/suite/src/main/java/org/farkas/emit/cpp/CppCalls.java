@@ -1,16 +1,31 @@
 package org.farkas.emit.cpp;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Index;
+import org.farkas.emit.cpp.tree.Expression.Member;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Pointee;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.PathNotation;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Assignment;
+import org.farkas.emit.cpp.tree.Statement.Declaration;
+import org.farkas.emit.cpp.tree.Statement.Evaluation;
+import org.farkas.emit.cpp.tree.Statement.Loop;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CType;
@@ -26,10 +41,8 @@ import org.farkas.source.HiddenAccess;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.HistoryInputs.Made;
-import org.jspecify.annotations.NullMarked;
 
 /** The statements that build the objects of one test, in the order of its entry. */
-@NullMarked
 final class CppCalls {
   /** Fewer repetitions are written out. */
   private static final int LEAST_LOOP = 3;
@@ -45,20 +58,17 @@ final class CppCalls {
 
   private final int lastRound;
   private final int thrown;
-  private final BiFunction<CppCall, String, String> statement;
-  private final List<String> lines = new ArrayList<>();
-  private final Map<Integer, String> variables = new LinkedHashMap<>();
-  private final Map<Integer, String> selves = new HashMap<>();
-  private final Set<String> doubles = new LinkedHashSet<>();
+  private final BiFunction<CppCall, Expression, Statement> statement;
+  private final List<Statement> lines;
   private final Map<Integer, String> classes = new HashMap<>();
 
   /** The id of an instance and the name of a member, for each assignment that is left out. */
   private final Set<String> unset = new HashSet<>();
 
   /** By the index of its line, each single call whose number the entry does not return. */
-  private final Map<Integer, String> unchecked = new HashMap<>();
+  private final Map<Integer, Expression> unchecked = new HashMap<>();
 
-  private Optional<String> throwing = Optional.empty();
+  private Optional<Expression> throwing = Optional.empty();
 
   /** The variable of all loops; empty before the first one. */
   private String counter = "";
@@ -68,14 +78,14 @@ final class CppCalls {
    *
    * @param lastCall the last call that the run began; see {@link CppEntry#STEP}
    * @param thrown which exception that call threw; see {@link CppEntry#THROWN}
-   * @param statement makes a preparing call, with its text, a statement
+   * @param statement makes a statement of a preparing call and its expression
    */
   CppCalls(
       CppFunction function,
       CppObjects objects,
       long lastCall,
       int thrown,
-      BiFunction<CppCall, String, String> statement) {
+      BiFunction<CppCall, Expression, Statement> statement) {
     this.statement = statement;
     this.entry = function.entry().orElseThrow();
     this.unit = function.qualifiedName();
@@ -85,25 +95,25 @@ final class CppCalls {
         (int) (lastCall % (1 << CallHistory.ROUND_SHIFT)) >> CallHistory.POSITION_SHIFT;
     this.lastRound = (int) (lastCall >> CallHistory.ROUND_SHIFT);
     this.thrown = thrown;
-    this.expressions =
-        new CppExpressions(objects, new CppExpressions.Scope(lines, variables, selves, doubles));
+    this.expressions = new CppExpressions(objects);
+    this.lines = expressions.lines;
   }
 
-  List<String> lines() {
+  List<Statement> lines() {
     return lines;
   }
 
-  Map<Integer, String> unchecked() {
+  Map<Integer, Expression> unchecked() {
     return unchecked;
   }
 
   /** The fakes and callbacks that the statements name. */
   Set<String> doubles() {
-    return doubles;
+    return expressions.doubles;
   }
 
-  /** The call that throws, as an expression of type void. Nothing follows it. */
-  Optional<String> throwing() {
+  /** The call that throws. Nothing follows it. */
+  Optional<Expression> throwing() {
     return throwing;
   }
 
@@ -118,28 +128,33 @@ final class CppCalls {
 
   /** The variable of an instance, if the test has one. */
   Optional<String> variable(Instance instance) {
-    return Optional.ofNullable(variables.get(instance.id()));
+    return Optional.ofNullable(expressions.variables.get(instance.id())).map(Name::name);
   }
 
   /** Its views, without those of members that the entry sets and the test does not. */
   List<CppEntry.View> views(Instance object) {
     return object.views().stream()
-        .filter(
-            it ->
-                !unset.contains(
-                    object.id() + " " + it.pattern().replaceFirst("^@\\.(\\w+).*", "$1")))
+        .filter(it -> !unset.contains(member(object, it.pattern())))
         .toList();
   }
 
-  /** Whether the call is the one that throws; then this keeps its text. */
-  boolean throwsIn(CppCall call, String text) {
+  /** The id of an instance, and its member in which a path lies. */
+  private static String member(Instance object, String path) {
+    List<Expression> steps = PathNotation.read(path).nodes();
+    return object.id()
+        + " "
+        + (steps.size() > 1 && steps.get(1) instanceof Member it ? it.name() : "");
+  }
+
+  /** Whether the call is the one that throws; then this keeps its expression. */
+  boolean throwsIn(CppCall call, Expression value) {
     if (thrown == 0 || call.id() != lastCall) {
       return false;
     }
     if (call.id() != entry.unit().id()) {
-      variables.values().forEach(each -> lines.add("(void)%s;".formatted(each)));
+      expressions.variables.values().forEach(each -> lines.add(new Evaluation(each, true)));
     }
-    throwing = Optional.of((text.endsWith(")") ? "(void)%s" : "(void)(%s)").formatted(text));
+    throwing = Optional.of(value.text().endsWith(")") ? value : form("(%s)", value));
     return true;
   }
 
@@ -171,7 +186,7 @@ final class CppCalls {
             .toList()) {
       // The plan of a stub that throws counts the calls of constructors, too.
       if (entry.idle().contains(call.id()) && thrown == 0) {
-        unset.add(object.id() + " " + call.callee().replaceFirst("\\[.*", ""));
+        unset.add(member(object, CppEntry.View.WHOLE + "." + call.callee()));
       } else {
         preparation.add(call);
       }
@@ -185,15 +200,18 @@ final class CppCalls {
             .toList();
     sequence.stream().map(Made::call).distinct().forEach(this::buildArguments);
     if (recipe.fake()) {
-      doubles.add(recipe.type());
+      expressions.doubles.add(recipe.type());
     }
-    if (ended() || throwsIn(construction, text(construction))) {
+    if (ended() || throwsIn(construction, expression(construction))) {
       return;
     }
     declare(object, recipe, construction);
     for (CppCall call : preparation) {
-      if (!ended() && !throwsIn(call, text(call))) {
-        lines.add(statement.apply(call, text(call)));
+      if (!ended() && !throwsIn(call, expression(call))) {
+        lines.add(
+            assigns(call)
+                ? new Assignment(target(call, values(call)), values(call).getLast())
+                : statement.apply(call, expression(call)));
       }
     }
     if (history.isPresent() && !ended()) {
@@ -219,7 +237,7 @@ final class CppCalls {
     completed.stream().filter(it -> it.times() == 1).forEach(it -> checked.put(it.call().id(), it));
     for (Made each : completed) {
       if (each.equals(checked.get(each.call().id()))) {
-        lines.add(statement.apply(each.call(), text(history, each, "0")));
+        lines.add(statement.apply(each.call(), expression(history, each, "0")));
       } else {
         repeat(history, each, each.times());
       }
@@ -227,39 +245,37 @@ final class CppCalls {
     failing.ifPresent(
         it -> {
           repeat(history, it, lastRound);
-          throwsIn(it.call(), text(history, it, Integer.toString(lastRound)));
+          throwsIn(it.call(), expression(history, it, Integer.toString(lastRound)));
         });
   }
 
   private void repeat(CallHistory history, Made made, int times) {
-    String form = entry.procedures().contains(made.call().id()) ? "%s;" : "(void)%s;";
+    boolean discards = !entry.procedures().contains(made.call().id());
     if (times < LEAST_LOOP) {
       for (int round = 0; round < times; round++) {
-        String text = text(history, made, Integer.toString(round));
+        Expression value = expression(history, made, Integer.toString(round));
         if (entry.earlier().containsKey(made.call().id())) {
-          unchecked.put(lines.size(), text);
+          unchecked.put(lines.size(), value);
         }
-        lines.add(form.formatted(text));
+        lines.add(new Evaluation(value, discards));
       }
       return;
     }
     if (counter.isEmpty()) {
       counter = objects.fresh("i");
     }
-    String body = form.formatted(text(history, made, counter));
-    lines.add("for (int %1$s = 0; %1$s < %2$d; ++%1$s) {".formatted(counter, times));
-    lines.add("  " + body);
-    lines.add("}");
+    lines.add(
+        new Loop(counter, times, new Evaluation(expression(history, made, counter), discards)));
   }
 
   /**
-   * The text of a call in a history.
+   * The expression of a call in a history.
    *
    * @param round the expression for the number of the repetition
    */
-  private String text(CallHistory history, Made made, String round) {
+  private Expression expression(CallHistory history, Made made, String round) {
     CppCall call = made.call();
-    List<String> values = new ArrayList<>();
+    List<Expression> values = new ArrayList<>();
     for (CppArgument each : call.arguments()) {
       CType type = history.rows().get(each.parameter());
       if (type == null || !(each instanceof CppArgument.Value value)) {
@@ -274,75 +290,123 @@ final class CppCalls {
               ? round
               : objects.literal(
                   value.parameter(),
-                  CppValues.leaves("", type, offset, slot(call, values.size())).getFirst());
+                  CppValues.leaves(CppValues.UNNAMED, type, offset, slot(call, values.size()))
+                      .getFirst());
       boolean typed =
           type instanceof CType.Enumeration
-              || (value.type().matches("int|double|float|bool")
-                  && text.matches("-?\\d[\\w.-]*|true|false|" + round));
+              || (Set.of("int", "double", "float", "bool").contains(value.type())
+                  && (counts || CppValues.isNumeral(text)));
       values.add(
           !typed && (call.overloaded() || (counts && round.equals(counter)))
-              ? "static_cast<%s>(%s)".formatted(value.type(), text)
-              : text);
+              ? CppValues.cast(value.type(), new Text(text))
+              : new Text(text));
     }
-    return call.text(values);
+    return expression(call, values);
   }
 
   private void declare(Instance object, Recipe recipe, CppCall call) {
-    String name = objects.fresh(object.name());
+    Name name = new Name(objects.fresh(object.name()));
     String owner = object.passing().owner();
-    String type = recipe.type();
-    String initialiser = call.initialiser(values(call));
-    variables.put(object.id(), name);
+    Text type = new Text(recipe.type());
+    List<Expression> values = values(call);
+    Expression source = expression(call);
+    CppCall.Yield yields = call.form().yields();
+    expressions.variables.put(object.id(), name);
+    expressions.selves.put(object.id(), name);
     if (!owner.isEmpty()) {
-      lines.add(
-          call.form().yields() == CppCall.Yield.OWNER
-              ? "%s %s = %s;".formatted(owner, name, text(call))
-              : "%s %s(new %s%s);".formatted(owner, name, type, initialiser));
-      selves.put(
+      Expression rest =
+          yields == CppCall.Yield.OWNER
+              ? form(" = %s", source)
+              : form("(new %s%s)", type, filled(call::initialiser, values));
+      lines.add(new Declaration(new Text(owner), name.name(), rest));
+      expressions.selves.put(
           object.id(),
-          type.equals(object.type())
-              ? "(*%s)".formatted(name)
-              : "(*static_cast<%s *>(%s.get()))".formatted(type, name));
+          new Pointee(
+              recipe.type().equals(object.type())
+                  ? name
+                  : form("static_cast<%s *>(%s.get())", type, name)));
       return;
     }
-    selves.put(object.id(), name);
-    String source = text(call);
-    if (call.form().yields() == CppCall.Yield.OWNER) {
-      String holder = objects.fresh(name + "_ptr");
-      lines.add("auto %s = %s;".formatted(holder, source));
-      source = holder;
+    if (yields == CppCall.Yield.OWNER) {
+      String holder = objects.fresh(name.name() + "_ptr");
+      lines.add(new Declaration(new Text("auto"), holder, form(" = %s", source)));
+      source = new Name(holder);
     }
     lines.add(
-        switch (call.form().yields()) {
-          case OBJECT ->
-              call.form() == CppCall.Form.CONSTRUCTOR || call.form() == CppCall.Form.BRACES
-                  ? "%s %s%s;".formatted(type, name, unambiguous(initialiser))
-                  : call.form() == CppCall.Form.VALUE
-                      ? expressions.declaration(type, name, call.arguments().getFirst())
-                      : "auto %s = %s;".formatted(name, source);
-          case REFERENCE -> "%s &%s = %s;".formatted(type, name, source);
-          case POINTER, OWNER -> "%s &%s = *%s;".formatted(type, name, source);
+        switch (call.form()) {
+          case CONSTRUCTOR ->
+              new Declaration(type, name.name(), filled(call::initialiser, unambiguous(values)));
+          case BRACES -> new Declaration(type, name.name(), filled(call::initialiser, values));
+          case VALUE ->
+              expressions.declaration(recipe.type(), name.name(), call.arguments().getFirst());
+          default ->
+              new Declaration(
+                  yields == CppCall.Yield.OBJECT ? new Text("auto") : form("%s &", type),
+                  name.name(),
+                  form(
+                      yields == CppCall.Yield.OBJECT || yields == CppCall.Yield.REFERENCE
+                          ? " = %s"
+                          : " = *%s",
+                      source));
         });
   }
 
   /** Without further parentheses, {@code Name object(std::string());} declares a function. */
-  private static String unambiguous(String initialiser) {
-    String empty = "[\\w:]+(?:<[^()]*>)?\\(\\)";
-    return initialiser.replaceFirst("^\\((%1$s)(?=(?:, %1$s)*\\)$)".formatted(empty), "(($1)");
-  }
-
-  String text(CppCall call) {
-    if (HiddenAccess.isGenerated(call.callee())) {
-      doubles.add(call.callee());
+  private static List<Expression> unambiguous(List<Expression> values) {
+    List<Expression> safe = new ArrayList<>(values);
+    if (!values.isEmpty()
+        && values.stream()
+            .allMatch(
+                it ->
+                    it instanceof Text(String code)
+                        && code.endsWith(code.contains(">") ? ">()" : "()"))) {
+      safe.set(0, form("(%s)", values.getFirst()));
     }
-    return call.text(values(call));
+    return safe;
   }
 
-  private List<String> values(CppCall call) {
+  Expression expression(CppCall call) {
+    if (HiddenAccess.isGenerated(call.callee())) {
+      expressions.doubles.add(call.callee());
+    }
+    return expression(call, values(call));
+  }
+
+  private static Expression expression(CppCall call, List<Expression> values) {
+    return call.hasReceiver() && call.form() != CppCall.Form.HIDDEN && !assigns(call)
+        ? new Call(target(call, values), values.subList(1, values.size()))
+        : filled(call::text, values);
+  }
+
+  private static boolean assigns(CppCall call) {
+    return call.form() == CppCall.Form.ASSIGNMENT || call.form() == CppCall.Form.UNION_ASSIGNMENT;
+  }
+
+  /** The method that a call names, or the member or element to which it assigns. */
+  private static Expression target(CppCall call, List<Expression> values) {
+    String callee = call.callee();
+    Expression object =
+        call.receiver().isEmpty()
+            ? values.getFirst()
+            : CppValues.cast(call.receiver() + " &", values.getFirst());
+    return callee.startsWith("[")
+        ? new Index(object, callee.substring(1, callee.length() - 1))
+        : new Member(object, callee);
+  }
+
+  /** The text that the front end gives a call, as a form over its arguments. */
+  private static Expression filled(Function<List<String>, String> text, List<Expression> values) {
+    return form(
+        text.apply(Collections.nCopies(values.size(), CppExpressions.HOLE)),
+        CppExpressions.HOLE,
+        values);
+  }
+
+  private List<Expression> values(CppCall call) {
     return IntStream.range(0, call.arguments().size()).mapToObj(i -> value(call, i)).toList();
   }
 
-  private String value(CppCall call, int index) {
+  private Expression value(CppCall call, int index) {
     boolean receiver = index == 0 && call.hasReceiver();
     boolean exact = call.overloaded() || call.form() == CppCall.Form.VALUE;
     return expressions.expression(
@@ -363,9 +427,10 @@ final class CppCalls {
           call.arguments().getFirst() instanceof CppArgument.Self(int id)
               ? classes.get(id) + "::" + call.callee()
               : "";
-      case CONSTRUCTOR -> call.callee() + "::" + call.callee().replaceFirst(".*::", "");
+      case CONSTRUCTOR ->
+          call.callee() + "::" + call.callee().substring(call.callee().lastIndexOf(':') + 1);
       case FUNCTION, ACCESSOR, POINTER_FUNCTION, OWNER_FUNCTION ->
-          call.callee().replaceFirst("^::", "");
+          call.callee().substring(call.callee().startsWith("::") ? 2 : 0);
       default -> "";
     };
   }

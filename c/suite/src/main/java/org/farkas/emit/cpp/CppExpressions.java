@@ -1,40 +1,52 @@
 package org.farkas.emit.cpp;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Form;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Declaration;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.constants.ValueSlot;
-import org.jspecify.annotations.NullMarked;
 
 /** The expressions for the arguments of one test's calls. */
-@NullMarked
 final class CppExpressions {
+  /** Stands for a part in the text that the front end gives a form or a call. */
+  static final String HOLE = "\0";
+
+  private static final Expression EMPTY = new Text("\"\"");
+
   private final CppObjects objects;
-  private final Scope scope;
 
-  /**
-   * What the test has declared so far; expressions may add to it.
-   *
-   * @param variables by the id of an instance
-   * @param selves by that id, the expression for the object in its own class
-   * @param doubles the fakes and callbacks that the test names
-   */
-  record Scope(
-      List<String> lines,
-      Map<Integer, String> variables,
-      Map<Integer, String> selves,
-      Set<String> doubles) {}
+  /** The statements of the test so far; expressions may add to them. */
+  final List<Statement> lines = new ArrayList<>();
 
-  CppExpressions(CppObjects objects, Scope scope) {
+  /** By the id of an instance, its variable. */
+  final Map<Integer, Name> variables = new LinkedHashMap<>();
+
+  /** By that id, the expression for the object in its own class. */
+  final Map<Integer, Expression> selves = new HashMap<>();
+
+  /** The fakes and callbacks that the test names. */
+  final Set<String> doubles = new LinkedHashSet<>();
+
+  CppExpressions(CppObjects objects) {
     this.objects = objects;
-    this.scope = scope;
   }
 
   /** The arguments from which the test builds this one, other than those of an object's calls. */
@@ -47,14 +59,15 @@ final class CppExpressions {
   }
 
   /** The statement that declares a variable with the value of an argument. */
-  String declaration(String type, String name, CppArgument argument) {
-    String value = expression(argument, false, ValueSlot.parameter("", 0));
-    String start = type + (type.endsWith("*") ? "" : " ") + name;
+  Statement declaration(String type, String name, CppArgument argument) {
+    Expression value = expression(argument, false, ValueSlot.parameter("", 0));
+    Expression rest = value.equals(EMPTY) ? new Text("") : form(" = %s", value);
     if (value.startsWith(type + "{") || value.startsWith(type + "(")) {
-      String initialiser = value.substring(type.length());
-      return start + (initialiser.matches("\\(\\)|\\{}") ? "{}" : initialiser) + ";";
+      List<Expression> pieces = new ArrayList<>(value.pieces());
+      pieces.set(0, new Text(pieces.getFirst().text().substring(type.length())));
+      rest = value.equals(new Text(type + "()")) ? new Text("{}") : new Form(pieces);
     }
-    return value.equals("\"\"") ? start + ";" : "%s = %s;".formatted(start, value);
+    return new Declaration(new Text(type), name, rest);
   }
 
   /**
@@ -62,18 +75,18 @@ final class CppExpressions {
    *
    * @param exact whether it must have exactly the parameter's type
    */
-  String expression(CppArgument argument, boolean exact, ValueSlot slot) {
+  Expression expression(CppArgument argument, boolean exact, ValueSlot slot) {
     return switch (argument) {
       case CppArgument.Value it -> objects.value(it, exact, slot);
       case CppArgument.Reference it -> objects.reference(it, exact);
       case CppArgument.Text it -> string(it.type(), objects.text(it.parameter()), exact);
       case CppArgument.Length it ->
-          CppValues.exactly(it.type(), Integer.toString(count(it)), exact);
+          new Text(CppValues.exactly(it.type(), Integer.toString(count(it)), exact));
       case CppArgument.Listed it -> listed(it, exact, slot);
       case CppArgument.Composite it -> composed(it.composed(), exact, slot);
-      case CppArgument.Shared it -> Objects.requireNonNull(scope.variables().get(it.instance()));
+      case CppArgument.Shared it -> Objects.requireNonNull(variables.get(it.instance()));
       case CppArgument.Callback it -> callback(it, exact);
-      case CppArgument.Self it -> Objects.requireNonNull(scope.selves().get(it.instance()));
+      case CppArgument.Self it -> Objects.requireNonNull(selves.get(it.instance()));
       case Instance it -> instance(it, exact);
     };
   }
@@ -85,68 +98,105 @@ final class CppExpressions {
         : (int) Math.min(capacity, objects.selector(array.selector()));
   }
 
-  private static String string(String type, String literal, boolean exact) {
-    return exact ? "%s(%s)".formatted(type, literal.equals("\"\"") ? "" : literal) : literal;
+  private static Expression string(String type, String literal, boolean exact) {
+    return new Text(
+        exact ? "%s(%s)".formatted(type, literal.equals("\"\"") ? "" : literal) : literal);
   }
 
-  private String listed(CppArgument.Listed list, boolean exact, ValueSlot slot) {
+  private Expression listed(CppArgument.Listed list, boolean exact, ValueSlot slot) {
     int count = count(list);
     if (!list.text()) {
-      return CppValues.wrapped(
-          list.type() + "{", objects.elements(list.parameter(), count, slot), "}");
+      return Expression.wrapped(
+          list.type() + "{",
+          Expression.texts(objects.elements(list.parameter(), count, slot)),
+          "}");
     }
     byte[] characters = objects.bytes(list.parameter(), count);
     String literal = CppValues.text(characters);
     return CppValues.hasNul(characters)
-        ? "%s(%s, %d)".formatted(list.type(), literal, count)
+        ? new Text("%s(%s, %d)".formatted(list.type(), literal, count))
         : string(list.type(), literal, exact);
   }
 
   /** A form that starts with a part has the type of that part. */
-  private String composed(CppArgument.Composed value, boolean exact, ValueSlot slot) {
+  private Expression composed(CppArgument.Composed value, boolean exact, ValueSlot slot) {
     long selected = objects.selector(value.selector());
-    boolean open = exact && value.form(selected).matches("\\$\\d+( \\+.*)?");
-    String text = value.text(selected, (part, own) -> expression(part, own || open, slot));
-    if (value.type().startsWith("std::array<")) {
-      return text.replaceFirst("(?:, 0u?|, 0\\.0f?)++}}$", "}}");
+    String shape = value.text(selected, (_, _) -> HOLE);
+    boolean sum = shape.equals(HOLE + " + " + HOLE);
+    boolean open = exact && (shape.equals(HOLE) || sum);
+    List<Expression> parts = new ArrayList<>();
+    String pattern =
+        value.text(
+            selected,
+            (part, own) -> {
+              parts.add(expression(part, own || open, slot));
+              return HOLE;
+            });
+    String last = ", " + HOLE + "}}";
+    while (value.type().startsWith("std::array<")
+        && pattern.endsWith(last)
+        && isZero(parts.getLast())) {
+      pattern = pattern.replace(last, "}}");
+      parts.removeLast();
     }
     if (!exact
-        && text.matches("\\(Eigen::[^(]+\\(\\) << (0(\\.0f?)?(, )?)++\\)\\.finished\\(\\)")) {
-      return value.type() + "::Zero()";
+        && pattern.startsWith("(Eigen::")
+        && pattern.contains("() << ")
+        && parts.stream().allMatch(CppExpressions::isZero)) {
+      return new Text(value.type() + "::Zero()");
+    } else if (pattern.equals("*" + HOLE) && parts.getFirst().startsWith("&")) {
+      return parts.getFirst().pieces().getLast();
+    } else if (sum
+        && parts.getLast().equals(new Text("0"))
+        && !(parts.getFirst() instanceof Form)) {
+      return parts.getFirst();
     }
-    text = text.replaceFirst("^\\*&(\\w+)$", "$1").replaceFirst("^(\\w+) \\+ 0$", "$1");
-    return exact ? text : text.replaceFirst("^static_cast<[\\w:* ]+>\\((0|nullptr)\\)$", "$1");
+    for (Expression none : List.of(new Text("0"), CppObjects.NULL)) {
+      String operand = parts.equals(List.of(none)) ? HOLE : none.text();
+      if (!exact
+          && pattern.startsWith("static_cast<")
+          && pattern.substring(pattern.indexOf('>')).equals(">(%s)".formatted(operand))) {
+        return none; // converts by itself
+      }
+    }
+    return form(pattern, HOLE, parts);
   }
 
-  private String callback(CppArgument.Callback callback, boolean exact) {
+  private static boolean isZero(Expression value) {
+    return value instanceof Text(String code)
+        && code.startsWith("0")
+        && CppValues.ZEROS.contains(code);
+  }
+
+  private Expression callback(CppArgument.Callback callback, boolean exact) {
     boolean empty = objects.selector(callback.selector()) == 1;
     if (!empty) {
-      scope.doubles().add(callback.stub().owner());
+      doubles.add(callback.stub().owner());
     }
-    String text = empty ? "nullptr" : "&" + callback.stub().owner();
-    return exact ? "static_cast<%s>(%s)".formatted(callback.type(), text) : text;
+    Expression address = empty ? CppObjects.NULL : new Text("&" + callback.stub().owner());
+    return exact ? CppValues.cast(callback.type(), address) : address;
   }
 
-  private String instance(Instance object, boolean exact) {
+  private Expression instance(Instance object, boolean exact) {
     CppArgument.Passing passing = object.passing();
     boolean same = object.same() >= 0 && objects.selector(object.selector()) == Instance.SAME;
-    String name = scope.variables().get(same ? object.same() : object.id());
+    Name name = variables.get(same ? object.same() : object.id());
     if (name == null && !passing.owner().isEmpty()) {
-      name = objects.fresh(object.name());
-      scope.variables().put(object.id(), name);
-      scope.lines().add("%s %s;".formatted(passing.owner(), name));
+      name = new Name(objects.fresh(object.name()));
+      variables.put(object.id(), name);
+      lines.add(new Declaration(new Text(passing.owner()), name.name(), new Text("")));
     }
     boolean derived = recipe(object).filter(it -> !it.type().equals(object.type())).isPresent();
     boolean converted = exact && derived && passing.owner().isEmpty();
-    String cast = "static_cast<%s>(%%s)".formatted(passing.parameterType().replace("%", "%%"));
     boolean constant = exact && passing.parameterType().startsWith("const ");
-    return switch (passing.use()) {
-      case OBJECT -> converted || constant ? cast.formatted(name) : Objects.requireNonNull(name);
-      case MOVED -> (converted ? cast : "std::move(%s)").formatted(name);
-      case ADDRESS -> {
-        String address = name == null ? "nullptr" : "&" + name;
-        yield converted || constant || (exact && name == null) ? cast.formatted(address) : address;
-      }
-    };
+    Expression value =
+        passing.use() != CppArgument.Use.ADDRESS
+            ? Objects.requireNonNull(name)
+            : name == null ? CppObjects.NULL : form("&%s", name);
+    boolean moved = passing.use() == CppArgument.Use.MOVED;
+    if (converted || (constant && !moved) || (exact && name == null)) {
+      return CppValues.cast(passing.parameterType(), value);
+    }
+    return moved ? form("std::move(%s)", value) : value;
   }
 }

@@ -8,26 +8,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Line;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CppStub;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.StubCall;
-import org.jspecify.annotations.NullMarked;
 
 /** What the stubs of one test do. */
-@NullMarked
 final class CppPlans {
   private static final int SHORT_BODY = 60;
 
   /** A structure of zeros. */
-  static final String EMPTY = "{}";
+  private static final Expression EMPTY = new Text("{}");
 
   private final EmissionTest test;
   private final CppObjects objects;
   private final StubVariables variables;
-  private final Map<CppStub, List<String>> results = new LinkedHashMap<>();
+  private final Map<CppStub, List<Expression>> results = new LinkedHashMap<>();
   private final Map<CppStub, List<String>> effects = new HashMap<>();
 
   CppPlans(EmissionTest test, CppObjects objects, List<CppStub> stubs, StubVariables variables) {
@@ -53,16 +55,15 @@ final class CppPlans {
   }
 
   /** The statements with a stub's plan. They precede the test's objects. */
-  List<String> plan(CppStub stub) {
-    List<String> values = results.getOrDefault(stub, List.of());
-
-    List<String> lines = new ArrayList<>();
+  List<Statement> plan(CppStub stub) {
+    List<Expression> values = results.getOrDefault(stub, List.of());
+    List<Statement> lines = new ArrayList<>();
     if (values.size() == 1) {
-      lines.add("%s.returns(%s);".formatted(name(stub), values.getFirst()));
+      lines.add(Statement.line(name(stub) + ".returns(%s);", values.getFirst()));
     } else if (!values.isEmpty()) {
-      lines.add(CppValues.wrapped(name(stub) + ".returns({", values, "});"));
+      lines.add(new Line(Expression.wrapped(name(stub) + ".returns({", values, "});")));
     }
-    lines.addAll(effects.getOrDefault(stub, List.of()));
+    lines.addAll(Statement.lines(effects.getOrDefault(stub, List.of())));
     return lines;
   }
 
@@ -117,7 +118,7 @@ final class CppPlans {
     List<StubCall> calls = planned(stub.symbol());
     List<Integer> ids = calls.stream().flatMap(each -> each.result().stream()).toList();
     ids.forEach(id -> objects.passedAs(id, ValueSlot.result(stub.qualifiedName())));
-    List<String> values = ids.stream().map(id -> result(stub, id)).toList();
+    List<Expression> values = ids.stream().map(id -> result(stub, id)).toList();
     results.put(stub, values.reversed().stream().dropWhile(CppPlans::isZero).toList().reversed());
     List<String> lines = new ArrayList<>();
     for (StubCall call : calls) {
@@ -130,12 +131,13 @@ final class CppPlans {
     effects.put(stub, lines);
   }
 
-  static boolean isZero(String value) {
-    return value.equals(EMPTY) || value.matches(CppValues.ZERO);
+  static boolean isZero(Expression value) {
+    return value.equals(EMPTY)
+        || (value instanceof Text(String code) && CppValues.ZEROS.contains(code));
   }
 
   /** The expression for what one call returns. */
-  String result(CppStub stub, int id) {
+  Expression result(CppStub stub, int id) {
     objects.suggestName(id, stem(stub) + "_result");
     return objects.isEmptyStructure(id) ? EMPTY : objects.expression(id);
   }
@@ -143,7 +145,7 @@ final class CppPlans {
   /** The expression for what one call writes through a parameter. */
   String output(CppStub stub, int id) {
     objects.suggestName(id, stem(stub) + "_output");
-    return isNumber(id) ? objects.expression(id) : objects.variable(id);
+    return isNumber(id) ? objects.expression(id).text() : objects.variable(id);
   }
 
   private String stem(CppStub stub) {

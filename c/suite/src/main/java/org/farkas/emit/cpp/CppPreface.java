@@ -5,10 +5,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.emit.request.Workarounds;
-import org.jspecify.annotations.NullMarked;
 
 /** The parts of a {@link CppSuite} that say how to build it, and that include the source. */
-@NullMarked
 record CppPreface(CppSuite.Subject subject, CppSuite.Build build, Workarounds workarounds) {
   /** The comment with the commands that build the program. */
   String usage(String name, String libraries) {

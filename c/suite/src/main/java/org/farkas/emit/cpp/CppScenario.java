@@ -6,6 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Evaluation;
 import org.farkas.emit.cpp.values.CppCheck;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
@@ -25,18 +30,16 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.constants.ValueSlot;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The parts of a test whose unit returns or throws: set-up, call and checks. {@link
  * RecordingStatements} and {@link SuiteStatements} put them in order.
  */
-@NullMarked
 final class CppScenario {
-  static final String END_OF_SET_UP = "farkas_end_set_up();";
+  static final Statement END_OF_SET_UP = Statement.line("farkas_end_set_up();");
 
   /** Precedes the plans of stubs, and outlives the test's objects. */
-  static final String STUBS = "farkas_stubs farkas_plans;";
+  static final Statement STUBS = Statement.line("farkas_stubs farkas_plans;");
 
   final CppTestBody.Context context;
   final CppEntry entry;
@@ -49,7 +52,7 @@ final class CppScenario {
   final CheckedStubs checkedStubs;
   final ObjectChecks objectChecks;
   final InputChanges changes;
-  final String call;
+  final Expression call;
   final List<CppCheck> resultViews;
   final boolean constructs;
   final boolean destroys;
@@ -85,11 +88,11 @@ final class CppScenario {
             this::preparing);
     calls.buildArguments(entry.unit());
     boolean built = !calls.ended();
-    call = built ? calls.text(entry.unit()) : "";
+    call = built ? calls.expression(entry.unit()) : new Text("");
     boolean returns = built && !calls.throwsIn(entry.unit(), call);
     destroys = returns && unit.qualifiedName().contains("~");
     constructs = returns && !destroys && entry.unit().form() == CppCall.Form.VALUE;
-    resultViews = returns ? views.of(entry.result(), CppObjects.RESULT) : List.of();
+    resultViews = returns ? views.of(entry.result(), new Name(CppObjects.RESULT)) : List.of();
     objectChecks =
         new ObjectChecks(
             built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
@@ -104,14 +107,14 @@ final class CppScenario {
             plan);
   }
 
-  private String preparing(CppCall preparation, String text) {
+  private Statement preparing(CppCall preparation, Expression value) {
     CppEntry.View result = entry.earlier().get(preparation.id());
-    List<CppCheck> checks = views.of(result == null ? List.of() : List.of(result), text);
+    List<CppCheck> checks = views.of(result == null ? List.of() : List.of(result), value);
     boolean unused =
         preparation.form() == CppCall.Form.METHOD && !entry.procedures().contains(preparation.id());
     return CppCheck.statements(checks.stream().filter(CppCheck::isKnown).toList()).stream()
         .findFirst()
-        .orElse((unused ? "(void)" : "") + text + ";");
+        .orElse(new Evaluation(value, unused));
   }
 
   private List<ObjectChecks.Root> roots(boolean returns) {
@@ -125,7 +128,7 @@ final class CppScenario {
               name ->
                   new ObjectChecks.Root(
                       name,
-                      returns ? views.of(calls.views(each), name) : List.of(),
+                      returns ? views.of(calls.views(each), new Name(name)) : List.of(),
                       own && !each.passing().parameterType().startsWith("const "),
                       own && constructs))
           .ifPresent(roots::add);
@@ -164,9 +167,9 @@ final class CppScenario {
    * @param observed gives the statement for a call whose result only a recording has, from the name
    *     of that result and the call; empty to ignore the result
    */
-  List<String> setUp(
-      List<String> beforeUnit, BiFunction<String, String, Optional<String>> observed) {
-    List<String> lines = new ArrayList<>(calls.lines());
+  List<Statement> setUp(
+      List<Statement> beforeUnit, BiFunction<String, Expression, Optional<Statement>> observed) {
+    List<Statement> lines = new ArrayList<>(calls.lines());
     calls
         .unchecked()
         .forEach(
@@ -185,9 +188,10 @@ final class CppScenario {
   }
 
   /** The statements that prepare a stub. */
-  List<String> plan(CppStub stub, boolean withArguments) {
-    List<String> lines = new ArrayList<>(plans.plan(stub));
-    lines.addAll(withArguments ? checkedStubs.checks().apply(stub).reads() : List.of());
+  List<Statement> plan(CppStub stub, boolean withArguments) {
+    List<Statement> lines = new ArrayList<>(plans.plan(stub));
+    lines.addAll(
+        withArguments ? Statement.lines(checkedStubs.checks().apply(stub).reads()) : List.of());
     return lines;
   }
 }

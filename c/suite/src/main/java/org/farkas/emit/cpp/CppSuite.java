@@ -12,9 +12,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Printer;
+import org.farkas.emit.cpp.tree.Statement;
 import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
@@ -23,7 +25,6 @@ import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The test program of a C++ function or file. It includes the unchanged source.
@@ -31,7 +32,6 @@ import org.jspecify.annotations.NullMarked;
  * @param doubles what it must define in place of the program's other files
  * @param variables those of its stubs
  */
-@NullMarked
 public record CppSuite(
     Subject subject,
     Build build,
@@ -207,7 +207,8 @@ public record CppSuite(
       CppTestBody test = tests.get(i);
       if (!refused.contains(SuiteParts.test(test.test()))) {
         String text =
-            text(List.of(), "static void %s() {".formatted(name(test)), test.forRecording(), "}");
+            "static void %s() {\n%s}\n"
+                .formatted(name(test), Printer.EXACT.body(test.forRecording()));
         add(SuiteParts.test(test.test()), text, out, parts);
         runs.append("  farkas_recorder::record(%d, %s);\n".formatted(i + 1, name(test)));
       }
@@ -236,49 +237,50 @@ public record CppSuite(
                     Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
     List<SuiteStatements.Text> texts = new ArrayList<>();
     Map<String, Integer> counts = new HashMap<>();
+    SharedAssignments shared = new SharedAssignments();
     for (CppTestBody each : tests) {
       String function = each.function().name();
       boolean early = counts.merge(function, 1, Integer::sum) <= EARLY_TESTS;
       texts.add(each.forSuite(watched.getOrDefault(function, Set.of()), early, mocks));
+      if (!each.assignsToUnion()) {
+        shared.add(texts.getLast().lines(), each.locals());
+      }
     }
-    SharedAssignments shared =
-        new SharedAssignments(
-            IntStream.range(0, tests.size())
-                .mapToObj(
-                    i ->
-                        new SharedAssignments.Body(
-                            texts.get(i).lines(),
-                            tests.get(i).locals(),
-                            tests.get(i).assignsToUnion()))
-                .toList());
+    List<Statement> all =
+        texts.stream().flatMap(it -> it.lines().stream()).flatMap(Statement::flat).toList();
     StringBuilder out = new StringBuilder();
-    add(ACCESSORS, accessors(texts), out, parts);
-    TypeAliases aliases =
-        new TypeAliases(texts.stream().flatMap(it -> it.lines().stream()).toList());
-    out.append(PlainSpelling.of(aliases.definitions() + shared.functions(), Set.of()));
+    add(ACCESSORS, accessors(all), out, parts);
+    TypeAliases aliases = new TypeAliases(all);
+    Printer outside = PlainSpelling.printer(Set.of());
+    out.append(aliases.definitions(outside)).append(shared.share(outside));
     Set<String> used = new HashSet<>();
     Set<String> mocked = new TreeSet<>();
     for (int i = 0; i < tests.size(); i++) {
-      String text =
-          text(
-              texts.get(i).comments(),
-              start.apply(tests.get(i)),
-              PlainSpelling.of(
-                  shared.lines(i).stream().map(aliases::applied).toList(), tests.get(i).locals()),
-              end.apply(tests.get(i)));
-      add(SuiteParts.test(tests.get(i).test()), text, out, parts);
+      CppTestBody test = tests.get(i);
+      List<Statement> lines =
+          Statement.expand(texts.get(i).lines(), it -> shared.applied(aliases.applied(it)));
+      String comments =
+          texts.get(i).comments().stream().map(CppPreface::comment).collect(Collectors.joining());
+      String body = PlainSpelling.printer(test.locals()).body(lines);
+      add(
+          SuiteParts.test(test.test()),
+          comments + start.apply(test) + "\n" + body + end.apply(test) + "\n",
+          out,
+          parts);
       Set<String> own = texts.get(i).mocked();
-      tests.get(i).doubles().stream().filter(each -> !own.contains(each)).forEach(used::add);
+      test.doubles().stream().filter(each -> !own.contains(each)).forEach(used::add);
       mocked.addAll(own);
     }
     return new Bodies(out.toString(), used, mocked.stream().map(mocks::get).toList());
   }
 
   /** The definitions that the tests need to read private members. */
-  private String accessors(List<SuiteStatements.Text> texts) {
+  private String accessors(List<Statement> all) {
     Set<String> words =
-        WordsOfText.of(
-            texts.stream().flatMap(it -> it.lines().stream()).collect(Collectors.joining("\n")));
+        all.stream()
+            .flatMap(Statement::expressions)
+            .flatMap(Expression::words)
+            .collect(Collectors.toSet());
     return tests.stream()
         .limit(1)
         .flatMap(test -> PrivateAccess.all(test.observers()).stream())
@@ -372,13 +374,5 @@ public record CppSuite(
 
   private Optional<String> parametersOfOpenMain() {
     return tests.stream().flatMap(each -> each.parametersOfOpenMain().stream()).findFirst();
-  }
-
-  private static String text(List<String> comments, String start, List<String> lines, String end) {
-    StringBuilder out = new StringBuilder();
-    comments.forEach(each -> out.append(CppPreface.comment(each)));
-    out.append(start).append('\n');
-    lines.forEach(each -> out.append("  ").append(each).append('\n'));
-    return out.append(end).append('\n').toString();
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.emit.cpp.tree.Statement;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
@@ -22,10 +23,8 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.PrivateInputs;
-import org.jspecify.annotations.NullMarked;
 
 /** The statements of one test: the calls that its inputs select, and what they yielded. */
-@NullMarked
 public final class CppTestBody {
   /**
    * What the tests of a suite share.
@@ -133,7 +132,7 @@ public final class CppTestBody {
     return objects.locals();
   }
 
-  List<String> forRecording() {
+  List<Statement> forRecording() {
     return withInputs(new RecordingStatements(scenario.orElseThrow()).lines());
   }
 
@@ -152,9 +151,8 @@ public final class CppTestBody {
         text.mocked());
   }
 
-  private List<String> withInputs(List<String> lines) {
-    return Stream.of(
-            ConsoleText.standardInput(test), ConsoleText.setUp(test), objects.setUp(), lines)
+  private List<Statement> withInputs(List<Statement> lines) {
+    return Stream.of(Statement.lines(ConsoleText.setUp(test)), objects.setUp(), lines)
         .flatMap(List::stream)
         .toList();
   }

@@ -1,16 +1,23 @@
 package org.farkas.emit.cpp;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
+import java.util.stream.Stream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Form;
+import org.farkas.emit.cpp.tree.Expression.Listing;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Pointee;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Declaration;
 
 /** Replaces the variable of a constant string by its literal, where a test names it only once. */
-@NullMarked
 final class InlinedStrings {
   private InlinedStrings() {}
 
@@ -19,29 +26,44 @@ final class InlinedStrings {
    *
    * @param literals by the names of the variables
    */
-  static List<String> of(List<String> statements, Map<String, String> literals) {
-    List<String> lines = new ArrayList<>(statements);
+  static List<Statement> of(List<Statement> statements, Map<String, String> literals) {
+    List<Statement> lines = new ArrayList<>(statements);
     // The compiler may give equal literals one address.
     Set<String> inlined = new HashSet<>();
     literals.forEach(
         (name, literal) -> {
-          Pattern word = Pattern.compile("\\b%s\\b".formatted(name));
-          Pattern use =
-              Pattern.compile(
-                  "(?<=\\(|, |= )%s%s(?=[,);])".formatted(literal.equals("\"\"") ? "&" : "", name));
-          List<String> naming = lines.stream().filter(word.asPredicate()).toList();
-          if (naming.size() == 2
-              && naming.getFirst().matches("(?s)char %s\\b.*".formatted(name))
-              && word.matcher(naming.getLast()).results().count() == 1
-              && use.matcher(naming.getLast()).find()
-              && !naming.getLast().contains("== ")
+          Expression use = literal.equals("\"\"") ? form("&%s", new Name(name)) : new Name(name);
+          List<Expression> naming =
+              lines.stream()
+                  .flatMap(Statement::expressions)
+                  .filter(it -> it.words().anyMatch(name::equals))
+                  .toList();
+          if (naming.size() == 1
+              && naming.getFirst().words().filter(name::equals).count() == 1
+              && naming.getFirst().nodes().contains(use)
+              && naming.getFirst().nodes().stream().noneMatch(it -> needsVariable(it, use))
               && inlined.add(literal)) {
-            lines.set(
-                lines.indexOf(naming.getLast()),
-                use.matcher(naming.getLast()).replaceFirst(Matcher.quoteReplacement(literal)));
-            lines.remove(naming.getFirst());
+            lines.removeIf(
+                it -> it instanceof Declaration variable && variable.name().equals(name));
+            lines.replaceAll(it -> it.replace(use, new Text(literal)));
           }
         });
     return lines;
+  }
+
+  /** Whether a node compares addresses, or has the string as an operand or in braces. */
+  private static boolean needsVariable(Expression node, Expression use) {
+    return switch (node) {
+      case Text(String code) -> code.contains("== ");
+      case Listing it -> it.values().contains(use);
+      case Form(List<Expression> pieces) when pieces.contains(use) -> {
+        int at = pieces.indexOf(use);
+        yield at == 0
+            || Stream.of("(", ", ", "= ").noneMatch(pieces.get(at - 1).text()::endsWith)
+            || (at + 1 < pieces.size()
+                && Stream.of(",", ")").noneMatch(pieces.get(at + 1)::startsWith));
+      }
+      default -> node.equals(new Pointee(use));
+    };
   }
 }

@@ -1,26 +1,30 @@
 package org.farkas.emit.cpp;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Text;
 import org.farkas.source.CType;
 import org.farkas.source.CppStub;
 import org.farkas.testcase.StubCall;
-import org.jspecify.annotations.NullMarked;
 
 /** Turns what a test plans for a stub into actions of gMock. */
-@NullMarked
 record MockActions(CppStub stub, CppPlans plans) {
   /** The action of each call; empty if gMock has none for some call. */
-  Optional<List<String>> ofCalls() {
+  Optional<List<Expression>> ofCalls() {
     int made = plans.made(stub);
     boolean known = stub.ending().matches("(return )?@;") || returnsText();
     if (made > 0 && !known) {
       return Optional.empty();
     }
-    List<String> actions = new ArrayList<>(Collections.nCopies(made, returning(Optional.empty())));
+    List<Expression> actions =
+        new ArrayList<>(Collections.nCopies(made, returning(Optional.empty())));
     List<List<String>> writes = new ArrayList<>(Collections.nCopies(made, List.of()));
     for (StubCall call : plans.planned(stub.symbol())) {
       actions.set(call.call(), returning(call.result().map(id -> plans.result(stub, id))));
@@ -31,13 +35,15 @@ record MockActions(CppStub stub, CppPlans plans) {
       }
       writes.set(call.call(), own);
     }
-    plans.thrown(stub).forEach((call, it) -> actions.set(call, "testing::Throw(%s)".formatted(it)));
+    plans
+        .thrown(stub)
+        .forEach((call, it) -> actions.set(call, new Text("testing::Throw(%s)".formatted(it))));
     return Optional.of(
         IntStream.range(0, made).mapToObj(i -> all(writes.get(i), actions.get(i))).toList());
   }
 
   /** What a mock does without a plan. */
-  String byDefault() {
+  Expression byDefault() {
     return returning(Optional.empty());
   }
 
@@ -45,7 +51,7 @@ record MockActions(CppStub stub, CppPlans plans) {
     return stub.resultType().equals("const char *") && stub.ending().endsWith(": \"\";");
   }
 
-  private String returning(Optional<String> value) {
+  private Expression returning(Optional<Expression> value) {
     String type = stub.resultType();
     String zero =
         switch (type) {
@@ -58,7 +64,7 @@ record MockActions(CppStub stub, CppPlans plans) {
                       ? "0"
                       : type + "()";
         };
-    return "Return(%s)".formatted(value.filter(it -> !CppPlans.isZero(it)).orElse(zero));
+    return form("Return(%s)", value.filter(it -> !CppPlans.isZero(it)).orElse(new Text(zero)));
   }
 
   private Optional<String> write(int parameter, int id) {
@@ -76,13 +82,11 @@ record MockActions(CppStub stub, CppPlans plans) {
                 .formatted(passed.reference() ? "Referee" : "Pointee", passed.position(), value));
   }
 
-  private static String all(List<String> writes, String last) {
-    List<String> all = new ArrayList<>(writes);
-    if (all.isEmpty() || !last.equals("Return()")) {
+  private static Expression all(List<String> writes, Expression last) {
+    List<Expression> all = new ArrayList<>(Expression.texts(writes));
+    if (all.isEmpty() || !last.text().equals("Return()")) {
       all.add(last);
     }
-    return all.size() == 1
-        ? all.getFirst()
-        : "testing::DoAll(%s)".formatted(String.join(", ", all));
+    return all.size() == 1 ? all.getFirst() : new Call(new Text("testing::DoAll"), all);
   }
 }

@@ -1,15 +1,21 @@
 package org.farkas.emit.cpp;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Block;
+import org.farkas.emit.cpp.tree.Statement.Evaluation;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The statements of gMock that plan and check one method of one object.
@@ -18,8 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * @param beforeUnit precede the call of the unit
  * @param verifies whether destructors call the method, so that it must be verified before them
  */
-@NullMarked
-record MockExpectations(List<String> early, List<String> beforeUnit, boolean verifies) {
+record MockExpectations(List<Statement> early, List<Statement> beforeUnit, boolean verifies) {
   private static final String ANY_NUMBER = ".Times(testing::AnyNumber())";
   private static final int MOST_QUERIES = 4;
 
@@ -38,21 +43,22 @@ record MockExpectations(List<String> early, List<String> beforeUnit, boolean ver
             all -> checked ? writer.checked(test, stub, all) : Optional.of(writer.planned(all)));
   }
 
-  private record Writer(String object, MockMatchers matchers, String byDefault) {
+  private record Writer(String object, MockMatchers matchers, Expression byDefault) {
     /** Only the behaviour. */
-    MockExpectations planned(List<String> actions) {
+    MockExpectations planned(List<Expression> actions) {
       if (actions.stream().allMatch(byDefault::equals)) {
         return new MockExpectations(List.of(), List.of(), false);
       }
-      String line =
+      Statement line =
           isUniform(actions)
-              ? "ON_CALL(%s, %s).WillByDefault(%s);"
-                  .formatted(object, matchers.any(), actions.getFirst())
-              : expect(matchers.any(), ANY_NUMBER + will(actions));
+              ? Statement.line(
+                  "ON_CALL(%s, %s).WillByDefault(%s);",
+                  new Name(object), new Text(matchers.any()), actions.getFirst())
+              : expect(matchers.any(), ANY_NUMBER, actions);
       return new MockExpectations(List.of(line), List.of(), false);
     }
 
-    Optional<MockExpectations> checked(CppScenario test, CppStub stub, List<String> actions) {
+    Optional<MockExpectations> checked(CppScenario test, CppStub stub, List<Expression> actions) {
       StubChecks checks = test.checkedStubs.checks().apply(stub);
       String name = test.plans.name(stub);
       int first = test.recording.earlierCalls(name);
@@ -60,8 +66,8 @@ record MockExpectations(List<String> early, List<String> beforeUnit, boolean ver
       if (end < 0 || end > actions.size() || !checks.readsOnlyTerminatedTexts()) {
         return Optional.empty();
       }
-      List<String> others = new ArrayList<>(actions.subList(0, first));
-      List<String> late = actions.subList(end, actions.size());
+      List<Expression> others = new ArrayList<>(actions.subList(0, first));
+      List<Expression> late = actions.subList(end, actions.size());
       others.addAll(first == 0 || isUniform(actions) ? late : List.of());
       // An expectation without an action gets that of ON_CALL.
       Writer unit =
@@ -77,8 +83,8 @@ record MockExpectations(List<String> early, List<String> beforeUnit, boolean ver
               .mapToObj(
                   i -> i < arguments.size() ? matchers.call(arguments.get(i)) : matchers.any())
               .toList();
-      List<String> own = actions.subList(first, end);
-      List<String> lines =
+      List<Expression> own = actions.subList(first, end);
+      List<Statement> lines =
           calls.isEmpty() || test.checkedStubs.isCounted(stub)
               ? unit.counted(calls, own)
               : unit.queried(calls, own, arguments);
@@ -89,34 +95,27 @@ record MockExpectations(List<String> early, List<String> beforeUnit, boolean ver
     }
 
     /** Exactly these calls, in their order. */
-    private List<String> counted(List<String> calls, List<String> actions) {
-      List<String> lines = new ArrayList<>();
+    private List<Statement> counted(List<String> calls, List<Expression> actions) {
+      List<Statement> lines = new ArrayList<>();
       int start = 0;
       for (int end = 1; end <= calls.size(); end++) {
         if (end == calls.size() || !calls.get(end).equals(calls.get(start))) {
-          List<String> run = actions.subList(start, end);
-          String clauses =
-              run.size() == 1
-                  ? will(run).replace(".WillRepeatedly(", ".WillOnce(")
-                  : ".Times(%d)%s".formatted(run.size(), will(run));
-          lines.add(expect(calls.get(start), clauses));
+          String times = end - start == 1 ? "" : ".Times(%d)".formatted(end - start);
+          lines.add(expect(calls.get(start), times, actions.subList(start, end)));
           start = end;
         }
       }
       if (lines.size() <= 1) {
-        return lines.isEmpty() ? List.of(expect(matchers.any(), ".Times(0)")) : lines;
+        return lines.isEmpty() ? List.of(expect(matchers.any(), ".Times(0)", List.of())) : lines;
       }
-      lines.addFirst("testing::InSequence order;");
-      lines.replaceAll(each -> "  " + each);
-      lines.addFirst("{");
-      lines.add("}");
-      return lines;
+      lines.addFirst(Statement.line("testing::InSequence order;"));
+      return List.of(new Block(lines));
     }
 
     /** Each list of arguments occurs, in any order and however often. */
-    private List<String> queried(
-        List<String> calls, List<String> actions, List<List<String>> arguments) {
-      Map<String, List<String>> groups = new LinkedHashMap<>();
+    private List<Statement> queried(
+        List<String> calls, List<Expression> actions, List<List<String>> arguments) {
+      Map<String, List<Expression>> groups = new LinkedHashMap<>();
       for (int i = 0; i < calls.size(); i++) {
         groups.computeIfAbsent(calls.get(i), _ -> new ArrayList<>()).add(actions.get(i));
       }
@@ -131,26 +130,25 @@ record MockExpectations(List<String> early, List<String> beforeUnit, boolean ver
         return counted(calls, actions);
       }
       return groups.entrySet().stream()
-          .map(it -> expect(it.getKey(), ".Times(testing::AtLeast(1))" + will(it.getValue())))
+          .map(it -> expect(it.getKey(), ".Times(testing::AtLeast(1))", it.getValue()))
           .toList();
     }
 
-    private String expect(String call, String clauses) {
-      return "EXPECT_CALL(%s, %s)%s;".formatted(object, call, clauses);
-    }
-
-    /** The clauses for the actions of successive calls. */
-    private String will(List<String> actions) {
-      if (actions.stream().allMatch(byDefault::equals)) {
-        return "";
+    /** An expectation with the actions of successive calls; without {@code times}, of one call. */
+    private Statement expect(String call, String times, List<Expression> actions) {
+      Expression line = new Text("EXPECT_CALL(%s, %s)%s".formatted(object, call, times));
+      if (!actions.stream().allMatch(byDefault::equals)) {
+        Expression last = actions.getLast();
+        for (Expression each :
+            actions.reversed().stream().dropWhile(last::equals).toList().reversed()) {
+          line = form("%s.WillOnce(%s)", line, each);
+        }
+        line = form(times.isEmpty() ? "%s.WillOnce(%s)" : "%s.WillRepeatedly(%s)", line, last);
       }
-      String last = actions.getLast();
-      return actions.reversed().stream().dropWhile(last::equals).toList().reversed().stream()
-          .map(".WillOnce(%s)"::formatted)
-          .collect(Collectors.joining("", "", ".WillRepeatedly(%s)".formatted(last)));
+      return new Evaluation(line, false);
     }
 
-    private static boolean isUniform(List<String> actions) {
+    private static boolean isUniform(List<Expression> actions) {
       return actions.stream().distinct().count() <= 1;
     }
   }

@@ -8,10 +8,8 @@ import java.util.stream.IntStream;
 import org.farkas.source.CType;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
-import org.jspecify.annotations.NullMarked;
 
 /** Turns the arguments that {@link StubChecks} expects of one call into matchers of gMock. */
-@NullMarked
 record MockMatchers(CppStub stub, CppMock.Method method) {
   private static final Pattern MEMBER = Pattern.compile(".*(?:\\.|->)(\\w+)(\\(\\))?( : 0)?");
 

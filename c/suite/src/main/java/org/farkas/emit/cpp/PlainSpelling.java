@@ -1,29 +1,24 @@
 package org.farkas.emit.cpp;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
+import org.farkas.emit.cpp.tree.Printer;
 
 /**
- * Rewrites generated code as a programmer would write it. Until then it has the names that cannot
- * be mistaken: those of canonical types, and names that start with {@code ::}.
+ * Spells the types and global names in a leaf of the tree as a programmer would. The tree has the
+ * names that cannot be mistaken: those of canonical types, and names that start with {@code ::}.
  */
-@NullMarked
 final class PlainSpelling {
-  /** Literals and comments are matched only so that they stay as they are. */
+  /** Literals are matched only so that they stay as they are. */
   private static final Pattern TOKEN =
       Pattern.compile(
           String.join(
               "|",
-              "\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'|//.*",
+              "\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'",
               "(?<![\\w>])::(?<global>\\w+)(?<scope>::)?",
-              "(?<=\\()\\(\\*std::next\\((?<range>[\\w.()]+), (?<steps>\\d+)\\)\\)(?=[,)])",
-              "(?<![\\w>\\]]|\\(\\))\\(\\*(?<pointer>\\w+(?:\\(\\w*\\))?(?:\\.\\w+(?:\\(\\))?)*+)\\)\\.(?!operator)",
-              "\\.operator(?<operator>\\(\\)(?=\\()|\\[]\\((?<index>[\\w:.-]+|\"\\w*\")\\))",
               "std::basic_(?<string>string|string_view|[io]{0,2}(?:string)?stream)<char>",
               "std::chrono::duration<long(?:, std::ratio<(?<ratio>[\\d, ]+)>)?>",
               "Eigen::Matrix<(?<scalar>double|float|int), (?<rows>[234]|-1), (?<columns>-?[1-4])>",
@@ -58,15 +53,24 @@ final class PlainSpelling {
 
   private PlainSpelling() {}
 
-  static List<String> of(List<String> lines, Set<String> locals) {
-    return lines.stream().map(each -> of(each, locals)).toList();
+  /**
+   * The printer of suites.
+   *
+   * @param locals the names of the variables that may hide a global name
+   */
+  static Printer printer(Set<String> locals) {
+    return new Printer(code -> of(code, locals), true);
   }
 
-  /**
-   * The plain form of some statements.
-   *
-   * @param locals the names of the variables that may hide a global name there
-   */
+  static String withoutGlobalScope(String code) {
+    return TOKEN
+        .matcher(code)
+        .replaceAll(
+            each ->
+                Matcher.quoteReplacement(
+                    each.group().substring(each.group("global") == null ? 0 : 2)));
+  }
+
   static String of(String code, Set<String> locals) {
     String plain =
         TOKEN.matcher(code).replaceAll(each -> Matcher.quoteReplacement(token(each, locals)));
@@ -83,16 +87,6 @@ final class PlainSpelling {
               ? locals.contains(global) || HIDDEN.matcher(global).matches()
               : global.equals("Test");
       return hidden ? text : text.substring(2);
-    }
-    if (token.group("pointer") != null) {
-      return token.group("pointer") + "->";
-    }
-    if (token.group("operator") != null) {
-      return token.group("index") == null ? "" : "[%s]".formatted(of(token.group("index"), locals));
-    }
-    String range = token.group("range");
-    if (range != null) {
-      return token.group("steps").equals("0") ? "*" + range : text.substring(1, text.length() - 1);
     }
     if (token.group("string") != null) {
       return "std::" + token.group("string");

@@ -6,10 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.source.CppEntry;
-import org.jspecify.annotations.NullMarked;
 
 /** The functions through which recorder.cpp finds the observers of the source's classes. */
-@NullMarked
 final class RecorderText {
   private static final int MOST_OBSERVERS = 96;
 

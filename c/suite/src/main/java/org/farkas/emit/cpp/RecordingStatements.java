@@ -3,21 +3,24 @@ package org.farkas.emit.cpp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.values.CppCheck;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.NotNull;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Block;
 import org.farkas.emit.cpp.values.CppObjects;
-import org.jspecify.annotations.NullMarked;
 
 /** A test as recorder.cpp runs it: with the same calls, and observations in place of checks. */
-@NullMarked
 record RecordingStatements(CppScenario test) {
   private static final String RESULT = CppObjects.RESULT;
 
   /** The recorder has one bit of an exit code for each. */
   private static final int MOST_OWNED = 7;
 
-  List<String> lines() {
-    List<String> lines = new ArrayList<>();
+  List<Statement> lines() {
+    List<Statement> lines = new ArrayList<>();
     List<String> roots = test.objectChecks.names();
     List<String> inputs =
         test.objects.declared().stream().map(each -> test.objects.variable(each.id())).toList();
@@ -27,33 +30,34 @@ record RecordingStatements(CppScenario test) {
     lines.addAll(each("FARKAS_VARIABLE", inputs));
     lines.addAll(stubs.isEmpty() ? List.of() : List.of(CppScenario.STUBS));
     test.plans.called().forEach(each -> lines.addAll(test.plan(each, true)));
-    lines.add("{");
-    lines.addAll(test.setUp(beforeUnit(roots, stubs), RecordingStatements::observed));
-    lines.add(call());
-    lines.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? List.of() : stubs));
-    lines.addAll(each("FARKAS_VARIABLE", test.constructs ? List.of(test.call) : List.of()));
+    List<Statement> scope = test.setUp(beforeUnit(roots, stubs), RecordingStatements::observed);
+    scope.add(call());
+    scope.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? List.of() : stubs));
+    scope.addAll(each("FARKAS_VARIABLE", test.constructs ? List.of(test.call.text()) : List.of()));
     // The machine knows all about a number, and about a pointer into an input.
     if (test.hasResult() && test.resultViews.stream().noneMatch(it -> it.path().equals(RESULT))) {
-      lines.add(
-          test.receiver()
-              .map(name -> "FARKAS_SEE_RESULT(%s, %s)".formatted(RESULT, name))
-              .orElse("FARKAS_SEE(%s)".formatted(RESULT)));
+      scope.add(
+          Statement.line(
+              test.receiver()
+                  .map(name -> "FARKAS_SEE_RESULT(%s, %s)".formatted(RESULT, name))
+                  .orElse("FARKAS_SEE(%s)".formatted(RESULT))));
     }
-    lines.addAll(each("FARKAS_SEE", roots));
-    owned.stream().filter(it -> !outputs.contains(it)).forEach(it -> lines.add(own(it, owned)));
-    lines.add("}");
+    scope.addAll(each("FARKAS_SEE", roots));
+    owned.stream().filter(it -> !outputs.contains(it)).forEach(it -> scope.add(own(it, owned)));
+    lines.add(new Block(scope));
     lines.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? stubs : List.of()));
     lines.addAll(each("FARKAS_SEE", outputs));
     owned.stream().filter(outputs::contains).forEach(it -> lines.add(own(it, owned)));
     return lines;
   }
 
-  private List<String> beforeUnit(List<String> roots, List<String> stubs) {
+  private List<Statement> beforeUnit(List<String> roots, List<String> stubs) {
     List<String> existing =
-        roots.stream().filter(it -> !test.constructs || !it.equals(test.call)).toList();
-    List<String> lines = new ArrayList<>();
-    lines.addAll(each("FARKAS_VARIABLE", existing));
-    lines.add("FARKAS_BEFORE(%s)".formatted(String.join(" ", each("FARKAS_SEE", existing))));
+        roots.stream().filter(it -> !test.constructs || !it.equals(test.call.text())).toList();
+    List<Statement> lines = new ArrayList<>(each("FARKAS_VARIABLE", existing));
+    String seen =
+        existing.stream().map("FARKAS_SEE(%s)"::formatted).collect(Collectors.joining(" "));
+    lines.add(Statement.line("FARKAS_BEFORE(%s)".formatted(seen)));
     if (!test.context.allCalls() && !stubs.isEmpty()) {
       lines.addAll(each("FARKAS_EARLIER_CALLS", stubs));
       lines.add(CppScenario.END_OF_SET_UP);
@@ -61,28 +65,33 @@ record RecordingStatements(CppScenario test) {
     return lines;
   }
 
-  private static Optional<String> observed(String name, String call) {
+  private static Optional<Statement> observed(String name, Expression call) {
     return Optional.of(
-        "{ auto farkas_value = %s; FARKAS_SEE_AS(\"%s\", farkas_value) }".formatted(call, name));
+        Statement.line(
+            "{ auto farkas_value = %s; FARKAS_SEE_AS(\"%s\", farkas_value) }",
+            call, new Text(name)));
   }
 
-  private String call() {
+  private Statement call() {
     return test.calls
         .throwing()
-        .map("FARKAS_THROWING(%s)"::formatted)
-        .orElse((test.hasResult() ? "auto &&" + RESULT + " = " : "(void)") + test.call + ";");
+        .map(it -> Statement.line("FARKAS_THROWING((void)%s)", it))
+        .orElse(
+            Statement.line(
+                test.hasResult() ? "auto &&" + RESULT + " = %s;" : "(void)%s;", test.call));
   }
 
-  private static List<String> each(String macro, List<String> arguments) {
-    return arguments.stream().map(each -> "%s(%s)".formatted(macro, each)).toList();
+  private static List<Statement> each(String macro, List<String> arguments) {
+    return arguments.stream().map(each -> Statement.line("%s(%s)".formatted(macro, each))).toList();
   }
 
   /** The pointers to memory that the unit may have allocated for its caller. */
   private List<String> owned() {
     Stream<String> members =
         test.resultViews.stream()
-            .filter(it -> !it.subject().equals(it.path()) && !it.subject().contains("("))
-            .map(CppCheck::subject);
+            .filter(it -> it.value() instanceof NotNull)
+            .map(it -> it.subject().text())
+            .filter(it -> !it.contains("("));
     return Stream.of(
             members,
             Stream.of(RESULT).filter(_ -> test.hasResult()),
@@ -93,7 +102,7 @@ record RecordingStatements(CppScenario test) {
         .toList();
   }
 
-  private static String own(String path, List<String> all) {
-    return "FARKAS_OWN(%s, %d)".formatted(path, all.indexOf(path));
+  private static Statement own(String path, List<String> all) {
+    return Statement.line("FARKAS_OWN(%s, %d)".formatted(path, all.indexOf(path)));
   }
 }

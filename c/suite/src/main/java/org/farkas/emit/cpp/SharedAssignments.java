@@ -3,157 +3,151 @@ package org.farkas.emit.cpp;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.farkas.emit.syntax.WordsOfText;
-import org.jspecify.annotations.NullMarked;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Form;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Pointee;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Printer;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Assignment;
+import org.farkas.emit.cpp.tree.Statement.Fill;
 
 /**
  * Moves the assignments that many tests make into functions. Each test then sets only the members
  * and variables in which it differs.
  */
-@NullMarked
 final class SharedAssignments {
-  private static final Pattern ASSIGNMENT =
-      Pattern.compile(
-          "(?s)( *)((?:FARKAS_FILL\\()?(::|\\w+(?=[.\\[]))[\\w:.\\[\\]]+)(?: = |, )(.*);");
+  /** The root of all global variables. */
+  private static final String GLOBAL = "::";
 
   /** The lines of a function beside its assignments. */
   private static final int OVERHEAD = 3;
 
+  /** Consecutive assignments to one variable, or to the global ones. */
+  private record Run(String root, Set<String> locals, List<Statement> assignments) {
+    /** Variables that differ only in their numbers, such as {@code driver_2}, share a function. */
+    String stem() {
+      return root.replaceFirst("_\\d+$", "");
+    }
+
+    Statement general(Statement assignment) {
+      return assignment.replace(new Name(root), new Name(stem()));
+    }
+  }
+
+  /** The runs by their targets. */
+  private final Map<List<Expression>, List<Run>> alike = new LinkedHashMap<>();
+
+  private final IdentityHashMap<Statement, List<Statement>> replaced = new IdentityHashMap<>();
+  private final Map<String, Integer> names = new HashMap<>();
+
   /**
-   * The statements of a test.
+   * Adds a test whose assignments do not overlap, so that their order may change.
    *
    * @param locals the names of its variables
-   * @param ordered whether its assignments may overlap, and must therefore stay as they are
    */
-  record Body(List<String> lines, Set<String> locals, boolean ordered) {}
-
-  /** Consecutive assignments to one variable, or to the global ones. */
-  private record Block(int test, int start, String root, String indent, List<String> targets) {}
-
-  private final List<Body> tests;
-  private final List<Map<Integer, List<String>>> replaced = new ArrayList<>();
-  private final Map<String, Integer> names = new HashMap<>();
-  private final StringBuilder functions = new StringBuilder();
-
-  SharedAssignments(List<Body> tests) {
-    this.tests = tests;
-    Map<List<String>, List<Block>> alike = new LinkedHashMap<>();
-    for (int test = 0; test < tests.size(); test++) {
-      replaced.add(new HashMap<>());
-      if (!tests.get(test).ordered()) {
-        blocks(test)
-            .forEach(it -> alike.computeIfAbsent(it.targets(), _ -> new ArrayList<>()).add(it));
-      }
-    }
-    alike.values().forEach(this::share);
-  }
-
-  /** Their definitions. */
-  String functions() {
-    return functions.toString();
-  }
-
-  /** The statements of a test that calls them. */
-  List<String> lines(int test) {
-    List<String> lines = tests.get(test).lines();
-    List<String> rest = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
-      rest.addAll(replaced.get(test).getOrDefault(i, List.of(lines.get(i))));
-    }
-    return rest;
-  }
-
-  private List<Block> blocks(int test) {
-    List<Block> blocks = new ArrayList<>();
-    List<String> lines = tests.get(test).lines();
-    for (int i = 0; i < lines.size(); i++) {
-      Matcher line = ASSIGNMENT.matcher(lines.get(i));
-      if (line.matches()) {
-        if (blocks.isEmpty()
-            || !blocks.getLast().root().equals(line.group(3))
-            || blocks.getLast().start() + blocks.getLast().targets().size() != i) {
-          blocks.add(new Block(test, i, line.group(3), line.group(1), new ArrayList<>()));
+  void add(List<Statement> test, Set<String> locals) {
+    List<Run> runs = new ArrayList<>();
+    String previous = "";
+    for (Statement each : test.stream().flatMap(Statement::flat).toList()) {
+      String root = root(each);
+      if (!root.isEmpty()) {
+        if (!root.equals(previous)) {
+          runs.add(new Run(root, locals, new ArrayList<>()));
         }
-        blocks.getLast().targets().add(general(line.group(2), line.group(3)));
+        runs.getLast().assignments().add(each);
       }
+      previous = root;
     }
-    return blocks;
+    for (Run run : runs) {
+      List<Expression> targets =
+          run.assignments().stream().map(it -> target(run.general(it))).toList();
+      alike.computeIfAbsent(targets, _ -> new ArrayList<>()).add(run);
+    }
   }
 
-  /** Variables that differ only in their numbers, such as {@code driver_2}, share a function. */
-  private static String general(String text, String root) {
-    return text.replaceFirst(Pattern.quote(root), root.replaceFirst("_\\d+$", ""));
+  /** Chooses the functions for the tests that have been added, and returns their definitions. */
+  String share(Printer printer) {
+    return alike.values().stream().map(runs -> share(runs, printer)).collect(Collectors.joining());
   }
 
-  private String original(Block block, int index) {
-    return tests.get(block.test()).lines().get(block.start() + index);
+  /** What stands in a test for one of its statements. */
+  List<Statement> applied(Statement statement) {
+    return replaced.getOrDefault(statement, List.of(statement));
   }
 
-  private String line(Block block, int index) {
-    return general(original(block, index).strip(), block.root());
+  /** Empty unless the statement sets a global variable, or a part of a local one. */
+  private static String root(Statement statement) {
+    List<Expression> path = target(statement).nodes();
+    if (!(path.getFirst() instanceof Name(String name))
+        || path.stream().anyMatch(it -> it instanceof Pointee || it instanceof Call)) {
+      return "";
+    }
+    return name.startsWith(GLOBAL) ? GLOBAL : path.size() > 1 ? name : "";
   }
 
-  private void share(List<Block> blocks) {
-    Block first = blocks.getFirst();
-    Map<Integer, String> usual = new LinkedHashMap<>();
-    long saved = -OVERHEAD - (long) blocks.size();
-    for (int i = 0; i < first.targets().size(); i++) {
-      int index = i;
-      Map<String, Long> counts =
-          blocks.stream()
-              .filter(each -> isConstant(each, line(each, index)))
-              .map(each -> line(each, index))
-              .collect(
-                  Collectors.groupingBy(
-                      Function.identity(), LinkedHashMap::new, Collectors.counting()));
-      long most = counts.values().stream().reduce(0L, Math::max);
+  private static Expression target(Statement statement) {
+    return statement instanceof Assignment it
+        ? it.target()
+        : statement instanceof Fill it ? it.array() : new Text("");
+  }
+
+  private static boolean isConstant(Statement statement, Set<String> locals) {
+    Expression value =
+        statement instanceof Fill it
+            ? new Form(Expression.texts(it.values()))
+            : ((Assignment) statement).value();
+    return value.words().noneMatch(locals::contains);
+  }
+
+  private String share(List<Run> runs, Printer printer) {
+    Run first = runs.getFirst();
+    Map<Integer, Statement> usual = new LinkedHashMap<>();
+    long saved = -OVERHEAD - (long) runs.size();
+    for (int i = 0; i < first.assignments().size(); i++) {
+      Map<Statement, Integer> counts = new LinkedHashMap<>();
+      for (Run run : runs) {
+        if (isConstant(run.assignments().get(i), run.locals())) {
+          counts.merge(run.general(run.assignments().get(i)), 1, Integer::sum);
+        }
+      }
+      int most = counts.values().stream().reduce(0, Math::max);
       if (most > 1) {
         usual.put(i, Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey());
         saved += most - 1;
       }
     }
-    if (saved > 0) {
-      String name = define(general(first.root(), first.root()), List.copyOf(usual.values()));
-      blocks.forEach(each -> replace(each, name, usual));
+    if (saved <= 0) {
+      return "";
     }
-  }
-
-  private boolean isConstant(Block block, String line) {
-    String value = line.replaceFirst("(?s)^.*?( = |, )", "");
-    return Collections.disjoint(WordsOfText.of(value), tests.get(block.test()).locals());
-  }
-
-  /** Returns its name. */
-  private String define(String root, List<String> assignments) {
-    boolean global = root.equals("::");
-    String stem = "farkas_set_up_" + (global ? "variables" : root);
+    boolean global = first.root().equals(GLOBAL);
+    String stem = "farkas_set_up_" + (global ? "variables" : first.stem());
     int number = names.merge(stem, 1, Integer::sum);
     String name = number == 1 ? stem : stem + number;
-    functions.append(
+    runs.forEach(run -> replace(run, "%s(%s);".formatted(name, global ? "" : run.root()), usual));
+    String head =
         global
-            ? "\nstatic void %s() {\n".formatted(name)
-            : "\ntemplate <typename Object> void %s(Object &%s) {\n".formatted(name, root));
-    assignments.forEach(each -> functions.append("  ").append(each).append('\n'));
-    functions.append("}\n");
-    return name;
+            ? "static void %s()".formatted(name)
+            : "template <typename Object> void %s(Object &%s)".formatted(name, first.stem());
+    return "\n%s {\n%s}\n".formatted(head, printer.body(List.copyOf(usual.values())));
   }
 
-  private void replace(Block block, String function, Map<Integer, String> usual) {
-    String call = "%s(%s);".formatted(function, block.root().equals("::") ? "" : block.root());
-    for (int i = 0; i < block.targets().size(); i++) {
-      List<String> lines = new ArrayList<>(i == 0 ? List.of(block.indent() + call) : List.of());
-      if (!line(block, i).equals(usual.get(i))) {
-        lines.add(original(block, i));
+  private void replace(Run run, String call, Map<Integer, Statement> usual) {
+    for (int i = 0; i < run.assignments().size(); i++) {
+      Statement own = run.assignments().get(i);
+      List<Statement> lines = new ArrayList<>(i == 0 ? List.of(Statement.line(call)) : List.of());
+      if (!run.general(own).equals(usual.get(i))) {
+        lines.add(own);
       }
-      replaced.get(block.test()).put(block.start() + i, lines);
+      replaced.put(own, lines);
     }
   }
 }

@@ -11,10 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.source.CppStub;
-import org.jspecify.annotations.NullMarked;
 
 /** The names of the variables through which the tests of one suite plan and check its stubs. */
-@NullMarked
 public final class StubVariables {
   private static final int SHORT = 24;
 

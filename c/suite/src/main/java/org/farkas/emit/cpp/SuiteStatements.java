@@ -1,5 +1,7 @@
 package org.farkas.emit.cpp;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,6 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Block;
+import org.farkas.emit.cpp.tree.Statement.Check;
+import org.farkas.emit.cpp.tree.Statement.Declaration;
+import org.farkas.emit.cpp.tree.Statement.Evaluation;
 import org.farkas.emit.cpp.values.CppCheck;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
@@ -15,10 +25,8 @@ import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
-import org.jspecify.annotations.NullMarked;
 
 /** A test as it stands in a suite. */
-@NullMarked
 record SuiteStatements(CppScenario test) {
   private static final String RESULT = CppObjects.RESULT;
   private static final String MESSAGE = "what()";
@@ -35,7 +43,7 @@ record SuiteStatements(CppScenario test) {
    * @param comments about what the test asserts
    * @param mocked the fakes that mocks replace
    */
-  record Text(List<String> lines, List<String> comments, Set<String> mocked) {}
+  record Text(List<Statement> lines, List<String> comments, Set<String> mocked) {}
 
   /**
    * The statements for a suite.
@@ -53,9 +61,12 @@ record SuiteStatements(CppScenario test) {
             .stream()
             // The unit may be one of its object's observers.
             .filter(
-                it -> result.isEmpty() || !it.subject().startsWith(test.call) || test.constructs)
+                it ->
+                    result.isEmpty()
+                        || !it.subject().text().startsWith(test.call.text())
+                        || test.constructs)
             .toList();
-    List<String> after =
+    List<Statement> after =
         new ArrayList<>(CppCheck.statements(test.changes.checks(watched, test.recorded)));
     boolean alone =
         test.entry.instances().stream().allMatch(it -> test.calls.variable(it).isEmpty());
@@ -82,30 +93,31 @@ record SuiteStatements(CppScenario test) {
     boolean checksCalls = !stubs.isEmpty();
     MockedFakes mocks = new MockedFakes(test, available, stubs.keySet());
     stubs.keySet().removeIf(mocks::replaces);
-    List<String> ofCalls = test.checkedStubs.statements(stubs);
-    Map<String, String> releases = new LinkedHashMap<>(test.recording.releases());
+    List<Statement> ofCalls = Statement.lines(test.checkedStubs.statements(stubs));
+    Map<String, Statement> releases = new LinkedHashMap<>();
+    test.recording.releases().forEach((path, code) -> releases.put(path, Statement.line(code)));
     test.changes.pointers().stream()
         .filter(releases::containsKey)
         .forEach(it -> after.add(releases.remove(it)));
 
     boolean separates = stubs.keySet().stream().anyMatch(test.checkedStubs::isCalledBefore);
-    List<String> beforeUnit = new ArrayList<>(mocks.beforeUnit());
+    List<Statement> beforeUnit = new ArrayList<>(mocks.beforeUnit);
     beforeUnit.addAll(separates ? List.of(CppScenario.END_OF_SET_UP) : List.of());
-    List<String> scope = test.setUp(beforeUnit, this::checked);
+    List<Statement> scope = test.setUp(beforeUnit, this::checked);
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
-    scope.addAll(mocks.afterUnit());
+    scope.addAll(mocks.afterUnit);
     (test.checksCallsLast() ? after : scope).addAll(ofCalls);
     scope.addAll(CppCheck.statements(state));
     scope.addAll(releases.values());
-    scope = mocks.applied(scope);
-
-    List<String> lines = new ArrayList<>();
+    scope = Statement.expand(scope, mocks::applied);
+    List<Statement> lines = new ArrayList<>();
     if (test.recording.leaks() > 0) {
       lines.add(
-          "farkas_ignore_leaks farkas_leaks; // the source or a stub loses memory that this test"
-              + " cannot free");
+          Statement.line(
+              "farkas_ignore_leaks farkas_leaks; // the source or a stub loses memory that this"
+                  + " test cannot free"));
     }
-    List<String> plans = new ArrayList<>();
+    List<Statement> plans = new ArrayList<>();
     for (CppStub stub : test.context.stubs()) {
       if (!mocks.replaces(stub)) {
         plans.addAll(
@@ -118,18 +130,13 @@ record SuiteStatements(CppScenario test) {
     lines.addAll(plans.isEmpty() && stubs.isEmpty() ? List.of() : List.of(CppScenario.STUBS));
     lines.addAll(plans);
     // The destructors have run when the run's values are taken.
-    if (after.isEmpty() || alone) {
-      lines.addAll(scope);
-    } else {
-      lines.add("{");
-      scope.forEach(each -> lines.add("  " + each));
-      lines.add("}");
-    }
+    lines.addAll(after.isEmpty() || alone ? scope : List.of(new Block(scope)));
     lines.addAll(after);
-    return new Text(lines, compares ? List.of() : List.of(excuse(checksCalls)), mocks.fakes());
+    return new Text(
+        lines, compares ? List.of() : List.of(excuse(checksCalls)), mocks.types.keySet());
   }
 
-  private Optional<String> checked(String name, String call) {
+  private Optional<Statement> checked(String name, Expression call) {
     return test.recorded.of(name, List.of()).stream()
         .filter(it -> it.path().equals(name))
         .findFirst()
@@ -156,30 +163,33 @@ record SuiteStatements(CppScenario test) {
   }
 
   /** The call of the unit, and the checks of its result. */
-  private List<String> call(List<CppCheck> result, boolean releases, boolean usesObject) {
+  private List<Statement> call(List<CppCheck> result, boolean releases, boolean usesObject) {
     if (test.calls.throwing().isPresent()) {
-      String call = test.calls.throwing().get().replaceFirst("^\\(void\\)", "");
-      return List.of(expectedException("(void)" + CppCheck.macroArgument(call)));
+      return List.of(
+          expectedException(form("(void)%s", CppCheck.macroArgument(test.calls.throwing().get()))));
     }
-    List<String> lines = new ArrayList<>(CppCheck.statements(result));
-    if (!releases && lines.isEmpty()) {
+    if (!releases && result.isEmpty()) {
       boolean unused = test.hasResult() || test.entry.unit().form() == CppCall.Form.VALUE;
-      return test.constructs && usesObject
-          ? List.of()
-          : List.of((unused ? "(void)" : "") + test.call + ";");
+      return test.constructs && usesObject ? List.of() : List.of(new Evaluation(test.call, unused));
     }
-    if (!releases && result.size() == 1 && result.getFirst().subject().equals(RESULT)) {
+    Name variable = new Name(RESULT);
+    if (!releases && result.size() == 1 && result.getFirst().subject().equals(variable)) {
       CppCheck only = result.getFirst();
       return CppCheck.statements(
           List.of(
-              new CppCheck(only.path().replace(RESULT, test.call), only.kind(), only.expected())));
+              new CppCheck(
+                  only.value().replace(variable, test.call), only.kind(), only.expected())));
     }
+    List<Statement> lines = new ArrayList<>(CppCheck.statements(result));
     lines.addFirst(
-        "auto %s%s = %s;".formatted(test.entry.effects().reference(), RESULT, test.call));
+        new Declaration(
+            form(("auto " + test.entry.effects().reference()).strip()),
+            RESULT,
+            form(" = %s", test.call)));
     return lines;
   }
 
-  private String expectedException(String statement) {
+  private Statement expectedException(Expression call) {
     Optional<String> message =
         test.recording.values(MESSAGE).stream()
             .filter(each -> test.recording.isStable(MESSAGE, each))
@@ -189,15 +199,13 @@ record SuiteStatements(CppScenario test) {
                     !UNSTABLE_MESSAGE.matcher(new String(each, StandardCharsets.ISO_8859_1)).find())
             .map(CppValues::text)
             .findFirst();
-    return test.calls
-        .exception()
-        .map(
-            type ->
-                message
-                    .map(
-                        text ->
-                            "EXPECT_THROW_MESSAGE(%s, %s, %s);".formatted(statement, type, text))
-                    .orElse("EXPECT_THROW(%s, %s);".formatted(statement, type)))
-        .orElse("EXPECT_ANY_THROW(%s);".formatted(statement));
+    List<Expression> arguments = new ArrayList<>(List.of(call));
+    if (test.calls.exception().isEmpty()) {
+      return new Check("EXPECT_ANY_THROW", arguments);
+    }
+    arguments.addAll(
+        Expression.texts(
+            Stream.concat(test.calls.exception().stream(), message.stream()).toList()));
+    return new Check(message.isPresent() ? "EXPECT_THROW_MESSAGE" : "EXPECT_THROW", arguments);
   }
 }

@@ -1,2 +1,5 @@
 /** Suites for C++ functions, in GoogleTest or without a framework. */
+@NullMarked
 package org.farkas.emit.cpp;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,61 +1,82 @@
 package org.farkas.emit.cpp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.farkas.emit.cpp.tree.Expression.form;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Member;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Printer;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Assignment;
+import org.farkas.emit.cpp.tree.Statement.Block;
+import org.farkas.emit.cpp.tree.Statement.Evaluation;
+import org.farkas.emit.cpp.tree.Statement.Fill;
 import org.junit.jupiter.api.Test;
 
 class SharedAssignmentsTest {
-  private static SharedAssignments.Body test(String name, int mode) {
-    String text =
-        """
-        @.mode = %d;
-        @.next = &other;
-        @.low = 1;
-        @.high = 2;
-        FARKAS_FILL(@.table, 3, 4);
-        EXPECT_EQ(@.run(), 0);
-        """
-            .formatted(mode);
-    return new SharedAssignments.Body(
-        text.replace("@", name).lines().toList(), Set.of(name, "other"), false);
+  private final SharedAssignments shared = new SharedAssignments();
+
+  private static List<Statement> test(String name, int mode) {
+    Name pump = new Name(name);
+    return List.of(
+        new Assignment(new Member(pump, "mode"), new Text(Integer.toString(mode))),
+        new Assignment(new Member(pump, "next"), form("&%s", new Name("other"))),
+        new Assignment(new Member(pump, "low"), new Text("1")),
+        new Assignment(new Member(pump, "high"), new Text("2")),
+        new Fill(new Member(pump, "table"), List.of("3", "4")),
+        new Evaluation(new Call(new Member(pump, "run"), List.of()), false));
+  }
+
+  private List<Statement> added(String name, int mode) {
+    List<Statement> test = test(name, mode);
+    shared.add(test, Set.of(name, "other"));
+    return test;
+  }
+
+  private Stream<String> lines(List<Statement> test) {
+    return Statement.expand(test, shared::applied).stream().flatMap(Printer.EXACT::lines);
   }
 
   @Test
   void aTestKeepsWhatDiffersAndWhatNamesItsVariables() {
-    SharedAssignments shared =
-        new SharedAssignments(List.of(test("pump", 0), test("pump", 0), test("pump_2", 5)));
+    added("pump", 0);
+    added("pump", 0);
+    List<Statement> third = added("pump_2", 5);
 
-    assertThat(shared.functions())
+    assertThat(shared.share(Printer.EXACT))
         .contains("void farkas_set_up_pump(Object &pump)", "pump.mode = 0;", "(pump.table, 3, 4);")
         .doesNotContain("other");
-    assertThat(shared.lines(2))
+    assertThat(lines(third))
         .containsExactly(
             "farkas_set_up_pump(pump_2);",
             "pump_2.mode = 5;",
             "pump_2.next = &other;",
-            "EXPECT_EQ(pump_2.run(), 0);");
+            "pump_2.run();");
   }
 
   @Test
-  void assignmentsThatMayOverlapKeepTheirOrder() {
-    SharedAssignments.Body usual = test("pump", 0);
-    SharedAssignments.Body union =
-        new SharedAssignments.Body(test("pump", 5).lines(), usual.locals(), true);
+  void aTestThatWasNotAddedKeepsItsAssignmentsAndTheirOrder() {
+    List<Statement> usual = added("pump", 0);
+    added("pump", 0);
+    added("pump", 0);
+    List<Statement> union = test("pump", 0);
 
-    SharedAssignments shared = new SharedAssignments(List.of(usual, usual, usual, union));
-
-    assertThat(shared.lines(0)).contains("farkas_set_up_pump(pump);");
-    assertThat(shared.lines(3)).isEqualTo(union.lines());
+    assertThat(shared.share(Printer.EXACT)).isNotEmpty();
+    assertThat(lines(List.of(new Block(usual)))).contains("  farkas_set_up_pump(pump);");
+    assertThat(Statement.expand(union, shared::applied)).isEqualTo(union);
   }
 
   @Test
   void aFunctionMustSaveLines() {
-    SharedAssignments shared = new SharedAssignments(Collections.nCopies(2, test("pump", 0)));
+    List<Statement> first = added("pump", 0);
+    added("pump", 0);
 
-    assertThat(shared.functions()).isEmpty();
-    assertThat(shared.lines(0)).isEqualTo(test("pump", 0).lines());
+    assertThat(shared.share(Printer.EXACT)).isEmpty();
+    assertThat(Statement.expand(first, shared::applied)).isEqualTo(first);
   }
 }

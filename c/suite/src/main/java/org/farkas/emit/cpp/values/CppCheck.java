@@ -1,24 +1,29 @@
 package org.farkas.emit.cpp.values;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Index;
+import org.farkas.emit.cpp.tree.Expression.Listing;
+import org.farkas.emit.cpp.tree.Expression.Member;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.NotNull;
+import org.farkas.emit.cpp.tree.Expression.Pointee;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.PathNotation;
+import org.farkas.emit.cpp.tree.Printer;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Check;
 
 /**
  * The comparison of one value.
  *
- * @param path the expression for the value
  * @param expected the other arguments of the macro
  */
-@NullMarked
-public record CppCheck(String path, Kind kind, String expected) {
-  private static final Pattern ELEMENT = Pattern.compile("(.*)\\[(\\d+)]");
-  private static final Pattern NOT_NULL = Pattern.compile("\\((.*) != nullptr\\)");
-  private static final Pattern GUARD = Pattern.compile("(.*)\\.(?:size|has_value)\\(\\)");
-  private static final Pattern KEY = Pattern.compile("(.*)\\.count(\\(.+\\))");
+public record CppCheck(Expression value, Kind kind, String expected) {
   private static final int LEAST_ELEMENTS = 2;
 
   public enum Kind {
@@ -33,8 +38,17 @@ public record CppCheck(String path, Kind kind, String expected) {
     UNKNOWN
   }
 
+  CppCheck(String path, Kind kind, String expected) {
+    this(PathNotation.read(path), kind, expected);
+  }
+
   static CppCheck notNull(String pointer) {
-    return new CppCheck("(%s != nullptr)".formatted(pointer), Kind.TRUE, "");
+    return new CppCheck(new NotNull(PathNotation.read(pointer)), Kind.TRUE, "");
+  }
+
+  /** The name of the value in a recording. */
+  public String path() {
+    return value.text();
   }
 
   public boolean isKnown() {
@@ -42,18 +56,19 @@ public record CppCheck(String path, Kind kind, String expected) {
   }
 
   boolean expectsZero() {
-    return kind == Kind.FALSE || expected.matches(CppValues.ZERO);
+    return kind == Kind.FALSE || CppValues.ZEROS.contains(expected);
   }
 
   /** What it is about; all checks of one pointer have the same subject. */
-  public String subject() {
-    Matcher pointer = NOT_NULL.matcher(path);
-    return pointer.matches() ? pointer.group(1) : path;
+  public Expression subject() {
+    return value instanceof NotNull(Expression pointer) ? pointer : value;
   }
 
   /** Its subject without indices: the elements of an array are compared together or not at all. */
   String topic() {
-    return subject().replaceAll("\\[\\d+]", "[]");
+    return subject()
+        .map(it -> it instanceof Index(Expression array, _) ? new Index(array, "") : it)
+        .text();
   }
 
   static String topicOf(String path) {
@@ -62,74 +77,90 @@ public record CppCheck(String path, Kind kind, String expected) {
 
   /** Whether the other value exists only if this check holds, like an element and the size. */
   boolean guards(CppCheck other) {
-    Matcher key = KEY.matcher(path);
-    if (key.matches()) {
-      return other.path.contains(key.group(1) + ".at" + key.group(2));
-    }
-    Matcher guard = GUARD.matcher(path);
-    String whole = guard.matches() ? guard.group(1) : subject();
-    return !whole.equals(path)
-        && List.of(whole + "[", whole + ".begin()", "(*" + whole + ")").stream()
-            .anyMatch(other.path::contains);
+    return switch (value) {
+      case NotNull(Expression pointer) -> other.isWithin(pointer);
+      case Call(Member(Expression whole, String name), List<Expression> key) ->
+          name.equals("count")
+              ? other.value.nodes().contains(new Call(new Member(whole, "at"), key))
+              : (name.equals("size") || name.equals("has_value"))
+                  && key.isEmpty()
+                  && other.isWithin(whole);
+      default -> false;
+    };
+  }
+
+  private boolean isWithin(Expression whole) {
+    return value.nodes().stream()
+        .anyMatch(
+            it ->
+                (it instanceof Index(Expression array, _) && array.equals(whole))
+                    || it.equals(new Member(whole, "begin"))
+                    || it.equals(new Pointee(whole)));
   }
 
   /** The statements of some checks. The elements of an array share one. */
-  public static List<String> statements(List<CppCheck> checks) {
-    List<String> lines = new ArrayList<>();
-    int next = 0;
-    while (next < checks.size()) {
+  public static List<Statement> statements(List<CppCheck> checks) {
+    List<Statement> lines = new ArrayList<>();
+    for (int next = 0; next < checks.size(); ) {
       CppCheck check = checks.get(next);
       List<CppCheck> rest = checks.subList(next, checks.size());
-      Optional<String> array = check.arrayAt(0);
-      int count = 0;
-      while (array.isPresent()
-          && count < rest.size()
-          && rest.get(count).arrayAt(count).equals(array)) {
-        count++;
+      Expression array = check.value instanceof Index it ? it.array() : check.value;
+      List<String> values = new ArrayList<>();
+      while (values.size() < rest.size()
+          && rest.get(values.size()).isElement(array, values.size())) {
+        values.add(rest.get(values.size()).expected);
       }
-      if (count >= LEAST_ELEMENTS) {
-        List<String> values = rest.stream().limit(count).map(CppCheck::expected).toList();
-        lines.add(
-            CppValues.wrapped(
-                "EXPECT_ELEMENTS(%s, ".formatted(readable(array.orElseThrow())), values, ");"));
-        next += count;
-      } else {
-        lines.add((rest.stream().anyMatch(check::guards) ? "ASSERT_" : "EXPECT_") + check.call());
-        next++;
-      }
+      lines.add(
+          values.size() >= LEAST_ELEMENTS
+              ? elements(readable(array), values)
+              : check.statement(rest.stream().anyMatch(check::guards) ? "ASSERT_" : "EXPECT_"));
+      next += Math.max(1, values.size());
     }
     return lines;
   }
 
-  private Optional<String> arrayAt(int index) {
-    return Optional.of(ELEMENT.matcher(path))
-        .filter(it -> kind == Kind.EQ && !expected.contains("\"") && it.matches())
-        .filter(it -> it.group(2).equals(Integer.toString(index)))
-        .map(it -> it.group(1));
+  private boolean isElement(Expression array, int index) {
+    return kind == Kind.EQ
+        && !expected.contains("\"")
+        && value.equals(new Index(array, Integer.toString(index)));
   }
 
-  private String call() {
-    String value = macroArgument(readable(subject()));
-    if (!subject().equals(path)) {
-      return "TRUE(%s %s nullptr);".formatted(value, kind == Kind.TRUE ? "!=" : "==");
+  private static Statement elements(Expression array, List<String> values) {
+    String start = "EXPECT_ELEMENTS(%s, ".formatted(new Printer(name -> name, true).print(array));
+    return new Check(
+        "EXPECT_ELEMENTS", List.of(array, new Listing(start.length(), Expression.texts(values))));
+  }
+
+  private Statement statement(String prefix) {
+    Expression actual = macroArgument(readable(subject()));
+    if (value instanceof NotNull) {
+      return new Check(
+          prefix + Kind.TRUE,
+          List.of(form(kind == Kind.TRUE ? "%s != nullptr" : "%s == nullptr", actual)));
     }
     return switch (kind) {
-      case EQ, NEAR, STREQ -> "%s(%s, %s);".formatted(kind, value, expected);
-      case TRUE, FALSE -> "%s(%s);".formatted(kind, value);
-      case UNKNOWN -> throw new IllegalStateException("no check of " + path);
-      case NAN -> "TRUE(std::isnan(%s));".formatted(value);
-      case ADDRESS -> "TRUE(%s == %s);".formatted(value, expected);
+      case EQ, NEAR, STREQ -> new Check(prefix + kind, List.of(actual, new Text(expected)));
+      case TRUE, FALSE -> new Check(prefix + kind, List.of(actual));
+      case UNKNOWN -> throw new IllegalStateException("no check of " + path());
+      case NAN ->
+          new Check(prefix + Kind.TRUE, List.of(new Call(new Text("std::isnan"), List.of(actual))));
+      case ADDRESS ->
+          new Check(prefix + Kind.TRUE, List.of(form("%s == %s", actual, new Text(expected))));
     };
   }
 
   /** The comma in {@code Ring<int, 2>::size()} would end the argument. */
-  public static String macroArgument(String expression) {
-    return expression.matches("(?s)[^(\"]*,.*") ? "(" + expression + ")" : expression;
+  public static Expression macroArgument(Expression value) {
+    boolean comma =
+        value.text().chars().takeWhile(it -> it != '(' && it != '"').anyMatch(it -> it == ',');
+    return comma ? form("(%s)", value) : value;
   }
 
-  private static String readable(String path) {
-    return PrivateAccess.spelled(path)
-        .replaceFirst("^\\(\\*([\\w.:]+)\\)\\.", "$1->")
-        .replaceFirst("^\\((\\*[\\w.:]+)\\)$", "$1");
+  private static Expression readable(Expression path) {
+    Expression value = path.map(PrivateAccess::spelled);
+    return value instanceof Pointee(Expression pointer)
+            && pointer.nodes().stream().allMatch(it -> it instanceof Name || it instanceof Member)
+        ? form("*%s", pointer)
+        : value;
   }
 }

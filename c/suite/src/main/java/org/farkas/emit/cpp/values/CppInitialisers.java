@@ -5,10 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Index;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Assignment;
+import org.farkas.emit.cpp.tree.Statement.Fill;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Gives an input object its value, in few lines.
@@ -16,9 +20,10 @@ import org.jspecify.annotations.NullMarked;
  * @param spelling the expression for a scalar or pointer of the value
  * @param withInitialisers the structures in which {@code = {}} may not give zeros
  */
-@NullMarked
 record CppInitialisers(
-    Function<CppValues.Leaf, String> spelling, ObjectValue value, Set<String> withInitialisers) {
+    Function<CppValues.Leaf, Expression> spelling,
+    ObjectValue value,
+    Set<String> withInitialisers) {
 
   /** The initialiser of a number, or of an array of numbers. */
   Optional<String> whole(CType type, List<CppValues.Leaf> leaves) {
@@ -26,9 +31,9 @@ record CppInitialisers(
       return Optional.of(
           text(leaves).orElseGet(() -> CppValues.wrapped("{", elements(leaves), "}")));
     }
-    return Optional.of(type)
-        .filter(CppValues::isNumber)
-        .map(_ -> spelling.apply(leaves.getFirst()));
+    return CppValues.isNumber(type)
+        ? Optional.of(spelling.apply(leaves.getFirst()).text())
+        : Optional.empty();
   }
 
   /**
@@ -36,21 +41,19 @@ record CppInitialisers(
    *
    * @param fresh whether it has just been initialised with {@code = {}}
    */
-  List<String> assignments(CType type, List<CppValues.Leaf> leaves, boolean fresh) {
+  List<Statement> assignments(CType type, List<CppValues.Leaf> leaves, boolean fresh) {
     boolean zeroed = fresh && startsAsZero(type);
-    List<String> lines = new ArrayList<>();
+    List<Statement> lines = new ArrayList<>();
     for (List<CppValues.Leaf> part : arrays(leaves)) {
       List<CppValues.Leaf> set = part.stream().filter(each -> !zeroed || !isZero(each)).toList();
-      if (set.size() > 1) {
-        String array = part.getFirst().path().replaceFirst("\\[0]$", "");
+      if (set.size() > 1 && part.getFirst().place() instanceof Index(Expression array, _)) {
         List<String> elements = elements(part);
         lines.add(
-            CppValues.wrapped(
-                "FARKAS_FILL(%s, ".formatted(array),
-                elements.isEmpty() ? List.of(spelling.apply(part.getFirst())) : elements,
-                ");"));
+            new Fill(
+                array,
+                elements.isEmpty() ? List.of(spelling.apply(part.getFirst()).text()) : elements));
       } else {
-        set.forEach(each -> lines.add("%s = %s;".formatted(each.path(), spelling.apply(each))));
+        set.forEach(each -> lines.add(new Assignment(each.place(), spelling.apply(each))));
       }
     }
     return lines;
@@ -66,8 +69,8 @@ record CppInitialisers(
     List<List<CppValues.Leaf>> parts = new ArrayList<>();
     for (CppValues.Leaf leaf : leaves) {
       if (!CppValues.isNumber(leaf.type())
-          || !leaf.path().endsWith("]")
-          || leaf.path().endsWith("[0]")) {
+          || !(leaf.place() instanceof Index it)
+          || it.index().equals("0")) {
         parts.add(new ArrayList<>());
       }
       parts.getLast().add(leaf);
@@ -77,7 +80,12 @@ record CppInitialisers(
 
   /** Without the zeros at the end. */
   private List<String> elements(List<CppValues.Leaf> leaves) {
-    return leaves.reversed().stream().dropWhile(this::isZero).map(spelling).toList().reversed();
+    return leaves.reversed().stream()
+        .dropWhile(this::isZero)
+        .map(spelling)
+        .map(Expression::text)
+        .toList()
+        .reversed();
   }
 
   /** A string literal, if the characters are readable and end with zeros. */

@@ -1,5 +1,7 @@
 package org.farkas.emit.cpp.values;
 
+import static org.farkas.emit.cpp.tree.Expression.form;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -12,6 +14,13 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.NotNull;
+import org.farkas.emit.cpp.tree.Expression.Pointee;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.Statement;
+import org.farkas.emit.cpp.tree.Statement.Declaration;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.values.InputSpellings;
 import org.farkas.source.CType;
@@ -24,16 +33,16 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
-import org.jspecify.annotations.NullMarked;
 
 /** The input objects that one test uses, as variables. An object is declared on its first use. */
-@NullMarked
 public final class CppObjects {
   /** The variable with the result of the unit. */
   public static final String RESULT = "result";
 
   /** Ends the names of the suite's variables for stubs, which no variable of a test may hide. */
   public static final String STUB = "_stub";
+
+  public static final Expression NULL = new Text("nullptr");
 
   private final InputVector inputs;
   private final SourceModel source;
@@ -48,8 +57,8 @@ public final class CppObjects {
   private final Set<Integer> buffers = new HashSet<>();
 
   private final Set<String> taken = new HashSet<>(Set.of(RESULT));
-  private final List<String> declarations = new ArrayList<>();
-  private final List<String> assignments = new ArrayList<>();
+  private final List<Statement> declarations = new ArrayList<>();
+  private final List<Statement> assignments = new ArrayList<>();
   private boolean complete = true;
 
   public CppObjects(
@@ -72,8 +81,9 @@ public final class CppObjects {
     String name = fresh("registers_%x".formatted(address));
     names.put(object.id(), name);
     declarations.add(
-        "auto &%s = farkas_registers<%s>(0x%x);"
-            .formatted(name, CppValues.declaration(type(object), ""), address));
+        Statement.line(
+            "auto &%s = farkas_registers<%s>(0x%x);"
+                .formatted(name, CppValues.declaration(type(object), ""), address)));
     ObjectValue value = value(object);
     assignments.addAll(
         new CppInitialisers(leaf -> initialiser(leaf, value), value, Set.of())
@@ -81,7 +91,7 @@ public final class CppObjects {
   }
 
   /** The statements that build the objects that have been used. */
-  public List<String> setUp() {
+  public List<Statement> setUp() {
     return Stream.concat(declarations.stream(), assignments.stream()).toList();
   }
 
@@ -116,35 +126,34 @@ public final class CppObjects {
    *
    * @param exact whether it must have exactly the parameter's type
    */
-  public String value(CppArgument.Value argument, boolean exact, ValueSlot slot) {
+  public Expression value(CppArgument.Value argument, boolean exact, ValueSlot slot) {
     InputObject object = parameter(argument.parameter());
     passedAs(object.id(), slot);
-    String text = expression(object.id());
+    Expression value = expression(object.id());
     boolean typed =
         object.elementType() instanceof CType.Enumeration
             || object.elementType() instanceof CType.Record
             || (object.elementType() instanceof CType.Pointer pointer
-                && !text.equals("nullptr")
+                && !value.equals(NULL)
                 && !pointer.pointeeConst()
                 && !argument.type().matches("(const|volatile|void) .*"));
-    return CppValues.exactly(argument.type(), text, exact && !typed);
+    if (value instanceof Text(String literal)) {
+      return new Text(CppValues.exactly(argument.type(), literal, exact && !typed));
+    }
+    return exact && !typed ? CppValues.cast(argument.type(), value) : value;
   }
 
-  public String reference(CppArgument.Reference argument, boolean exact) {
-    String address = pointer(argument.parameter());
+  public Expression reference(CppArgument.Reference argument, boolean exact) {
+    Expression address = expression(parameter(argument.parameter()).id());
     if (argument.type().endsWith("]")) {
-      complete &= address.matches("[\\w:]+"); // it does not overlap another array
+      complete &=
+          address instanceof Name || address.equals(NULL); // it does not overlap another array
       return address;
     }
-    String text = address.startsWith("&") ? address.substring(1) : "(*" + address + ")";
+    Expression object = address.startsWith("&") ? address.pieces().getLast() : new Pointee(address);
     return exact && argument.type().matches(".*\\b(const|volatile)\\b.*")
-        ? "static_cast<%s &>(%s)".formatted(argument.type(), text)
-        : text;
-  }
-
-  /** The value of a parameter that is a pointer. */
-  String pointer(int parameter) {
-    return expression(parameter(parameter).id());
+        ? CppValues.cast(argument.type() + " &", object)
+        : object;
   }
 
   /** The first bytes of the array that a parameter points to. */
@@ -159,7 +168,10 @@ public final class CppObjects {
     PointerTarget.Into array = array(parameter);
     CType element = ((CType.Pointer) parameter(parameter).elementType()).pointee();
     return CppValues.leaves(
-            "", new CType.Array(element, count), array.offsetBytes() * Byte.SIZE, slot)
+            CppValues.UNNAMED,
+            new CType.Array(element, count),
+            array.offsetBytes() * Byte.SIZE,
+            slot)
         .stream()
         .map(leaf -> values.literal(leaf, inputs.values().get(array.object())))
         .toList();
@@ -181,12 +193,13 @@ public final class CppObjects {
   }
 
   /** The value of an object that holds a number, a pointer or a structure. */
-  public String expression(int id) {
+  public Expression expression(int id) {
     InputObject object = inputs.object(id);
     return object.elementType() instanceof CType.Record
-        ? variable(object)
+        ? new Name(variable(object))
         : initialiser(
-            CppValues.leaves("", object.elementType(), 0, slot(object)).getFirst(), value(object));
+            CppValues.leaves(CppValues.UNNAMED, object.elementType(), 0, slot(object)).getFirst(),
+            value(object));
   }
 
   public String variable(int id) {
@@ -223,8 +236,10 @@ public final class CppObjects {
             ? Optional.empty()
             : initialisers.whole(type(object), leaves);
     if (!global) {
+      String[] around = CppValues.declaration(type(object), "@").split("@", -1);
       declarations.add(
-          "%s = %s;".formatted(CppValues.declaration(type(object), name), whole.orElse("{}")));
+          new Declaration(
+              new Text(around[0].strip()), name, new Text(around[1] + " = " + whole.orElse("{}"))));
     }
     if (whole.isEmpty()) {
       assignments.addAll(initialisers.assignments(type(object), leaves, !global));
@@ -234,7 +249,7 @@ public final class CppObjects {
 
   /** The scalars and pointers of an object that has a variable. */
   public List<CppValues.Leaf> leaves(InputObject object) {
-    return CppValues.leaves(variable(object), type(object), 0, slot(object));
+    return CppValues.leaves(new Name(variable(object)), type(object), 0, slot(object));
   }
 
   private ValueSlot slot(InputObject object) {
@@ -256,8 +271,9 @@ public final class CppObjects {
   public boolean isEmptyStructure(int id) {
     InputObject object = inputs.object(id);
     return object.elementType() instanceof CType.Record
-        && new CppInitialisers(_ -> "", value(object), withInitialisers)
-            .isEmpty(type(object), CppValues.leaves("", type(object), 0, ValueSlot.NONE));
+        && new CppInitialisers(_ -> NULL, value(object), withInitialisers)
+            .isEmpty(
+                type(object), CppValues.leaves(CppValues.UNNAMED, type(object), 0, ValueSlot.NONE));
   }
 
   /**
@@ -298,7 +314,7 @@ public final class CppObjects {
         object.id(),
         _ -> {
           String name = fresh(nameOf(object));
-          declarations.add("long double %s = 0;".formatted(name));
+          declarations.add(new Declaration(new Text("long double"), name, new Text(" = 0")));
           return name;
         });
   }
@@ -332,13 +348,13 @@ public final class CppObjects {
     return name;
   }
 
-  private String initialiser(CppValues.Leaf leaf, ObjectValue value) {
+  private Expression initialiser(CppValues.Leaf leaf, ObjectValue value) {
     if (!(leaf.type() instanceof CType.Pointer)) {
-      return values.literal(leaf, value);
+      return new Text(values.literal(leaf, value));
     }
-    Optional<String> address = address(leaf, value);
+    Optional<Expression> address = pointer(leaf, value);
     complete &= address.isPresent();
-    return address.orElse("nullptr");
+    return address.orElse(NULL);
   }
 
   public static PointerTarget target(CppValues.Leaf leaf, ObjectValue value) {
@@ -346,19 +362,26 @@ public final class CppObjects {
   }
 
   public Optional<String> address(CppValues.Leaf leaf, ObjectValue value) {
+    return pointer(leaf, value).map(Expression::text);
+  }
+
+  private Optional<Expression> pointer(CppValues.Leaf leaf, ObjectValue value) {
     PointerTarget target = target(leaf, value);
     if (!(target instanceof PointerTarget.Into into)) {
-      return target instanceof PointerTarget.Null ? Optional.of("nullptr") : Optional.empty();
+      return target instanceof PointerTarget.Null ? Optional.of(NULL) : Optional.empty();
     }
     InputObject object = inputs.object(into.object());
     if (object.elementType() instanceof CType.Record record && !record.complete()) {
       return Optional.of(
-          "reinterpret_cast<%s *>(&%s)".formatted(record.spelling(), handle(object)));
+          form(
+              "reinterpret_cast<%s *>(&%s)",
+              new Text(record.spelling()), new Name(handle(object))));
     }
     if (object.count() == 0 || object.origin() instanceof InputObject.InitialVariable) {
       return Optional.empty();
     }
-    String name = variable(object);
+    Expression name = new Name(variable(object));
+    Expression start = object.count() > 1 ? name : form("&%s", name);
     String pointee = CppValues.declaration(((CType.Pointer) leaf.type()).pointee(), "");
     if (!pointee.equals("char") || !((CType.Pointer) leaf.type()).pointeeConst()) {
       buffers.add(object.id());
@@ -367,20 +390,17 @@ public final class CppObjects {
     if ((pointee.equals("void") || pointee.equals(CppValues.declaration(object.elementType(), "")))
         && into.offsetBytes() % size == 0) {
       long index = into.offsetBytes() / size;
-      if (object.count() > 1) {
-        return Optional.of(index == 0 ? name : "(%s + %d)".formatted(name, index));
-      }
-      return Optional.of(index == 0 ? "&" + name : "(&%s + %d)".formatted(name, index));
+      return Optional.of(index == 0 ? start : form("(%s + " + index + ")", start));
     }
-    String start = object.count() > 1 ? name : "&" + name;
-    String bytes =
-        CppValues.declaration(object.elementType(), "").matches("((un)?signed )?char")
-            ? start
-            : "reinterpret_cast<char *>(%s)".formatted(start);
+    boolean characters =
+        CppValues.declaration(object.elementType(), "").matches("((un)?signed )?char");
+    Expression moved =
+        form(
+            (characters ? "%s + " : "reinterpret_cast<char *>(%s) + ") + into.offsetBytes(), start);
     return Optional.of(
-        "reinterpret_cast<%s *>(%s)"
-            .formatted(
-                pointee, into.offsetBytes() == 0 ? start : bytes + " + " + into.offsetBytes()));
+        form(
+            "reinterpret_cast<%s *>(%s)",
+            new Text(pointee), into.offsetBytes() == 0 ? start : moved));
   }
 
   /** The check of a scalar or pointer against what it was in the run. */
@@ -389,13 +409,13 @@ public final class CppObjects {
       OptionalDouble tolerance = skipped.tolerance(leaf.offsetBytes(), leaf.type().sizeBytes());
       return leaf.type() instanceof CType.Floating && tolerance.isPresent()
           ? values.approximately(leaf, value, tolerance.getAsDouble())
-          : new CppCheck(leaf.path(), CppCheck.Kind.UNKNOWN, "");
+          : new CppCheck(leaf.place(), CppCheck.Kind.UNKNOWN, "");
     }
     if (!(leaf.type() instanceof CType.Pointer)) {
       return values.expectation(leaf, value);
     }
     return address(leaf, value)
-        .map(address -> new CppCheck(leaf.path(), CppCheck.Kind.ADDRESS, address))
-        .orElse(CppCheck.notNull(leaf.path()));
+        .map(address -> new CppCheck(leaf.place(), CppCheck.Kind.ADDRESS, address))
+        .orElse(new CppCheck(new NotNull(leaf.place()), CppCheck.Kind.TRUE, ""));
   }
 }

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.NullMarked;
 
 /** What recorder.cpp has printed about one test. Only what its runs agree on is reliable. */
-@NullMarked
 public final class CppRecording {
   /** A test of which nothing is known. */
   public static final CppRecording NONE = new CppRecording();

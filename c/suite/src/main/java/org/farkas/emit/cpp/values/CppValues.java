@@ -7,9 +7,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Index;
+import org.farkas.emit.cpp.tree.Expression.Member;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.PathNotation;
 import org.farkas.emit.cpp.values.CppCheck.Kind;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.Literals;
@@ -18,19 +26,19 @@ import org.farkas.source.CType;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.ObjectValue;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The scalars and pointers within a value, and their spelling in C++.
  *
  * @param scoped by its simple name, whether an enumeration is an {@code enum class}, if known
  */
-@NullMarked
 public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
   /** The literals for zero. */
-  public static final String ZERO = "0u?|0\\.0f?|false|nullptr|'\\\\0'";
+  public static final Set<String> ZEROS =
+      Set.of("0", "0u", "0.0", "0.0f", "false", "nullptr", "'\\0'");
 
-  private static final int LINE_WIDTH = 92;
+  /** The place of a value that has no variable. */
+  public static final Expression UNNAMED = new Name("");
 
   /** Enumerators that are shorter on average are clearer with the name of their type. */
   private static final int TELLING_NAME = 10;
@@ -50,7 +58,15 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
           "ull");
 
   /** A scalar or pointer, with the expression that names it. */
-  public record Leaf(String path, CType type, long offsetBits, int widthBits, ValueSlot slot) {
+  public record Leaf(Expression place, CType type, long offsetBits, int widthBits, ValueSlot slot) {
+    public Leaf(String path, CType type, long offsetBits, int widthBits, ValueSlot slot) {
+      this(PathNotation.read(path), type, offsetBits, widthBits, slot);
+    }
+
+    String path() {
+      return place.text();
+    }
+
     long offsetBytes() {
       return offsetBits / Byte.SIZE;
     }
@@ -65,14 +81,14 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
     }
   }
 
-  public static List<Leaf> leaves(String path, CType type, long offsetBits, ValueSlot slot) {
+  public static List<Leaf> leaves(Expression path, CType type, long offsetBits, ValueSlot slot) {
     List<Leaf> leaves = new ArrayList<>();
     switch (type) {
       case CType.Array(CType element, long count) -> {
         for (long i = 0; i < count; i++) {
           leaves.addAll(
               leaves(
-                  path + "[" + i + "]",
+                  new Index(path, Long.toString(i)),
                   element,
                   offsetBits + i * element.sizeBytes() * Byte.SIZE,
                   slot));
@@ -80,7 +96,7 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
       }
       case CType.Record record -> {
         for (CType.Field field : record.fields()) {
-          String member = path + "." + field.name();
+          Expression member = new Member(path, field.name());
           long offset = offsetBits + field.offsetBits();
           ValueSlot own = ValueSpelling.slotOf(record, field);
           leaves.addAll(
@@ -126,6 +142,11 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
   Optional<String> named(Leaf leaf, ObjectValue value) {
     return new ValueSpelling(constants, leaf.slot(), leaf.type())
         .named(leaf.type(), value, leaf.offsetBits(), leaf.widthBits());
+  }
+
+  /** A cast that gives a value exactly this type. */
+  public static Expression cast(String type, Expression value) {
+    return new Call(new Text("static_cast<%s>".formatted(type)), List.of(value));
   }
 
   private static String cast(CType type, String value) {
@@ -227,23 +248,23 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
         : "static_cast<%s>(%s)".formatted(own, value);
   }
 
+  /** Whether a literal is a truth value, or a number in digits. */
+  public static boolean isNumeral(String literal) {
+    return literal.matches("-?\\d[\\w.-]*|true|false");
+  }
+
   /** A statement with a list of values, on several lines if it is long. */
   public static String wrapped(String start, List<String> values, String end) {
-    StringBuilder out = new StringBuilder(start);
-    for (int i = 0; i < values.size(); i++) {
-      boolean full = out.length() - out.lastIndexOf("\n") + values.get(i).length() > LINE_WIDTH;
-      out.append(i == 0 ? "" : full ? ",\n      " : ", ").append(values.get(i));
-    }
-    return out.append(end).toString();
+    return Expression.wrapped(start, Expression.texts(values), end).text();
   }
 
   /** The check of a scalar against the value that it had in the run. */
   CppCheck expectation(Leaf leaf, ObjectValue value) {
     if (leaf.type() instanceof CType.Floating && Double.isNaN(number(leaf, value))) {
-      return new CppCheck(leaf.path(), Kind.NAN, "");
+      return new CppCheck(leaf.place(), Kind.NAN, "");
     }
     if (leaf.type() instanceof CType.Int it && it.kind() == CType.IntKind.BOOL) {
-      return new CppCheck(leaf.path(), leaf.bits(value) == 0 ? Kind.FALSE : Kind.TRUE, "");
+      return new CppCheck(leaf.place(), leaf.bits(value) == 0 ? Kind.FALSE : Kind.TRUE, "");
     }
     // Without the cast, signs may differ, and a static member may need a definition.
     boolean promoted =
@@ -253,7 +274,7 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
             .map(
                 name -> promoted && !name.matches("[\\w:]+::\\w+") ? name : cast(leaf.type(), name))
             .orElseGet(() -> numeral(leaf, value));
-    return new CppCheck(leaf.path(), Kind.EQ, expected);
+    return new CppCheck(leaf.place(), Kind.EQ, expected);
   }
 
   /** The same with a relative tolerance, for a floating-point number. */
@@ -266,7 +287,7 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
         BigDecimal.valueOf(relative * (Math.abs(number) + 0.001)).round(new MathContext(1));
     String expected =
         "%s, %se%d".formatted(numeral(leaf, value), tolerance.unscaledValue(), -tolerance.scale());
-    return new CppCheck(leaf.path(), Kind.NEAR, expected);
+    return new CppCheck(leaf.place(), Kind.NEAR, expected);
   }
 
   public static double number(Leaf leaf, ObjectValue value) {

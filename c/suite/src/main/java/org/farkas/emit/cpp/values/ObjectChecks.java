@@ -11,13 +11,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.source.CppEntry;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Chooses what one test compares of its objects after the call: the parts that the unit changes in
  * any of its tests, and those that it writes by name. The others are accidents of the set-up.
  */
-@NullMarked
 public final class ObjectChecks {
   private static final int MOST_UNCHANGED = 12;
   private static final int MOST_AS_LAST_RESORT = 3;

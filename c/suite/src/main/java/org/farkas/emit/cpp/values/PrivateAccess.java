@@ -1,19 +1,18 @@
 package org.farkas.emit.cpp.values;
 
 import java.util.List;
-import java.util.regex.Pattern;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Member;
+import org.farkas.emit.cpp.tree.Expression.Name;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppEntry.DataMember;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * How tests read private members, with the macro of private.cpp. A recording has the path {@code
  * object.?count} for what a test writes as {@code private_count(object)}.
  */
-@NullMarked
 public final class PrivateAccess {
-  private static final Pattern PATH = Pattern.compile("([\\w:]+)\\.\\?(\\w+)");
-
   private PrivateAccess() {}
 
   public static List<DataMember> all(CppEntry.Observers observers) {
@@ -43,8 +42,10 @@ public final class PrivateAccess {
     return "FARKAS_PRIVATE(%s, %s, %s);\n".formatted(member.owner(), member.name(), member.type());
   }
 
-  /** The expression for a path. */
-  static String spelled(String path) {
-    return PATH.matcher(path).replaceFirst("private_$2($1)");
+  /** The call of the accessor, if the node is a private member. */
+  static Expression spelled(Expression node) {
+    return node instanceof Member(Name object, String step) && step.startsWith("?")
+        ? new Call(new Name("private_" + step.substring(1)), List.of(object))
+        : node;
   }
 }

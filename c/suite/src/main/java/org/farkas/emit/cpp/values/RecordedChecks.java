@@ -6,29 +6,34 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Index;
+import org.farkas.emit.cpp.tree.Expression.Member;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Pointee;
+import org.farkas.emit.cpp.tree.PathNotation;
 import org.farkas.emit.cpp.values.CppCheck.Kind;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.ObjectValue;
-import org.jspecify.annotations.NullMarked;
 
 /** Turns the values of a recording into checks. */
-@NullMarked
 public record RecordedChecks(
     CppRecording recording, CppEntry.Observers observers, CppValues values, ValueSlot ofResult) {
   /** What clang puts into the local variables that a recording leaves uninitialised. */
   private static final Pattern UNINITIALISED = Pattern.compile("(aa)+");
 
   private static final Pattern ENUMERATION = Pattern.compile(".*\\[T = (?:const |volatile )*(.*)]");
-  private static final Pattern GETTER = Pattern.compile(".*[.]((\\w+)\\([\\w:]*\\))");
 
   /** The checks of the machine for a value, completed by those of the recording. */
   public List<CppCheck> of(String root, List<CppCheck> known) {
-    Map<String, CppCheck> all = new LinkedHashMap<>();
+    Map<Expression, CppCheck> all = new LinkedHashMap<>();
     known.forEach(each -> all.put(each.subject(), each));
     List<CppCheck> unreliable = new ArrayList<>();
     for (CppRecording.Value value : recording.values(root)) {
@@ -45,8 +50,12 @@ public record RecordedChecks(
     // A whole string or array says all about its size and its parts.
     for (CppCheck each : List.copyOf(all.values())) {
       if (each.expected().contains("\"")) {
-        String whole = Pattern.quote(each.path());
-        all.keySet().removeIf(it -> it.matches(whole + "(\\.size\\(\\)|\\.substr\\(.*)"));
+        all.keySet()
+            .removeIf(
+                it ->
+                    it instanceof Call(Member part, _)
+                        && part.object().equals(each.value())
+                        && Set.of("size", "substr").contains(part.name()));
       }
     }
     return all.values().stream().filter(CppCheck::isKnown).toList();
@@ -58,21 +67,22 @@ public record RecordedChecks(
   }
 
   /** The slot of a value that a path names. */
-  public ValueSlot slot(String path) {
-    Matcher getter = GETTER.matcher(path);
-    if (!getter.matches()) {
-      return path.matches("\\(?\\*?result\\)?(\\[\\d+])?") ? ofResult : ValueSlot.NONE;
+  public ValueSlot slot(Expression path) {
+    if (!(path instanceof Call(Member getter, List<Expression> arguments))) {
+      Expression whole = path instanceof Index it ? it.array() : path;
+      Expression variable = whole instanceof Pointee it ? it.pointer() : whole;
+      return variable.equals(new Name(CppObjects.RESULT)) ? ofResult : ValueSlot.NONE;
     }
-    String call = getter.group(1);
+    String call = new Call(new Name(getter.name()), arguments).text();
     return observers.members().entrySet().stream()
         .filter(each -> each.getValue().stream().anyMatch(it -> it.text().equals(call)))
-        .map(each -> ValueSlot.result(each.getKey() + "::" + getter.group(2)))
+        .map(each -> ValueSlot.result(each.getKey() + "::" + getter.name()))
         .findFirst()
         .orElse(ValueSlot.NONE);
   }
 
   private Optional<CppCheck> check(CppRecording.Value value) {
-    String path = value.path();
+    Expression path = PathNotation.read(value.path());
     byte[] bytes = value.bytes();
     if (value.kind().equals("string") || value.kind().equals("text")) {
       Kind kind = value.kind().equals("text") ? Kind.STREQ : Kind.EQ;

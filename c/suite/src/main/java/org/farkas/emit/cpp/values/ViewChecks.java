@@ -6,12 +6,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.farkas.emit.cpp.tree.Expression;
+import org.farkas.emit.cpp.tree.Expression.Call;
+import org.farkas.emit.cpp.tree.Expression.Member;
+import org.farkas.emit.cpp.tree.Expression.Name;
+import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.emit.cpp.tree.PathNotation;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.ObjectValue;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The checks of the {@link CppEntry.View views} in what an entry has returned.
@@ -19,16 +24,15 @@ import org.jspecify.annotations.NullMarked;
  * @param outcome the type of that
  * @param slots tells where the source keeps the value of a path
  */
-@NullMarked
 public record ViewChecks(
     CType.Record outcome,
     ObjectValue returned,
     SkippedBytes.Mask skipped,
     CppObjects objects,
-    Function<String, ValueSlot> slots) {
+    Function<Expression, ValueSlot> slots) {
 
   /** Of the views of the value that an expression names. */
-  public List<CppCheck> of(List<CppEntry.View> views, String value) {
+  public List<CppCheck> of(List<CppEntry.View> views, Expression value) {
     List<CppCheck> checks = new ArrayList<>();
     Set<String> unknown = new HashSet<>();
     for (CppEntry.View view : views) {
@@ -37,7 +41,8 @@ public record ViewChecks(
           && (unknown.contains(view.guard()) || number(view.guard()) <= view.index())) {
         continue;
       }
-      String path = view.of(value);
+      Expression path =
+          PathNotation.read(view.pattern()).replace(new Name(CppEntry.View.WHOLE), value);
       List<CppValues.Leaf> all =
           CppValues.leaves(path, field.type(), field.offsetBits(), slots.apply(path));
       boolean known = all.stream().noneMatch(each -> each.skipped(skipped));
@@ -49,7 +54,8 @@ public record ViewChecks(
       } else if (known) {
         long size = number(view.guard());
         if (size <= field.type().sizeBytes()) {
-          checks.removeIf(each -> each.path().equals(path + ".size()"));
+          checks.removeIf(
+              each -> each.value().equals(new Call(new Member(path, "size"), List.of())));
         }
         checks.add(text(path, field, size));
       }
@@ -57,11 +63,13 @@ public record ViewChecks(
     return checks;
   }
 
-  private CppCheck text(String path, CType.Field field, long size) {
+  private CppCheck text(Expression path, CType.Field field, long size) {
     int start = (int) (field.offsetBits() / Byte.SIZE);
     int length = (int) Math.min(size, field.type().sizeBytes());
     return new CppCheck(
-        length < size ? "%s.substr(0, %d)".formatted(path, length) : path,
+        length < size
+            ? new Call(new Member(path, "substr"), List.of(new Text("0, " + length)))
+            : path,
         CppCheck.Kind.EQ,
         CppValues.string(Arrays.copyOfRange(returned.bytes(), start, start + length)));
   }
