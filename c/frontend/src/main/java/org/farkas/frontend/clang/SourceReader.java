@@ -1,7 +1,6 @@
 package org.farkas.frontend.clang;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -12,10 +12,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXUnaryOperator_AddrOf;
 import static org.bytedeco.llvm.global.clang.CX_SC_Extern;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getStorageClass;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,7 +68,7 @@ public final class AddressIdioms {
         && symbols.size() > 1
         && (Expressions.comparison(node) || node.binary(CXBinaryOperator_Sub))) {
       return node.children().stream()
-          .flatMap(each -> symbol(withoutCasts(each)).stream())
+          .flatMap(each -> symbol(Expressions.withoutCasts(each)).stream())
           .findFirst()
           .map(AddressIdioms::ofLinker);
     }
@@ -97,8 +93,8 @@ public final class AddressIdioms {
     boolean outside =
         variable.kind() == CXCursor_VarDecl
             && clang_Cursor_getStorageClass(variable) == CX_SC_Extern
-            && clang_Cursor_isNull(clang_getCursorDefinition(variable)) != 0
-            && clang_Location_isInSystemHeader(clang_getCursorLocation(variable)) == 0;
+            && !Cursors.isDefined(variable)
+            && !Cursors.inSystemHeader(variable);
     return outside ? Optional.of(name.spelling()) : Optional.empty();
   }
 
@@ -107,7 +103,7 @@ public final class AddressIdioms {
         && Expressions.integer(node)
         && node.canonicalTypeKind() != CXType_Bool
         && node.lastChild().canonicalTypeKind() == CXType_Pointer
-        && !Expressions.constant(withoutCasts(node))) {
+        && !Expressions.constant(Expressions.withoutCasts(node))) {
       return Optional.of(
           "an address becomes a number, which a device may use or which may be no address");
     }
@@ -115,13 +111,8 @@ public final class AddressIdioms {
         Expressions.comparison(node)
             && node.children().stream()
                 .filter(each -> each.canonicalTypeKind() == CXType_Pointer)
-                .flatMap(each -> withoutCasts(each).integerValue().stream())
+                .flatMap(each -> Expressions.withoutCasts(each).integerValue().stream())
                 .anyMatch(value -> value != 0 && Math.abs(value) < FIRST_PAGE_BYTES);
     return small ? Optional.of("a pointer may hold a small number") : Optional.empty();
-  }
-
-  private static AstNode withoutCasts(AstNode node) {
-    AstNode plain = Expressions.withoutParentheses(node);
-    return plain.kind() == CXCursor_CStyleCastExpr ? withoutCasts(plain.lastChild()) : plain;
   }
 }

@@ -1,40 +1,6 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
-import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
-import static org.bytedeco.llvm.global.clang.CXEval_Float;
-import static org.bytedeco.llvm.global.clang.CXEval_Int;
-import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
-import static org.bytedeco.llvm.global.clang.CXType_Invalid;
-import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_Evaluate;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
-import static org.bytedeco.llvm.global.clang.clang_EvalResult_dispose;
-import static org.bytedeco.llvm.global.clang.clang_EvalResult_getAsDouble;
-import static org.bytedeco.llvm.global.clang.clang_EvalResult_getAsLongLong;
-import static org.bytedeco.llvm.global.clang.clang_EvalResult_getAsUnsigned;
-import static org.bytedeco.llvm.global.clang.clang_EvalResult_getKind;
-import static org.bytedeco.llvm.global.clang.clang_EvalResult_isUnsignedInt;
-import static org.bytedeco.llvm.global.clang.clang_Location_isFromMainFile;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
-import static org.bytedeco.llvm.global.clang.clang_equalLocations;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorBinaryOperatorKind;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorExtent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
-import static org.bytedeco.llvm.global.clang.clang_getCursorReferenced;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
-import static org.bytedeco.llvm.global.clang.clang_getCursorType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorUnaryOperatorKind;
-import static org.bytedeco.llvm.global.clang.clang_getRangeEnd;
-import static org.bytedeco.llvm.global.clang.clang_getRangeStart;
-import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -123,6 +89,13 @@ public final class AstNode {
     return end;
   }
 
+  /** The byte offsets of a node. */
+  public record Extent(int start, int end) {}
+
+  public Extent extent() {
+    return new Extent(start(), end());
+  }
+
   boolean sameExtent(AstNode other) {
     return start() == other.start() && end() == other.end();
   }
@@ -204,7 +177,7 @@ public final class AstNode {
 
   public String spelling() {
     if (spelling == null) {
-      spelling = clang_getCursorSpelling(cursor).getString();
+      spelling = Cursors.name(cursor);
     }
     return spelling;
   }
@@ -213,9 +186,13 @@ public final class AstNode {
     return clang_getCursorType(cursor);
   }
 
+  public CXType canonicalType() {
+    return clang_getCanonicalType(type());
+  }
+
   /** Kind of its type without typedefs and other sugar. */
   public int canonicalTypeKind() {
-    return clang_getCanonicalType(type()).kind();
+    return canonicalType().kind();
   }
 
   public boolean binary(int operator) {

@@ -306,8 +306,8 @@ public final class CTypeReader {
   /** Whether a record is a complete {@code FILE} of the C library. */
   private static boolean isStream(CXType canonical) {
     CXCursor declaration = clang_getTypeDeclaration(canonical);
-    return STREAMS.contains(clang_getCursorSpelling(declaration).getString())
-        && clang_Location_isInSystemHeader(clang_getCursorLocation(declaration)) != 0
+    return STREAMS.contains(Cursors.name(declaration))
+        && Cursors.inSystemHeader(declaration)
         && clang_Type_getSizeOf(canonical) > 0;
   }
 
@@ -325,8 +325,8 @@ public final class CTypeReader {
   private static final String JUMP_ENVIRONMENT = "__jmp_buf_tag";
 
   private static boolean isAtomicFlag(CXCursor declaration) {
-    return clang_getCursorSpelling(declaration).getString().equals(CType.Opaque.ATOMIC_FLAG)
-        && clang_Location_isInSystemHeader(clang_getCursorLocation(declaration)) != 0;
+    return Cursors.name(declaration).equals(CType.Opaque.ATOMIC_FLAG)
+        && Cursors.inSystemHeader(declaration);
   }
 
   private CType record(CXType canonical) {
@@ -335,7 +335,7 @@ public final class CTypeReader {
     if (unqualified(canonical).equals(LIST_OF_ARGUMENTS)) {
       return opaque(ARGUMENTS_SPELLING, canonical, "va_list objects");
     }
-    if (clang_getCursorSpelling(declaration).getString().equals(JUMP_ENVIRONMENT)) {
+    if (Cursors.name(declaration).equals(JUMP_ENVIRONMENT)) {
       return opaque(unqualified(canonical), canonical, "jmp_buf objects");
     }
     if (isAtomicFlag(declaration)) {
@@ -374,7 +374,7 @@ public final class CTypeReader {
     for (CXCursor field : unit.fields(record)) {
       boolean bitField = clang_Cursor_isBitField(field) != 0;
       CXType type = clang_getCursorType(field);
-      String name = name(clang_getCursorSpelling(field).getString());
+      String name = name(Cursors.name(field));
       if (!bitField || !name.isEmpty()) {
         int bitWidth = bitField ? clang_getFieldDeclBitWidth(field) : -1;
         long offsetBits = clang_Cursor_getOffsetOfField(field);
@@ -413,7 +413,7 @@ public final class CTypeReader {
             integer.signed()
                 ? clang_getEnumConstantDeclValue(child)
                 : clang_getEnumConstantDeclUnsignedValue(child);
-        constants.add(new CType.EnumConstant(clang_getCursorSpelling(child).getString(), value));
+        constants.add(new CType.EnumConstant(Cursors.name(child), value));
       }
     }
     return List.copyOf(constants);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
 
 /** What an expression's cursor means, where libclang's kinds alone don't say. */
 public final class Expressions {
@@ -83,6 +84,24 @@ public final class Expressions {
       current = current.child(0);
     }
     return current;
+  }
+
+  /** Takes off casts in the syntax of C too. */
+  public static AstNode withoutCasts(AstNode node) {
+    AstNode plain = withoutParentheses(node);
+    return plain.kind() == CXCursor_CStyleCastExpr ? withoutCasts(plain.lastChild()) : plain;
+  }
+
+  /** The condition of a decision that is evaluated first. */
+  public static AstNode firstCondition(AstNode decision) {
+    AstNode node = seenThrough(decision);
+    return and(node) || or(node) || not(node) ? firstCondition(node.child(0)) : node;
+  }
+
+  /** The spelling of a binary operator. */
+  public static String operator(AstNode node) {
+    return clang_getBinaryOperatorKindSpelling(clang_getCursorBinaryOperatorKind(node.cursor()))
+        .getString();
   }
 
   public static boolean implicitCast(AstNode node) {
@@ -176,7 +195,11 @@ public final class Expressions {
 
   /** Whether the type is an unsigned integer one; for enumerations it says no. */
   public static boolean unsigned(AstNode node) {
-    return switch (node.canonicalTypeKind()) {
+    return unsigned(node.canonicalType());
+  }
+
+  public static boolean unsigned(CXType canonical) {
+    return switch (canonical.kind()) {
       case CXType_Bool,
           CXType_Char_U,
           CXType_UChar,

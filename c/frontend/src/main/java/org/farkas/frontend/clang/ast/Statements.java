@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import org.bytedeco.llvm.clang.CXCursor;
 
 /** Finds the statements directly within another one that do something (C11 6.8). */
 public final class Statements {
@@ -116,12 +115,9 @@ public final class Statements {
   }
 
   private static boolean initialised(AstNode declaration) {
-    if (declaration.kind() != CXCursor_VarDecl
-        || clang_Cursor_hasVarDeclGlobalStorage(declaration.cursor()) != 0) {
-      return false;
-    }
-    CXCursor initialiser = clang_Cursor_getVarDeclInitializer(declaration.cursor());
-    return clang_Cursor_isNull(initialiser) == 0;
+    return declaration.kind() == CXCursor_VarDecl
+        && clang_Cursor_hasVarDeclGlobalStorage(declaration.cursor()) == 0
+        && Cursors.hasInitialiser(declaration.cursor());
   }
 
   /** Empty if what ends it is not found. */

@@ -142,7 +142,7 @@ public final class TargetLayouts {
       // On Arm and AArch64, an unnamed bit-field also aligns its structure.
       if (bitField
           && target.orElseThrow().family() != CrossTarget.Family.RISC_V
-          && clang_getCursorSpelling(field).getString().isEmpty()
+          && Cursors.name(field).isEmpty()
           && clang_Type_getAlignOf(type) > clang_Type_getAlignOf(record)) {
         return true;
       }
@@ -171,8 +171,8 @@ public final class TargetLayouts {
   }
 
   private boolean isLibraryTypedef(CXCursor declaration) {
-    String name = clang_getCursorSpelling(declaration).getString();
-    return inSystemHeader(declaration)
+    String name = Cursors.name(declaration);
+    return Cursors.inSystemHeader(declaration)
         && (LIBRARY_TYPES.matcher(name).matches()
             || (target.orElseThrow().wide() && WIDE_LIBRARY_TYPES.matcher(name).matches()));
   }
@@ -180,12 +180,7 @@ public final class TargetLayouts {
   private static boolean isLibraryRecord(CXType type) {
     CXType plain = canonical(type);
     return plain.kind() == CXType_Record
-        && (inSystemHeader(clang_getTypeDeclaration(plain))
-            || spelling(plain).endsWith("struct _reent"));
-  }
-
-  private static boolean inSystemHeader(CXCursor declaration) {
-    return clang_Location_isInSystemHeader(clang_getCursorLocation(declaration)) != 0;
+        && (Cursors.inSystemHeader(plain) || spelling(plain).endsWith("struct _reent"));
   }
 
   private static CXType canonical(CXType type) {

@@ -1,45 +1,6 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXChildVisit_Continue;
-import static org.bytedeco.llvm.global.clang.CXCursor_MacroExpansion;
-import static org.bytedeco.llvm.global.clang.CXDiagnostic_Error;
-import static org.bytedeco.llvm.global.clang.CXTranslationUnit_DetailedPreprocessingRecord;
-import static org.bytedeco.llvm.global.clang.CXTranslationUnit_Incomplete;
-import static org.bytedeco.llvm.global.clang.CXTranslationUnit_None;
-import static org.bytedeco.llvm.global.clang.CXVisit_Continue;
-import static org.bytedeco.llvm.global.clang.clang_Location_isFromMainFile;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
-import static org.bytedeco.llvm.global.clang.clang_TargetInfo_dispose;
-import static org.bytedeco.llvm.global.clang.clang_TargetInfo_getPointerWidth;
-import static org.bytedeco.llvm.global.clang.clang_TargetInfo_getTriple;
-import static org.bytedeco.llvm.global.clang.clang_Type_visitFields;
-import static org.bytedeco.llvm.global.clang.clang_createIndex;
-import static org.bytedeco.llvm.global.clang.clang_defaultDiagnosticDisplayOptions;
-import static org.bytedeco.llvm.global.clang.clang_disposeDiagnostic;
-import static org.bytedeco.llvm.global.clang.clang_disposeTranslationUnit;
-import static org.bytedeco.llvm.global.clang.clang_formatDiagnostic;
-import static org.bytedeco.llvm.global.clang.clang_getChildDiagnostics;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
-import static org.bytedeco.llvm.global.clang.clang_getDiagnostic;
-import static org.bytedeco.llvm.global.clang.clang_getDiagnosticInSet;
-import static org.bytedeco.llvm.global.clang.clang_getDiagnosticLocation;
-import static org.bytedeco.llvm.global.clang.clang_getDiagnosticSeverity;
-import static org.bytedeco.llvm.global.clang.clang_getExpansionLocation;
-import static org.bytedeco.llvm.global.clang.clang_getFileLocation;
-import static org.bytedeco.llvm.global.clang.clang_getFileName;
-import static org.bytedeco.llvm.global.clang.clang_getLocationForOffset;
-import static org.bytedeco.llvm.global.clang.clang_getNumDiagnostics;
-import static org.bytedeco.llvm.global.clang.clang_getNumDiagnosticsInSet;
-import static org.bytedeco.llvm.global.clang.clang_getSpellingLocation;
-import static org.bytedeco.llvm.global.clang.clang_getTranslationUnitCursor;
-import static org.bytedeco.llvm.global.clang.clang_getTranslationUnitTargetInfo;
-import static org.bytedeco.llvm.global.clang.clang_isPreprocessing;
-import static org.bytedeco.llvm.global.clang.clang_parseTranslationUnit2;
-import static org.bytedeco.llvm.global.clang.clang_toggleCrashRecovery;
-import static org.bytedeco.llvm.global.clang.clang_visitCXXBaseClasses;
-import static org.bytedeco.llvm.global.clang.clang_visitChildren;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +25,7 @@ import org.bytedeco.llvm.clang.CXTargetInfo;
 import org.bytedeco.llvm.clang.CXTranslationUnit;
 import org.bytedeco.llvm.clang.CXType;
 import org.bytedeco.llvm.clang.CXUnsavedFile;
+import org.bytedeco.llvm.global.clang;
 import org.farkas.base.Background;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
@@ -77,7 +39,6 @@ public final class TranslationUnit implements AutoCloseable {
   private static List<CXIndex> indices;
 
   private final CXTranslationUnit handle;
-  private final Path file;
   private final ChildCollector childCollector = new ChildCollector();
   private final FieldCollector fieldCollector = new FieldCollector();
   private final Map<Long, String> fileNames = new HashMap<>();
@@ -85,9 +46,8 @@ public final class TranslationUnit implements AutoCloseable {
   private List<AstNode> topLevel;
   private List<MacroUse> macroUses;
 
-  private TranslationUnit(CXTranslationUnit handle, Path file) {
+  private TranslationUnit(CXTranslationUnit handle) {
     this.handle = handle;
-    this.file = file;
   }
 
   /**
@@ -98,7 +58,7 @@ public final class TranslationUnit implements AutoCloseable {
    */
   public static TranslationUnit parse(Path file, List<String> flags) {
     return new TranslationUnit(
-        parse(index(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord), file);
+        parse(index(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord));
   }
 
   /**
@@ -109,24 +69,22 @@ public final class TranslationUnit implements AutoCloseable {
   public static Pending parseAhead(Path file, List<String> flags, boolean asWritten) {
     CXIndex index = index(flags, 1);
     int options = asWritten ? CXTranslationUnit_Incomplete : CXTranslationUnit_None;
-    return new Pending(file, Background.start("parser", () -> parse(index, file, flags, options)));
+    return new Pending(Background.start("parser", () -> parse(index, file, flags, options)));
   }
 
   /** A file that another thread parses. Closing it frees the unit. */
   public static final class Pending implements AutoCloseable {
-    private final Path file;
     private final Background<CXTranslationUnit> handle;
     private TranslationUnit unit;
 
-    private Pending(Path file, Background<CXTranslationUnit> handle) {
-      this.file = file;
+    private Pending(Background<CXTranslationUnit> handle) {
       this.handle = handle;
     }
 
     /** Waits for the unit. */
     public TranslationUnit unit() {
       if (unit == null) {
-        unit = new TranslationUnit(handle.result(), file);
+        unit = new TranslationUnit(handle.result());
       }
       return unit;
     }
@@ -237,10 +195,6 @@ public final class TranslationUnit implements AutoCloseable {
         .line();
   }
 
-  Path file() {
-    return file;
-  }
-
   /** Whether the target is an x86, where {@code long double} has 80 bits. */
   boolean x86() {
     CXTargetInfo target = clang_getTranslationUnitTargetInfo(handle);
@@ -300,7 +254,7 @@ public final class TranslationUnit implements AutoCloseable {
       } else if (kind == CXCursor_MacroExpansion
           && clang_Location_isFromMainFile(clang_getCursorLocation(cursor)) != 0) {
         int offset = fileLocation(clang_getCursorLocation(cursor)).offset();
-        macroUses.add(new MacroUse(clang_getCursorSpelling(cursor).getString(), offset));
+        macroUses.add(new MacroUse(Cursors.name(cursor), offset));
       }
     }
   }
@@ -326,32 +280,17 @@ public final class TranslationUnit implements AutoCloseable {
 
   /** Where the source text of a location stands, in a macro's argument if it came from one. */
   public Position fileLocation(CXSourceLocation location) {
-    CXFile inFile = new CXFile();
-    int[] line = new int[1];
-    int[] column = new int[1];
-    int[] offset = new int[1];
-    clang_getFileLocation(location, inFile, line, column, offset);
-    return new Position(name(inFile), line[0], column[0], offset[0]);
+    return position(location, clang::clang_getFileLocation);
   }
 
   /** Where the outermost macro that a location came from is used. */
   Position expansionLocation(CXSourceLocation location) {
-    CXFile inFile = new CXFile();
-    int[] line = new int[1];
-    int[] column = new int[1];
-    int[] offset = new int[1];
-    clang_getExpansionLocation(location, inFile, line, column, offset);
-    return new Position(name(inFile), line[0], column[0], offset[0]);
+    return position(location, clang::clang_getExpansionLocation);
   }
 
   /** Where a location's characters stand: in the definition of a macro if they came from one. */
   Position spellingLocation(CXSourceLocation location) {
-    CXFile inFile = new CXFile();
-    int[] line = new int[1];
-    int[] column = new int[1];
-    int[] offset = new int[1];
-    clang_getSpellingLocation(location, inFile, line, column, offset);
-    return new Position(name(inFile), line[0], column[0], offset[0]);
+    return position(location, clang::clang_getSpellingLocation);
   }
 
   /** Whether a location's characters are spelled in a system header, in a macro's body say. */
@@ -363,6 +302,20 @@ public final class TranslationUnit implements AutoCloseable {
     return !inFile.isNull()
         && clang_Location_isInSystemHeader(clang_getLocationForOffset(handle, inFile, offset[0]))
             != 0;
+  }
+
+  /** One of libclang's functions that split a location. */
+  private interface Locator {
+    void locate(CXSourceLocation location, CXFile file, int[] line, int[] column, int[] offset);
+  }
+
+  private Position position(CXSourceLocation location, Locator locator) {
+    CXFile inFile = new CXFile();
+    int[] line = new int[1];
+    int[] column = new int[1];
+    int[] offset = new int[1];
+    locator.locate(location, inFile, line, column, offset);
+    return new Position(name(inFile), line[0], column[0], offset[0]);
   }
 
   private String name(CXFile inFile) {

@@ -33,8 +33,6 @@ import static org.bytedeco.llvm.global.clang.CXUnaryOperator_Not;
 import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreDec;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_getVarDeclInitializer;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorBinaryOperatorKind;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
@@ -53,6 +51,7 @@ import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.source.Language;
@@ -124,7 +123,7 @@ public final class ConstantFinder {
 
   /** The last child of a variable without an initialiser may be the length of its array. */
   private void initialise(ValueSlot slot, AstNode variable) {
-    if (clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(variable.cursor())) == 0) {
+    if (Cursors.hasInitialiser(variable.cursor())) {
       assign(slot, variable.lastChild());
     }
   }
@@ -232,7 +231,7 @@ public final class ConstantFinder {
     if (list.canonicalTypeKind() != CXType_Record) {
       return;
     }
-    CXCursor record = clang_getTypeDeclaration(clang_getCanonicalType(list.type()));
+    CXCursor record = clang_getTypeDeclaration(list.canonicalType());
     List<String> names = slots.members(record, list.unit());
     boolean positional = names.size() == list.children().size();
     for (AstNode entry : list.children()) {

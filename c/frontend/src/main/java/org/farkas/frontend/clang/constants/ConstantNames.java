@@ -15,7 +15,6 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_EnumDecl_isScoped;
 import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getEnumDeclIntegerType;
 import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
@@ -23,7 +22,6 @@ import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
 import static org.bytedeco.llvm.global.clang.clang_isConstQualifiedType;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -35,6 +33,7 @@ import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.source.constants.ConstantUse;
@@ -147,9 +146,7 @@ final class ConstantNames {
   /** Whether it refers to nothing that is local, private or part of a template. */
   private static boolean isVisible(AstNode node) {
     if (node.kind() == CXCursor_DeclRefExpr || node.kind() == CXCursor_TypeRef) {
-      for (CXCursor scope = node.referenced();
-          clang_isDeclaration(scope.kind()) != 0;
-          scope = clang_getCursorSemanticParent(scope)) {
+      for (CXCursor scope : Cursors.scopes(node.referenced())) {
         int access = clang_getCXXAccessSpecifier(scope);
         if (SlotReader.isFunction(scope)
             || access == CX_CXXPrivate

@@ -5,16 +5,11 @@ import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXFunctionalCastExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXStaticCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_EnumDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
@@ -29,10 +24,8 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
 import static org.bytedeco.llvm.global.clang.clang_EnumDecl_isScoped;
 import static org.bytedeco.llvm.global.clang.clang_equalCursors;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -43,6 +36,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.constants.ValueSlot;
@@ -94,7 +88,7 @@ final class SlotReader {
 
   Optional<ValueSlot> declared(CXCursor declaration, TranslationUnit unit) {
     CXCursor parent = clang_getCursorSemanticParent(declaration);
-    String name = clang_getCursorSpelling(declaration).getString();
+    String name = Cursors.name(declaration);
     return switch (declaration.kind()) {
       case CXCursor_VarDecl -> Optional.of(ValueSlot.variable(qualified(declaration)));
       case CXCursor_FieldDecl -> Optional.of(ValueSlot.member(members(parent, unit), name));
@@ -122,25 +116,15 @@ final class SlotReader {
   }
 
   static boolean isFunction(CXCursor declaration) {
-    return switch (declaration.kind()) {
-      case CXCursor_FunctionDecl,
-          CXCursor_CXXMethod,
-          CXCursor_Constructor,
-          CXCursor_Destructor,
-          CXCursor_ConversionFunction,
-          CXCursor_FunctionTemplate ->
-          true;
-      default -> false;
-    };
+    return Cursors.isFunction(declaration.kind())
+        || declaration.kind() == CXCursor_FunctionTemplate;
   }
 
   /** The name with those of the enclosing scopes that have one. */
   static String qualified(CXCursor declaration) {
     Deque<String> parts = new ArrayDeque<>();
-    for (CXCursor scope = declaration;
-        clang_isDeclaration(scope.kind()) != 0;
-        scope = clang_getCursorSemanticParent(scope)) {
-      String name = clang_getCursorSpelling(scope).getString();
+    for (CXCursor scope : Cursors.scopes(declaration)) {
+      String name = Cursors.name(scope);
       boolean transparent =
           scope.kind() == CXCursor_EnumDecl && clang_EnumDecl_isScoped(scope) == 0;
       if (!name.isEmpty() && !name.contains("(") && !transparent) {

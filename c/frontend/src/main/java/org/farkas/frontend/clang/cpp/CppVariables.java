@@ -4,9 +4,7 @@ import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXTLS_None;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
@@ -25,6 +23,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
@@ -85,7 +84,7 @@ final class CppVariables {
     String name = CppNames.qualified(cursor);
     String symbol = CppDeclarations.symbol(node);
     boolean foreign =
-        clang_Cursor_isNull(clang_getCursorDefinition(cursor)) != 0
+        !Cursors.isDefined(cursor)
             && file.stubs().isMentioned(node)
             && Linker.nativeLinker().defaultLookup().find(node.spelling()).isEmpty();
     boolean settable = CppNames.isPublic(cursor) && !CTypeReader.constant(type);
@@ -126,7 +125,7 @@ final class CppVariables {
 
   /** Adds a definition with zeros, or with an object that is built from zeros. */
   private void define(AstNode node, String declarator, Optional<CXType> scope, StubPlan plan) {
-    CXType type = CppTypes.of(node.cursor());
+    CXType type = node.canonicalType();
     StubContext file = plan.context();
     StubValues zeros = new StubValues(plan, scope, Optional.empty());
     boolean object =

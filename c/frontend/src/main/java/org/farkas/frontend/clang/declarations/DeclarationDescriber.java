@@ -10,6 +10,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
@@ -33,7 +34,7 @@ public final class DeclarationDescriber {
   /** A variable's declaration without {@code extern} defines, if only tentatively. */
   static boolean defines(AstNode variable) {
     return clang_Cursor_getStorageClass(variable.cursor()) != CX_SC_Extern
-        || clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(variable.cursor())) == 0;
+        || Cursors.hasInitialiser(variable.cursor());
   }
 
   /** The name behind an asm label, else its own. */
@@ -58,7 +59,7 @@ public final class DeclarationDescriber {
       CXType passed = clang_getArgType(canonical, i);
       CXType written = clang_getCursorType(parameter);
       CType declared = declaredType(written, passed);
-      String name = clang_getCursorSpelling(parameter).getString();
+      String name = Cursors.name(parameter);
       boolean rows = CTypeReader.variableRows(written);
       parameters.add(new FunctionInfo.Parameter(name, declared, rows));
       boolean runTime = CTypeReader.runTimeLength(written);

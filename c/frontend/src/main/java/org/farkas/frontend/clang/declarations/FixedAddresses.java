@@ -1,22 +1,6 @@
 package org.farkas.frontend.clang.declarations;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Add;
-import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXReinterpretCastExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
-import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
-import static org.bytedeco.llvm.global.clang.CXType_Invalid;
-import static org.bytedeco.llvm.global.clang.CXType_Pointer;
-import static org.bytedeco.llvm.global.clang.CXType_Void;
-import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
-import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
-import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -30,6 +14,7 @@ import java.util.function.Function;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.source.CType;
 import org.farkas.source.FixedMemory;
@@ -85,7 +70,7 @@ public final class FixedAddresses {
         || (node.kind() == CXCursor_DeclRefExpr
             && node.referenced().kind() == CXCursor_VarDecl
             && clang_getCursorLinkage(node.referenced()) >= CXLinkage_Internal)) {
-      String variable = clang_getCursorSpelling(node.referenced()).getString();
+      String variable = Cursors.name(node.referenced());
       references.computeIfAbsent(variable, _ -> new LinkedHashSet<>()).add(name);
     }
     node.children().forEach(child -> add(child, name));
@@ -95,14 +80,14 @@ public final class FixedAddresses {
   private static boolean isVoidPointer(AstNode node) {
     return node.kind() == CXCursor_CStyleCastExpr
         && node.canonicalTypeKind() == CXType_Pointer
-        && clang_getPointeeType(clang_getCanonicalType(node.type())).kind() == CXType_Void;
+        && clang_getPointeeType(node.canonicalType()).kind() == CXType_Void;
   }
 
   private void conversion(AstNode cast, String user) {
     if (cast.canonicalTypeKind() != CXType_Pointer) {
       return;
     }
-    CXType pointee = clang_getPointeeType(clang_getCanonicalType(cast.type()));
+    CXType pointee = clang_getPointeeType(cast.canonicalType());
     if (clang_Type_getSizeOf(pointee) <= 0) {
       return; // void, functions, types that are only declared
     }

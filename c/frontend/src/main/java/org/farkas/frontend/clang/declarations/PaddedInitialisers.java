@@ -45,7 +45,7 @@ public final class PaddedInitialisers {
       }
       case CXCursor_CompoundLiteralExpr -> initialised(node.type(), function);
       case CXCursor_UnexposedExpr, CXCursor_CStyleCastExpr -> {
-        if (!node.children().isEmpty() && toBytes(node.type())) {
+        if (!node.children().isEmpty() && PointeeCasts.untyped(node.type())) {
           CXType from = Expressions.withoutParentheses(node.lastChild()).type();
           bytesMatter |= from.kind() != CXType_Invalid && padded(clang_getPointeeType(from));
         }
@@ -76,18 +76,6 @@ public final class PaddedInitialisers {
           record.union() && padded(record)
               || record.fields().stream().anyMatch(field -> holdsUnion(field.type()));
       case CType.Array array -> holdsUnion(array.element());
-      default -> false;
-    };
-  }
-
-  /** Whether a pointer leads to bytes, or to nothing of a certain type. */
-  private static boolean toBytes(CXType type) {
-    CXType pointer = clang_getCanonicalType(type);
-    if (pointer.kind() != CXType_Pointer) {
-      return false;
-    }
-    return switch (clang_getCanonicalType(clang_getPointeeType(pointer)).kind()) {
-      case CXType_Void, CXType_UChar, CXType_SChar, CXType_Char_S, CXType_Char_U -> true;
       default -> false;
     };
   }

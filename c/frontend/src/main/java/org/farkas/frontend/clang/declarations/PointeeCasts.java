@@ -29,7 +29,6 @@ import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
@@ -45,6 +44,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.source.CType;
 import org.farkas.source.PointeeGuesses;
@@ -82,7 +82,7 @@ final class PointeeCasts {
     function = DeclarationDescriber.irName(definition);
     parameters =
         IntStream.range(0, clang_Cursor_getNumArguments(definition.cursor()))
-            .mapToObj(i -> spelling(clang_Cursor_getArgument(definition.cursor(), i)))
+            .mapToObj(i -> Cursors.name(clang_Cursor_getArgument(definition.cursor(), i)))
             .toList();
     mentioned.clear();
     visit(definition);
@@ -97,7 +97,7 @@ final class PointeeCasts {
     if (isCast(node)) {
       converted(node);
     } else if (node.kind() == CXCursor_MemberRefExpr) {
-      mentioned.add(spelling(node.cursor()));
+      mentioned.add(node.spelling());
     } else if (node.binary(CXBinaryOperator_Assign)) {
       value(node.child(0)).ifPresent(to -> assigned(node.child(1), to));
     } else if (node.kind() == CXCursor_VarDecl
@@ -109,7 +109,7 @@ final class PointeeCasts {
     } else if (node.kind() == CXCursor_CallExpr
         && node.referenced().kind() == CXCursor_FunctionDecl) {
       for (int i = 1; i < node.children().size(); i++) {
-        flow(node.child(i), PointeeGuesses.parameter(spelling(node.referenced()), i - 1));
+        flow(node.child(i), PointeeGuesses.parameter(Cursors.name(node.referenced()), i - 1));
       }
     }
     node.children().forEach(this::visit);
@@ -202,13 +202,13 @@ final class PointeeCasts {
   private Optional<String> name(CXCursor named) {
     return switch (named.kind()) {
       case CXCursor_ParmDecl ->
-          Optional.of(PointeeGuesses.parameter(function, parameters.indexOf(spelling(named))));
+          Optional.of(PointeeGuesses.parameter(function, parameters.indexOf(Cursors.name(named))));
       case CXCursor_VarDecl -> Optional.of(variable(named));
-      case CXCursor_FunctionDecl -> Optional.of(PointeeGuesses.result(spelling(named)));
+      case CXCursor_FunctionDecl -> Optional.of(PointeeGuesses.result(Cursors.name(named)));
       case CXCursor_FieldDecl ->
           types.read(clang_getCursorType(clang_getCursorSemanticParent(named)))
                   instanceof CType.Record record
-              ? Optional.of(PointeeGuesses.member(record, spelling(named)))
+              ? Optional.of(PointeeGuesses.member(record, Cursors.name(named)))
               : Optional.empty();
       default -> Optional.empty();
     };
@@ -216,14 +216,15 @@ final class PointeeCasts {
 
   private String variable(CXCursor declaration) {
     boolean ofFile = clang_getCursorLinkage(declaration) >= CXLinkage_Internal;
-    return (ofFile ? "" : function + ":") + spelling(declaration);
+    return (ofFile ? "" : function + ":") + Cursors.name(declaration);
   }
 
   private static boolean isCast(AstNode node) {
     return node.kind() == CXCursor_CStyleCastExpr || Expressions.implicitCast(node);
   }
 
-  private static boolean untyped(CXType type) {
+  /** Whether a type is a pointer to {@code void} or to bytes. */
+  static boolean untyped(CXType type) {
     return pointeeKind(type) == CXType_Void || bytes(type);
   }
 
@@ -239,9 +240,5 @@ final class PointeeCasts {
     return canonical.kind() == CXType_Pointer
         ? clang_getCanonicalType(clang_getPointeeType(canonical)).kind()
         : CXType_Invalid;
-  }
-
-  private static String spelling(CXCursor cursor) {
-    return clang_getCursorSpelling(cursor).getString();
   }
 }

@@ -14,6 +14,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.source.CType;
 import org.farkas.source.PointeeTypes;
@@ -105,13 +106,13 @@ public final class PointeeUses {
     switch (target.kind()) {
       case CXCursor_ParmDecl -> {}
       case CXCursor_FunctionDecl -> {
-        if (clang_Cursor_isNull(clang_getCursorDefinition(target)) != 0) {
-          results.put(key, clang_getCursorSpelling(target).getString());
+        if (!Cursors.isDefined(target)) {
+          results.put(key, Cursors.name(target));
         }
       }
       case CXCursor_VarDecl -> {
         if (clang_getCursorLinkage(target) >= CXLinkage_Internal) {
-          variables.put(key, clang_getCursorSpelling(target).getString());
+          variables.put(key, Cursors.name(target));
         }
       }
       case CXCursor_FieldDecl -> member(target, key);
@@ -126,7 +127,7 @@ public final class PointeeUses {
     if (!members.containsKey(key)) {
       CXType owner = clang_getCursorType(clang_getCursorSemanticParent(field));
       if (types.read(owner) instanceof CType.Record record) {
-        String name = clang_getCursorSpelling(field).getString();
+        String name = Cursors.name(field);
         members.put(key, new PointeeTypes.Member(record, name));
       }
     }
@@ -211,7 +212,7 @@ public final class PointeeUses {
   }
 
   private Optional<AstNode> converted(AstNode node, AstNode conversion, Uses uses) {
-    CXType canonical = clang_getCanonicalType(conversion.type());
+    CXType canonical = conversion.canonicalType();
     boolean pointers = untyped(element(node.type()));
     if (pointers && !untyped(node.type()) && canonical.kind() == CXType_Pointer) {
       return Optional.of(conversion); // an array of pointers decays
@@ -282,7 +283,7 @@ public final class PointeeUses {
       return notUnderstood(uses); // whom a function pointer leads to is not known here
     }
     if (node.index() <= clang_Cursor_getNumArguments(callee)) {
-      boolean ofSystem = clang_Location_isInSystemHeader(clang_getCursorLocation(callee)) != 0;
+      boolean ofSystem = Cursors.inSystemHeader(callee);
       uses.arguments.add(new Argument(key(callee), node.index() - 1, ofSystem));
       return Optional.empty();
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 
 /**
  * Expressions whose outcome the order of evaluation may decide, which C leaves open: operands,
@@ -235,19 +236,9 @@ public final class UnorderedEffects {
   /** Whether a definition changes anything but its own variables. */
   private boolean changesSomething(AstNode node) {
     boolean here =
-        switch (node.kind()) {
-          case CXCursor_CallExpr -> changes(node);
-          case CXCursor_CompoundAssignOperator -> !isOwn(node.child(0));
-          case CXCursor_BinaryOperator ->
-              node.binary(CXBinaryOperator_Assign) && !isOwn(node.child(0));
-          case CXCursor_UnaryOperator ->
-              (node.unary(CXUnaryOperator_PreInc)
-                      || node.unary(CXUnaryOperator_PreDec)
-                      || node.unary(CXUnaryOperator_PostInc)
-                      || node.unary(CXUnaryOperator_PostDec))
-                  && !isOwn(node.child(0));
-          default -> false;
-        };
+        node.kind() == CXCursor_CallExpr
+            ? changes(node)
+            : Syntax.writes(node) && !isOwn(node.child(0));
     return here || node.children().stream().anyMatch(this::changesSomething);
   }
 

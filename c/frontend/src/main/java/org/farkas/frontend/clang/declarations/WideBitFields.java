@@ -4,6 +4,7 @@ import static org.bytedeco.llvm.global.clang.*;
 
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Syntax;
 
 /**
  * Bit-fields wider than {@code int}, but narrower than their declared type: in an expression clang
@@ -16,10 +17,8 @@ public final class WideBitFields {
 
   /** Whether an expression in this definition names one. */
   public static boolean usedIn(AstNode node) {
-    if (node.kind() == CXCursor_MemberRefExpr && wide(node.referenced())) {
-      return true;
-    }
-    return node.children().stream().anyMatch(WideBitFields::usedIn);
+    return Syntax.holds(
+        node, each -> each.kind() == CXCursor_MemberRefExpr && wide(each.referenced()));
   }
 
   private static boolean wide(CXCursor field) {

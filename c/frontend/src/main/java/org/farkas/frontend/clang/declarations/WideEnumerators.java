@@ -4,6 +4,7 @@ import static org.bytedeco.llvm.global.clang.*;
 
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Syntax;
 
 /**
  * Constants of enumerations some of which do not fit into {@code int}: clang 20 gives all of them
@@ -14,10 +15,8 @@ public final class WideEnumerators {
 
   /** Whether an expression in this definition names one. */
   public static boolean usedIn(AstNode node) {
-    if (node.kind() == CXCursor_DeclRefExpr && wide(node.referenced())) {
-      return true;
-    }
-    return node.children().stream().anyMatch(WideEnumerators::usedIn);
+    return Syntax.holds(
+        node, each -> each.kind() == CXCursor_DeclRefExpr && wide(each.referenced()));
   }
 
   private static boolean wide(CXCursor constant) {

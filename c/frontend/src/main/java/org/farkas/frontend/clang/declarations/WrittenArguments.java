@@ -9,6 +9,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.source.CType;
 import org.farkas.source.PointeeTypes;
@@ -43,16 +44,16 @@ public final class WrittenArguments {
     CXCursor callee = call.referenced();
     if (clang_Cursor_isNull(callee) != 0
         || callee.kind() != CXCursor_FunctionDecl
-        || clang_Cursor_isNull(clang_getCursorDefinition(callee)) == 0) {
+        || Cursors.isDefined(callee)) {
       return;
     }
-    String name = clang_getCursorSpelling(callee).getString();
+    String name = Cursors.name(callee);
     int parameters = Math.max(0, clang_Cursor_getNumArguments(callee));
     for (int i = 0; i < parameters && i + 1 < call.children().size(); i++) {
       CXType parameter =
           clang_getCanonicalType(clang_getCursorType(clang_Cursor_getArgument(callee, i)));
       if (parameter.kind() == CXType_Pointer) {
-        AstNode argument = withoutCasts(call.child(i + 1));
+        AstNode argument = Expressions.withoutCasts(call.child(i + 1));
         boolean untyped =
             clang_getCanonicalType(clang_getPointeeType(parameter)).kind() == CXType_Void;
         CType type =
@@ -64,17 +65,9 @@ public final class WrittenArguments {
     }
   }
 
-  private static AstNode withoutCasts(AstNode argument) {
-    AstNode address = Expressions.withoutParentheses(argument);
-    while (address.kind() == CXCursor_CStyleCastExpr) {
-      address = Expressions.withoutParentheses(address.lastChild());
-    }
-    return address;
-  }
-
   /** The type of an argument that is an array. A {@code void *} gets only arrays of numbers. */
   private Optional<CType> array(AstNode argument, boolean untyped) {
-    return clang_getCanonicalType(argument.type()).kind() == CXType_ConstantArray
+    return argument.canonicalType().kind() == CXType_ConstantArray
             && types.read(argument.type()) instanceof CType.Array array
             && array.sizeBytes() > 0
             && (!untyped || array.element() instanceof CType.Int)

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.cfg.edges.FlowGraph;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -182,7 +183,7 @@ final class BodyFlow {
   private void declaration(AstNode node) {
     if (node.kind() == CXCursor_VarDecl
         && clang_Cursor_hasVarDeclGlobalStorage(node.cursor()) == 0
-        && clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(node.cursor())) == 0) {
+        && Cursors.hasInitialiser(node.cursor())) {
       describe(graph.node(), node, UnaryOperator.identity());
       expression(node.lastChild());
     }
@@ -294,7 +295,7 @@ final class BodyFlow {
     if (text.indexOf(';', node.start(), operand.start()) >= 0) {
       graph.call(GraphDraft.THROWING); // libclang does not show the initialiser
     }
-    OpenSwitch open = new OpenSwitch(graph.currentNode(), extent(operand), new ArrayList<>());
+    OpenSwitch open = new OpenSwitch(graph.currentNode(), operand.extent(), new ArrayList<>());
     describe(open.node(), operand, "switch (%s)"::formatted);
     graph.take();
     switches.push(open);
@@ -312,18 +313,15 @@ final class BodyFlow {
     expression(condition);
     int node = graph.currentNode();
     describe(node, condition, UnaryOperator.identity());
-    AstNode first = Expressions.seenThrough(condition);
-    Optional<Boolean> constant = Expressions.constantTruth(first);
+    Optional<Boolean> constant = Expressions.constantTruth(Expressions.seenThrough(condition));
     if (constant.isPresent()) {
       return graph.unmarked(constant);
     }
     graph.take();
-    while (Expressions.and(first) || Expressions.or(first) || Expressions.not(first)) {
-      first = Expressions.seenThrough(first.child(0));
-    }
+    AstNode first = Expressions.firstCondition(condition);
     return new Sides(
-        List.of(new Exit(node, Optional.of(new GraphDraft.Outcome(extent(first), true)))),
-        List.of(new Exit(node, Optional.of(new GraphDraft.Outcome(extent(first), false)))));
+        List.of(new Exit(node, Optional.of(new GraphDraft.Outcome(first.extent(), true)))),
+        List.of(new Exit(node, Optional.of(new GraphDraft.Outcome(first.extent(), false)))));
   }
 
   private void expression(AstNode node) {
@@ -368,7 +366,7 @@ final class BodyFlow {
     if (noReturn.contains(callee)) {
       graph.terminate();
     } else {
-      graph.call(CppFlow.isFunction(callee.kind()) ? node.spelling() : GraphDraft.ANY_FUNCTION);
+      graph.call(Cursors.isFunction(callee.kind()) ? node.spelling() : GraphDraft.ANY_FUNCTION);
     }
   }
 
@@ -391,9 +389,5 @@ final class BodyFlow {
         || Expressions.elvis(node)
         || (node.kind() == CXCursor_CallExpr && noReturn.contains(node.referenced()))
         || node.children().stream().anyMatch(this::branches);
-  }
-
-  private static GraphDraft.Extent extent(AstNode node) {
-    return new GraphDraft.Extent(node.start(), node.end());
   }
 }

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,18 +39,6 @@ final class CppFlow {
     return clang_getCursorUSR(function).getString();
   }
 
-  static boolean isFunction(int kind) {
-    return switch (kind) {
-      case CXCursor_FunctionDecl,
-          CXCursor_CXXMethod,
-          CXCursor_Constructor,
-          CXCursor_Destructor,
-          CXCursor_ConversionFunction ->
-          true;
-      default -> false;
-    };
-  }
-
   /** The keywords of a transfer of control that graphs do not model, if a definition has one. */
   static Optional<String> unmodelled(AstNode definition, String text) {
     return UNMODELLED
@@ -68,7 +58,7 @@ final class CppFlow {
   static List<AstNode> nestedFunctions(AstNode node) {
     List<AstNode> found = new ArrayList<>();
     for (AstNode child : node.children()) {
-      boolean function = child.kind() == CXCursor_LambdaExpr || isFunction(child.kind());
+      boolean function = child.kind() == CXCursor_LambdaExpr || Cursors.isFunction(child.kind());
       if (function && !CppSyntax.code(child).isEmpty()) {
         found.add(child);
       }
@@ -94,13 +84,14 @@ final class CppFlow {
       case CXCursor_InitListExpr -> hasCode(node.type());
       case CXCursor_VarDecl ->
           hasCode(node.type())
-              || (clang_Cursor_hasVarDeclGlobalStorage(node.cursor()) != 0 && calls(node));
+              || (clang_Cursor_hasVarDeclGlobalStorage(node.cursor()) != 0
+                  && Syntax.holds(node, CppFlow::isCall));
       default -> clang_isExpression(node.kind()) != 0 && isDependent(node.type());
     };
   }
 
   private boolean calleeMayThrow(CXCursor callee) {
-    if (!isFunction(callee.kind())) {
+    if (!Cursors.isFunction(callee.kind())) {
       return true;
     }
     int specification = clang_getCursorExceptionSpecificationType(callee);
@@ -115,14 +106,11 @@ final class CppFlow {
   private static boolean isOfCLibrary(CXCursor function) {
     String identity = identity(function);
     return identity.startsWith("c:@F@__builtin_")
-        || (clang_Location_isInSystemHeader(clang_getCursorLocation(function)) != 0
-            && identity.matches("c:@F@(?!qsort|bsearch)\\w+"));
+        || (Cursors.inSystemHeader(function) && identity.matches("c:@F@(?!qsort|bsearch)\\w+"));
   }
 
-  private static boolean calls(AstNode node) {
-    return node.kind() == CXCursor_CallExpr
-        || node.kind() == CXCursor_CXXNewExpr
-        || node.children().stream().anyMatch(CppFlow::calls);
+  private static boolean isCall(AstNode node) {
+    return node.kind() == CXCursor_CallExpr || node.kind() == CXCursor_CXXNewExpr;
   }
 
   /** Whether building or destroying a value of a type may run a function. */

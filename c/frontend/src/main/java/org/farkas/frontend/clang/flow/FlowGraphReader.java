@@ -92,12 +92,12 @@ public final class FlowGraphReader {
     Function<GraphDraft.Side, Optional<EdgeLabel>> labels =
         side ->
             switch (side) {
-              case GraphDraft.Outcome(GraphDraft.Extent first, boolean outcome) ->
+              case GraphDraft.Outcome(AstNode.Extent first, boolean outcome) ->
                   finder
                       .decisionStartingWith(first.start(), first.end())
                       .filter(each -> each.kind().controlling())
                       .map(each -> new EdgeLabel.Outcome(each.id(), outcome));
-              case GraphDraft.Case(GraphDraft.Extent operand, int index) ->
+              case GraphDraft.Case(AstNode.Extent operand, int index) ->
                   Optional.ofNullable(finder.switchesByOperand().get(operand.start()))
                       .map(each -> new EdgeLabel.Case(each.id(), index));
             };

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.edges.FlowGraph;
+import org.farkas.frontend.clang.ast.AstNode.Extent;
 import org.farkas.model.ControlFlow;
 import org.farkas.model.EdgeLabel;
 import org.jspecify.annotations.NullMarked;
@@ -50,9 +51,6 @@ final class GraphDraft {
 
   /** The node whose only edge is the frontier, if there is one. */
   private OptionalInt current = OptionalInt.empty();
-
-  /** Byte offsets in the preprocessed text. */
-  record Extent(int start, int end) {}
 
   /** One side of a branch. */
   sealed interface Side {}

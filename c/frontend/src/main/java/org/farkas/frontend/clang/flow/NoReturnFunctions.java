@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXCursor;
-import org.bytedeco.llvm.clang.CXPrintingPolicy;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells which functions of one file are declared never to return. */
@@ -30,15 +30,7 @@ final class NoReturnFunctions {
   private static boolean declared(CXCursor function) {
     String type =
         clang_getTypeSpelling(clang_getCanonicalType(clang_getCursorType(function))).getString();
-    if (type.endsWith("__attribute__((noreturn))")) {
-      return true;
-    }
-    CXPrintingPolicy policy = clang_getCursorPrintingPolicy(function);
-    try {
-      clang_PrintingPolicy_setProperty(policy, CXPrintingPolicy_TerseOutput, 1);
-      return SPECIFIER.matcher(clang_getCursorPrettyPrinted(function, policy).getString()).find();
-    } finally {
-      clang_PrintingPolicy_dispose(policy);
-    }
+    return type.endsWith("__attribute__((noreturn))")
+        || SPECIFIER.matcher(Cursors.head(function)).find();
   }
 }

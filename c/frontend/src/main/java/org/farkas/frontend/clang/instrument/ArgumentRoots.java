@@ -17,7 +17,6 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_getStorageClass;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
@@ -30,6 +29,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.source.CType;
 import org.farkas.testcase.LayoutBuilder;
 import org.jspecify.annotations.NullMarked;
@@ -74,7 +74,7 @@ record ArgumentRoots(CTypeReader types, int pointerBytes, boolean cpp) {
   }
 
   private Root of(CXCursor parameter) {
-    String name = clang_getCursorSpelling(parameter).getString();
+    String name = Cursors.name(parameter);
     CXType type = clang_getCanonicalType(clang_getCursorType(parameter));
     if (name.isEmpty()) {
       return NONE;

@@ -13,8 +13,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_TypeRef;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
 import static org.bytedeco.llvm.global.clang.CXUnaryOperator_AddrOf;
 import static org.bytedeco.llvm.global.clang.CXUnaryOperator_Deref;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_isVolatileQualifiedType;
 
 import java.util.ArrayList;
@@ -26,6 +24,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.source.CType;
 import org.farkas.testcase.StubNames;
@@ -85,7 +84,7 @@ final class CalleeMarker {
     if (callee.kind() != CXCursor_FunctionDecl) {
       return Optional.of(StubNames.forPointerTo(type));
     }
-    return Optional.of(clang_getCursorSpelling(callee).getString())
+    return Optional.of(Cursors.name(callee))
         .filter(name -> !defined.contains(name) && !UNFIT.matcher(name).matches())
         .filter(name -> LibraryModels.treatment(name) == LibraryModels.Treatment.STUB);
   }
@@ -154,7 +153,7 @@ final class CalleeMarker {
                   || node.binary(CXBinaryOperator_Add);
         };
     return plain
-        && clang_isVolatileQualifiedType(clang_getCanonicalType(node.type())) == 0
+        && clang_isVolatileQualifiedType(node.canonicalType()) == 0
         && node.children().stream().allMatch(CalleeMarker::hasNoEffects);
   }
 }

@@ -9,10 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.model.Evaluation;
 import org.jspecify.annotations.NullMarked;
 
@@ -143,8 +144,7 @@ final class CompileTimeRegions {
   }
 
   private static boolean isInTemplate(AstNode node) {
-    CXCursor scope = clang_getCursorSemanticParent(node.cursor());
-    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+    for (CXCursor scope : Cursors.scopes(clang_getCursorSemanticParent(node.cursor()))) {
       if (clang_getTemplateCursorKind(scope) != CXCursor_NoDeclFound) {
         return true;
       }
@@ -154,7 +154,7 @@ final class CompileTimeRegions {
 
   /** Whether the first operand that is no literal or function may be a constant. */
   private static boolean startsWithConstant(AstNode expression) {
-    for (AstNode node : all(expression).toList()) {
+    for (AstNode node : Syntax.descendants(expression).toList()) {
       if (node.kind() == CXCursor_UnaryExpr) {
         return true; // sizeof
       }
@@ -184,14 +184,9 @@ final class CompileTimeRegions {
   }
 
   private boolean isUsedByCompiler(String variable, AstNode function) {
-    return all(function)
+    return Syntax.descendants(function)
         .filter(each -> each.kind() == CXCursor_DeclRefExpr && each.spelling().equals(variable))
         .anyMatch(each -> !runTimeNames.contains(each.start()));
-  }
-
-  private static Stream<AstNode> all(AstNode node) {
-    return Stream.concat(
-        Stream.of(node), node.children().stream().flatMap(CompileTimeRegions::all));
   }
 
   private boolean has(Pattern word, int start, int end) {

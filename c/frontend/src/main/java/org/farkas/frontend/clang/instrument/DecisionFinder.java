@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.AstNode.Extent;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -57,8 +58,6 @@ public final class DecisionFinder {
   private final List<Integer> switchOffsets = new ArrayList<>();
   private String function = "";
   private boolean cpp;
-
-  private record Extent(int start, int end) {}
 
   /**
    * @param onRequest what is to be marked besides decisions
@@ -335,7 +334,7 @@ public final class DecisionFinder {
       decision(node, node, Decision.Kind.EXPRESSION, false);
     } else if (onRequest.contains(Decision.Kind.VALUE)
         && (Expressions.not(node) || Expressions.comparison(node))
-        && !conditionsDone.contains(new Extent(node.start(), node.end()))
+        && !conditionsDone.contains(node.extent())
         && !Expressions.constant(node)) {
       value(node);
     } else {
@@ -368,7 +367,7 @@ public final class DecisionFinder {
     int start = leaf.start();
     int end = leaf.end();
     conditionsDone.add(new Extent(start, end));
-    if (done.add(new Extent(top.start(), top.end()))
+    if (done.add(top.extent())
         && !original.spelledInSystemHeader(node)
         && Expressions.scalar(leaf)) {
       requested.add(
@@ -403,7 +402,7 @@ public final class DecisionFinder {
 
   private void decision(AstNode place, AstNode expression, Decision.Kind kind, boolean keepsValue) {
     AstNode top = Expressions.seenThrough(expression);
-    if (!done.add(new Extent(top.start(), top.end()))) {
+    if (!done.add(top.extent())) {
       return; // libclang shows some expressions twice
     }
     List<AstNode> leaves = new ArrayList<>();
@@ -419,7 +418,7 @@ public final class DecisionFinder {
     decisions.add(null); // its place; inner decisions come later
     DecisionTree tree = tree(top, id, leaves);
     compileTime.lookAtDecision(top, leaves);
-    leaves.forEach(leaf -> conditionsDone.add(new Extent(leaf.start(), leaf.end())));
+    leaves.forEach(leaf -> conditionsDone.add(leaf.extent()));
     List<Integer> ids = new ArrayList<>();
     for (int i = 0; i < leaves.size(); i++) {
       ids.add(firstCondition + i);
@@ -430,7 +429,7 @@ public final class DecisionFinder {
             id, function, kind, original.where(top), original.ownText(top), tree, ids, constant));
     if (!constant) {
       AstNode first = leaves.getFirst();
-      decisionsByFirstCondition.put(new Extent(first.start(), first.end()), decisions.get(id));
+      decisionsByFirstCondition.put(first.extent(), decisions.get(id));
       boolean valueOfLeaf = keepsValue && Expressions.withoutParentheses(expression) == top;
       wrap(top, id, firstCondition, leaves, valueOfLeaf);
     }

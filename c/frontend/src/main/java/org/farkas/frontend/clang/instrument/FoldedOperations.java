@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.AstNode.Extent;
 import org.farkas.frontend.clang.ast.Expressions;
 
 /**
@@ -27,8 +28,6 @@ import org.farkas.frontend.clang.ast.Expressions;
 final class FoldedOperations {
   private final List<Site> sites;
   private final Set<Extent> hidden = new HashSet<>();
-
-  private record Extent(int start, int end) {}
 
   /** Of the function that is looked at. */
   private final Map<AstNode, Known> known = new IdentityHashMap<>();
@@ -66,7 +65,7 @@ final class FoldedOperations {
   }
 
   private void hide(AstNode operand) {
-    if (hidden.add(new Extent(operand.start(), operand.end()))) {
+    if (hidden.add(operand.extent())) {
       sites.add(new Site.Operand(sites.size(), operand.start(), operand.end()));
     }
   }

@@ -10,6 +10,7 @@ import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.model.SwitchInfo;
@@ -26,7 +27,7 @@ final class SwitchReader {
   SwitchInfo read(int id, String function, AstNode statement) {
     // clang has promoted the operand: its implicit cast has the promoted type
     AstNode operand = statement.child(statement.children().size() - 2);
-    CXType type = clang_getCanonicalType(operand.type());
+    CXType type = operand.canonicalType();
     SourceSpan where = original.where(Expressions.withoutParentheses(operand));
     int widthBits = (int) (8 * clang_Type_getSizeOf(type));
     boolean signed = signed(type);
@@ -43,12 +44,7 @@ final class SwitchReader {
   }
 
   private static boolean signed(CXType canonical) {
-    CXType type =
-        canonical.kind() == CXType_Enum
-            ? clang_getCanonicalType(
-                clang_getEnumDeclIntegerType(clang_getTypeDeclaration(canonical)))
-            : canonical;
-    return switch (type.kind()) {
+    return switch (Cursors.underlying(canonical).kind()) {
       case CXType_Char_S, CXType_SChar, CXType_Short ->
           true; // scoped enumerations are not promoted
       case CXType_Int, CXType_Long, CXType_LongLong, CXType_Int128 -> true;

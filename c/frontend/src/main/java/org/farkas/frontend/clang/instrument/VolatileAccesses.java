@@ -10,7 +10,10 @@ import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.AstNode.Extent;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 
 /**
  * Finds the places of a file that read volatile objects: conversions of volatile lvalues to values
@@ -29,8 +32,6 @@ public final class VolatileAccesses {
 
   /** Local variables of the function that is looked at, of which the address is taken. */
   private final Set<Integer> addressTaken = new HashSet<>();
-
-  private record Extent(int start, int end) {}
 
   /**
    * @param sites gets the places, outer ones before inner ones if they are looked at so
@@ -86,7 +87,7 @@ public final class VolatileAccesses {
   private void read(AstNode lvalue) {
     if (hardware(lvalue) && converted(lvalue)) {
       value(lvalue)
-          .filter(_ -> done.add(new Extent(lvalue.start(), lvalue.end())))
+          .filter(_ -> done.add(lvalue.extent()))
           .ifPresent(
               value ->
                   sites.add(
@@ -121,7 +122,7 @@ public final class VolatileAccesses {
 
   private void addUpdate(
       AstNode node, Site.VolatileValue value, Site.Updated updated, String member) {
-    if (done.add(new Extent(node.start(), node.end()))) {
+    if (done.add(node.extent())) {
       sites.add(
           new Site.VolatileUpdate(sites.size(), node.start(), node.end(), value, updated, member));
     }
@@ -129,20 +130,16 @@ public final class VolatileAccesses {
 
   /** Whether an lvalue is volatile and not just a variable of the function's own. */
   private boolean hardware(AstNode lvalue) {
-    return clang_isVolatileQualifiedType(clang_getCanonicalType(lvalue.type())) != 0
+    return clang_isVolatileQualifiedType(lvalue.canonicalType()) != 0
         && local(lvalue).filter(variable -> !addressTaken.contains(variable)).isEmpty();
   }
 
   /** Whether an lvalue's value is taken: an implicit cast takes the qualifiers off. */
   private static boolean converted(AstNode lvalue) {
-    AstNode parent = lvalue.parent();
-    while (parent != null && parent.kind() == CXCursor_ParenExpr) {
-      parent = parent.parent();
-    }
-    return parent != null
-        && parent.kind() == CXCursor_UnexposedExpr
+    AstNode parent = Syntax.parenthesised(lvalue).parent();
+    return parent.kind() == CXCursor_UnexposedExpr
         && parent.children().size() == 1
-        && clang_isVolatileQualifiedType(clang_getCanonicalType(parent.type())) == 0;
+        && clang_isVolatileQualifiedType(parent.canonicalType()) == 0;
   }
 
   /** How a value for it is made; empty for types that get none. */
@@ -153,11 +150,12 @@ public final class VolatileAccesses {
         return Expressions.integer(lvalue)
             ? Optional.of(
                 new Site.VolatileValue.BitField(
-                    clang_getFieldDeclBitWidth(field), !unsignedField(lvalue)))
+                    clang_getFieldDeclBitWidth(field),
+                    !Expressions.unsigned(Cursors.underlying(lvalue.type()))))
             : Optional.empty();
       }
     }
-    CXType type = clang_getCanonicalType(lvalue.type());
+    CXType type = lvalue.canonicalType();
     if (clang_Type_getSizeOf(type) > MOST_BYTES) {
       return Optional.empty();
     }
@@ -168,26 +166,6 @@ public final class VolatileAccesses {
           Expressions.integer(lvalue)
               ? Optional.of(new Site.VolatileValue.Whole())
               : Optional.empty();
-    };
-  }
-
-  private static boolean unsignedField(AstNode lvalue) {
-    if (lvalue.canonicalTypeKind() != CXType_Enum) {
-      return Expressions.unsigned(lvalue);
-    }
-    CXType underlying =
-        clang_getEnumDeclIntegerType(
-            clang_getTypeDeclaration(clang_getCanonicalType(lvalue.type())));
-    return switch (clang_getCanonicalType(underlying).kind()) {
-      case CXType_Bool,
-          CXType_Char_U,
-          CXType_UChar,
-          CXType_UShort,
-          CXType_UInt,
-          CXType_ULong,
-          CXType_ULongLong ->
-          true;
-      default -> false;
     };
   }
 
@@ -205,7 +183,7 @@ public final class VolatileAccesses {
         }
         case CXCursor_ArraySubscriptExpr -> {
           AstNode array = Expressions.withoutParentheses(at.child(0));
-          if (!array(array) || parameter(array)) {
+          if (!Syntax.array(array)) {
             return Optional.empty();
           }
           at = array;
@@ -225,24 +203,12 @@ public final class VolatileAccesses {
     }
   }
 
-  /** A parameter is a pointer, even where libclang gives the array as which it is declared. */
-  private static boolean parameter(AstNode node) {
-    return node.kind() == CXCursor_DeclRefExpr && node.referenced().kind() == CXCursor_ParmDecl;
-  }
-
-  private static boolean array(AstNode node) {
-    return switch (node.canonicalTypeKind()) {
-      case CXType_ConstantArray, CXType_VariableArray, CXType_IncompleteArray -> true;
-      default -> false;
-    };
-  }
-
   private void collectAddresses(AstNode node) {
     if (node.unary(CXUnaryOperator_AddrOf)) {
       local(node.child(0)).ifPresent(addressTaken::add);
     } else if (node.kind() == CXCursor_UnexposedExpr
         && node.children().size() == 1
-        && array(node.child(0))
+        && Syntax.arrayType(node.child(0))
         && node.canonicalTypeKind() == CXType_Pointer
         && !subscripted(node)) {
       local(Expressions.withoutParentheses(node.child(0))).ifPresent(addressTaken::add);
@@ -252,10 +218,6 @@ public final class VolatileAccesses {
 
   /** Whether the address of an array's first element serves only to find an element. */
   private static boolean subscripted(AstNode decayed) {
-    AstNode parent = decayed.parent();
-    while (parent != null && parent.kind() == CXCursor_ParenExpr) {
-      parent = parent.parent();
-    }
-    return parent != null && parent.kind() == CXCursor_ArraySubscriptExpr;
+    return Syntax.parenthesised(decayed).parent().kind() == CXCursor_ArraySubscriptExpr;
   }
 }

@@ -7,10 +7,9 @@ import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_LabelStmt;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -28,10 +27,10 @@ final class DeadInitialisers {
       return false;
     }
     List<AstNode> uses =
-        within(
-            scope,
-            each ->
-                each.kind() == CXCursor_DeclRefExpr && each.spelling().equals(variable.spelling()));
+        Syntax.descendants(scope)
+            .filter(each -> each.kind() == CXCursor_DeclRefExpr)
+            .filter(each -> each.spelling().equals(variable.spelling()))
+            .toList();
     if (uses.isEmpty()) {
       return false;
     }
@@ -43,7 +42,7 @@ final class DeadInitialisers {
         && uses.stream()
             .skip(1)
             .allMatch(use -> use.start() >= assignment.end() && use.end() <= block.end())
-        && within(block, each -> isEntry(each, block)).isEmpty();
+        && !Syntax.holds(block, each -> isEntry(each, block));
   }
 
   /** Whether a jump can enter the block at this node. */
@@ -51,14 +50,5 @@ final class DeadInitialisers {
     return node.kind() == CXCursor_LabelStmt
         || ((node.kind() == CXCursor_CaseStmt || node.kind() == CXCursor_DefaultStmt)
             && block.equals(node.parent()));
-  }
-
-  private static List<AstNode> within(AstNode node, Predicate<AstNode> wanted) {
-    List<AstNode> found = new ArrayList<>();
-    if (wanted.test(node)) {
-      found.add(node);
-    }
-    node.children().forEach(child -> found.addAll(within(child, wanted)));
-    return found;
   }
 }

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.mutants;
 
-import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_EQ;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_NE;
 import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
@@ -14,7 +13,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_LambdaExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_StmtExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
@@ -22,10 +20,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
 import static org.bytedeco.llvm.global.clang.CXType_Dependent;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
-import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PostDec;
-import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PostInc;
-import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreDec;
-import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreInc;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
 import static org.bytedeco.llvm.global.clang.clang_isStatement;
@@ -36,13 +30,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.Statements;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.frontend.clang.mutants.Mutations.Mutation;
 import org.farkas.model.Mutant;
@@ -181,12 +175,12 @@ public final class MutantFinder {
         };
     if (value
         && Mutations.number(node)
-        && Mutations.number(converted(node))
+        && Mutations.number(Syntax.converted(node))
         && !isBuiltIn(user)
         && !node.spelling().startsWith("memory_order")
         && !(user.kind() == CXCursor_VarDecl && DeadInitialisers.isOverwritten(user))
         && !(clang_isExpression(user.kind()) != 0 && original.spelledInSystemHeader(user))
-        && !holds(node, each -> each.kind() == CXCursor_UnaryExpr)) {
+        && !Syntax.holds(node, each -> each.kind() == CXCursor_UnaryExpr)) {
       boolean limit =
           Expressions.comparison(user)
               && !user.binary(CXBinaryOperator_EQ)
@@ -217,7 +211,7 @@ public final class MutantFinder {
         && user.kind() != CXCursor_CallExpr
         && user.kind() != CXCursor_BinaryOperator
         && user.kind() != CXCursor_CompoundAssignOperator
-        && user.lastChild().equals(converted(number));
+        && user.lastChild().equals(Syntax.converted(number));
   }
 
   private void delete(AstNode statement) {
@@ -229,14 +223,7 @@ public final class MutantFinder {
             && block.lastChild().equals(statement);
     boolean call = node.kind() == CXCursor_CallExpr;
     boolean effect =
-        call
-            ? !UNSEEN_CALLS.contains(node.spelling()) && !isBuiltIn(node)
-            : node.binary(CXBinaryOperator_Assign)
-                || node.kind() == CXCursor_CompoundAssignOperator
-                || node.unary(CXUnaryOperator_PreInc)
-                || node.unary(CXUnaryOperator_PreDec)
-                || node.unary(CXUnaryOperator_PostInc)
-                || node.unary(CXUnaryOperator_PostDec);
+        call ? !UNSEEN_CALLS.contains(node.spelling()) && !isBuiltIn(node) : Syntax.writes(node);
     if (effect && !givesValue) {
       Mutant.Kind kind = call ? Mutant.Kind.DELETED_CALL : Mutant.Kind.DELETED_STATEMENT;
       add(statement, new Mutation(kind, "", List.of()));
@@ -252,7 +239,7 @@ public final class MutantFinder {
     boolean repeatable =
         mutation.pieces().isEmpty()
             || (node.end() - node.start() <= MAX_EXPRESSION_BYTES
-                && !holds(
+                && !Syntax.holds(
                     node,
                     each ->
                         each.kind() == CXCursor_StmtExpr || each.kind() == CXCursor_LambdaExpr));
@@ -278,19 +265,7 @@ public final class MutantFinder {
     return node.kind() == CXCursor_CallExpr && node.spelling().startsWith("__");
   }
 
-  private static boolean holds(AstNode node, Predicate<AstNode> kind) {
-    return kind.test(node) || node.children().stream().anyMatch(each -> holds(each, kind));
-  }
-
-  /** The node with the parentheses and conversions around it. */
-  private static AstNode converted(AstNode node) {
-    AstNode parent = node.parent();
-    return parent.kind() == CXCursor_ParenExpr || Expressions.implicitCast(parent)
-        ? converted(parent)
-        : node;
-  }
-
   private static AstNode user(AstNode node) {
-    return converted(node).parent();
+    return Syntax.converted(node).parent();
   }
 }

@@ -8,9 +8,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
 import static org.bytedeco.llvm.global.clang.CXType_Bool;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_equalTypes;
-import static org.bytedeco.llvm.global.clang.clang_getBinaryOperatorKindSpelling;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorBinaryOperatorKind;
 import static org.bytedeco.llvm.global.clang.clang_getCursorUnaryOperatorKind;
 import static org.bytedeco.llvm.global.clang.clang_getUnaryOperatorKindSpelling;
 
@@ -109,7 +106,7 @@ final class Mutations {
   }
 
   private List<Mutation> binary(AstNode node) {
-    String operator = binaryOperator(node);
+    String operator = Expressions.operator(node);
     if (LOGICAL.containsKey(operator)) {
       return List.of(replaced(Mutant.Kind.LOGICAL, node, LOGICAL.get(operator)));
     }
@@ -122,7 +119,7 @@ final class Mutations {
   }
 
   private List<Mutation> arithmetic(AstNode node, String assignment) {
-    String operator = binaryOperator(node);
+    String operator = Expressions.operator(node);
     String other = ARITHMETIC.get(operator.substring(0, operator.length() - assignment.length()));
     boolean typed = scalar(node.child(0)) && number(node.child(1));
     return other == null || !typed
@@ -153,7 +150,7 @@ final class Mutations {
     boolean regroups =
         inner.kind() == CXCursor_BinaryOperator
             && (kind == Mutant.Kind.LOGICAL
-                ? LOGICAL.containsKey(binaryOperator(inner))
+                ? LOGICAL.containsKey(Expressions.operator(inner))
                 : kind == Mutant.Kind.ARITHMETIC
                     && operand.parent().kind() == CXCursor_BinaryOperator);
     String shown = original.ownText(operand);
@@ -194,9 +191,7 @@ final class Mutations {
         call.start() < one.start() && one.end() < other.start() && other.end() < call.end();
     if (!written
         || !scalar(one)
-        || clang_equalTypes(
-                clang_getCanonicalType(one.type()), clang_getCanonicalType(other.type()))
-            == 0
+        || clang_equalTypes(one.canonicalType(), other.canonicalType()) == 0
         || spelling(one).equals(spelling(other))) {
       return Optional.empty();
     }
@@ -231,11 +226,6 @@ final class Mutations {
 
   private String spelling(AstNode node) {
     return text.substring(node.start(), node.end());
-  }
-
-  private static String binaryOperator(AstNode node) {
-    return clang_getBinaryOperatorKindSpelling(clang_getCursorBinaryOperatorKind(node.cursor()))
-        .getString();
   }
 
   private static Excerpt excerpt(AstNode node) {

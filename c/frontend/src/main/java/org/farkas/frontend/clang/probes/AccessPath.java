@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.jspecify.annotations.NullMarked;
 
 /**

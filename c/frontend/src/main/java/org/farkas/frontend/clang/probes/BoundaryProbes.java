@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.model.Decision;
 import org.farkas.model.Probe;
 import org.jspecify.annotations.NullMarked;
@@ -22,19 +23,9 @@ import org.jspecify.annotations.NullMarked;
  * operand has masked the comparison as in masking MC/DC.
  */
 @NullMarked
-final class BoundaryProbes {
+record BoundaryProbes(ProbeMarks marks, OriginalText original, String text) {
   private static final List<String> OUTCOMES =
       List.of("at the boundary", "just below the boundary", "just above the boundary");
-
-  private final ProbeMarks marks;
-  private final OriginalText original;
-  private final String text;
-
-  BoundaryProbes(ProbeMarks marks, OriginalText original, String text) {
-    this.marks = marks;
-    this.original = original;
-    this.text = text;
-  }
 
   /** Adds the probes of a function, given the nodes that it evaluates. */
   void add(String function, List<AstNode> evaluated) {

@@ -1,16 +1,13 @@
 package org.farkas.frontend.clang.probes;
 
-import static org.bytedeco.llvm.global.clang.CXType_Enum;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getEnumDeclIntegerType;
-import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
 import java.util.Optional;
-import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.ir.MutantSwitch;
 import org.jspecify.annotations.NullMarked;
 
@@ -60,11 +57,7 @@ final class ComparisonText {
     if (Expressions.floating(operand)) {
       return wide ? "double" : "float";
     }
-    CXType type = clang_getCanonicalType(operand.type());
-    if (type.kind() == CXType_Enum) {
-      type = clang_getEnumDeclIntegerType(clang_getTypeDeclaration(type));
-    }
-    return clang_getTypeSpelling(clang_getUnqualifiedType(clang_getCanonicalType(type)))
+    return clang_getTypeSpelling(clang_getUnqualifiedType(Cursors.underlying(operand.type())))
         .getString();
   }
 

@@ -18,12 +18,7 @@ import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.CXUnaryOperator_AddrOf;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_getVarDeclInitializer;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLexicalParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
 import static org.bytedeco.llvm.global.clang.clang_isConstQualifiedType;
@@ -42,8 +37,10 @@ import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.flow.EventGraph;
 import org.farkas.model.SwitchInfo;
 import org.jspecify.annotations.NullMarked;
@@ -123,19 +120,12 @@ final class EventReader {
     Syntax.condition(node, text)
         .filter(each -> Expressions.scalar(each) && !original.spelledInSystemHeader(node))
         .filter(each -> !Expressions.constant(Expressions.seenThrough(each)))
-        .ifPresent(each -> addBranch(each, firstCondition(each), Optional.empty()));
+        .ifPresent(each -> addBranch(each, Expressions.firstCondition(each), Optional.empty()));
   }
 
   private void addBranch(AstNode whole, AstNode first, Optional<SwitchInfo> labels) {
     Stretch stretch = Stretch.of(whole);
     branches.put(stretch, new Branch(first.start(), stretch, original.where(whole).line(), labels));
-  }
-
-  private static AstNode firstCondition(AstNode condition) {
-    AstNode node = Expressions.seenThrough(condition);
-    return Expressions.and(node) || Expressions.or(node) || Expressions.not(node)
-        ? firstCondition(node.child(0))
-        : node;
   }
 
   private void event(AstNode node) {
@@ -193,11 +183,11 @@ final class EventReader {
 
   /** Constant tables, argument lists and the C library's own variables have no data flow. */
   private static boolean tracked(AstNode name, Variable variable) {
-    CXType type = clang_getCanonicalType(name.type());
+    CXType type = name.canonicalType();
     return !(variable.staticStorage() && clang_isConstQualifiedType(type) != 0)
         && !clang_getTypeSpelling(name.type()).getString().contains("va_list")
         && !name.spelling().startsWith("__")
-        && clang_Location_isInSystemHeader(clang_getCursorLocation(name.referenced())) == 0;
+        && !Cursors.inSystemHeader(name.referenced());
   }
 
   private static boolean discarded(AstNode lvalue) {
@@ -232,8 +222,7 @@ final class EventReader {
       escaped.addAll(namedIn(node));
       return;
     }
-    boolean initialised =
-        clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(node.cursor())) == 0;
+    boolean initialised = Cursors.hasInitialiser(node.cursor());
     boolean inferred = node.type().kind() == CXType_Auto;
     if (DECLARATOR_END.matcher(text).region(node.end(), text.length()).lookingAt()) {
       Stretch stretch = Stretch.of(inferred ? node.lastChild() : node);
@@ -272,7 +261,7 @@ final class EventReader {
     boolean callbacks = false;
     for (AstNode argument : node.children().subList(1, node.children().size())) {
       if (Syntax.pointerOrArray(argument)) {
-        CXType pointee = clang_getPointeeType(clang_getCanonicalType(argument.type()));
+        CXType pointee = clang_getPointeeType(argument.canonicalType());
         boolean function =
             pointee.kind() == CXType_FunctionProto || pointee.kind() == CXType_FunctionNoProto;
         callbacks |= function;
@@ -284,10 +273,7 @@ final class EventReader {
       }
     }
     boolean library =
-        callee.startsWith("__builtin_")
-            || (direct
-                && clang_Location_isInSystemHeader(clang_getCursorLocation(node.referenced()))
-                    != 0);
+        callee.startsWith("__builtin_") || (direct && Cursors.inSystemHeader(node.referenced()));
     return new Event.Call(
         Stretch.of(node),
         callee,

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.frontend.clang.probes.RegionEvaluator.Mutation;
 import org.farkas.frontend.clang.probes.TotalArithmetic.Value;

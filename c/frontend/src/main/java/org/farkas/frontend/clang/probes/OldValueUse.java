@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.jspecify.annotations.NullMarked;
 
@@ -107,7 +109,7 @@ final class Operands {
           && clang_getCursorTLSKind(cursor) == CXTLS_None;
     }
     int end = new AstNode(node.unit(), cursor, node, 0).end();
-    return clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(cursor)) == 0
+    return Cursors.hasInitialiser(cursor)
         && end <= region.start()
         && labels.stream().noneMatch(label -> skips(label, end));
   }
@@ -153,13 +155,9 @@ final class Operands {
   private static boolean bitwise(AstNode node) {
     boolean binary =
         node.kind() == CXCursor_BinaryOperator || node.kind() == CXCursor_CompoundAssignOperator;
-    return binary ? operator(node).matches("([&|^]|<<|>>)=?") : node.unary(CXUnaryOperator_Not);
-  }
-
-  /** The spelling of a binary operator. */
-  static String operator(AstNode node) {
-    return clang_getBinaryOperatorKindSpelling(clang_getCursorBinaryOperatorKind(node.cursor()))
-        .getString();
+    return binary
+        ? Expressions.operator(node).matches("([&|^]|<<|>>)=?")
+        : node.unary(CXUnaryOperator_Not);
   }
 
   /** Whether a jump to a label may pass over a declaration that ends at an offset. */
@@ -173,7 +171,7 @@ final class Operands {
 
   /** Whether an expression has no side effects and no decisions. */
   static boolean pure(AstNode node) {
-    CXType type = clang_getCanonicalType(node.type());
+    CXType type = node.canonicalType();
     if (clang_isVolatileQualifiedType(type) != 0
         || Set.of(CXType_Atomic, CXType_Dependent, CXType_Unexposed).contains(type.kind())) {
       return false;
@@ -219,8 +217,7 @@ final class Operands {
           rvalue(node.lastChild());
       // The only conversion that keeps an lvalue adds const.
       case CXCursor_UnexposedExpr ->
-          Expressions.implicitCast(node)
-              && clang_isConstQualifiedType(clang_getCanonicalType(node.type())) == 0;
+          Expressions.implicitCast(node) && clang_isConstQualifiedType(node.canonicalType()) == 0;
       case CXCursor_ConditionalOperator -> rvalue(node.child(1)) && rvalue(node.child(2));
       case CXCursor_BinaryOperator -> !Syntax.writes(node) && !node.binary(CXBinaryOperator_Comma);
       case CXCursor_UnaryOperator ->

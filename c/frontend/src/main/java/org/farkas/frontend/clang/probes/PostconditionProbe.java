@@ -11,6 +11,7 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.model.Decision;
 import org.farkas.model.Probe;
 import org.farkas.source.AbiTypes;
@@ -230,21 +231,13 @@ final class PostconditionProbe {
   }
 
   private void requireShallow(FunctionInfo judge, FunctionInfo.Parameter own, CType copied) {
-    if (copied instanceof CType.Pointer || (holdsPointers(copied) && !use(own).onlyNumbers())) {
+    if (copied instanceof CType.Pointer || (copied.containsPointer() && !use(own).onlyNumbers())) {
       throw refused(
           judge,
           "'%s' holds pointers, and what they point to is not copied before the call"
               .formatted(own.name()),
           "read only its numbers in the postcondition");
     }
-  }
-
-  private static boolean holdsPointers(CType type) {
-    return type instanceof CType.Pointer
-        || (type instanceof CType.Array array && holdsPointers(array.element()))
-        || (type instanceof CType.Record record
-            && record.complete()
-            && record.fields().stream().anyMatch(field -> holdsPointers(field.type())));
   }
 
   private static String spell(FunctionInfo unit, CType type) {

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.frontend.clang.probes.RegionStore.Cell;
 import org.farkas.frontend.clang.probes.RegionStore.Written;
@@ -143,7 +145,7 @@ final class RegionEvaluator {
         clang_Cursor_hasVarDeclGlobalStorage(variable.cursor()) == 0
             && clang_Cursor_hasAttrs(variable.cursor()) == 0);
     store.declare(variable, new Cell(code.let(type, "0"), FALSE));
-    if (clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(variable.cursor())) == 0) {
+    if (Cursors.hasInitialiser(variable.cursor())) {
       store.declare(variable, new Cell(code.convert(value(variable.lastChild()), type), TRUE));
     }
   }
@@ -196,7 +198,7 @@ final class RegionEvaluator {
       require(
           Expressions.floating(node.child(0))
               || operator.group(1).matches("[=!]=")
-              || !Operands.operator(node).matches("[=!]="));
+              || !Expressions.operator(node).matches("[=!]="));
       Cell cell = store.read(node, "", type, reached);
       doubtful = code.or(doubtful, code.and(reached, code.not(cell.known())));
       return code.letIf(cell.known(), type, text);
@@ -234,7 +236,7 @@ final class RegionEvaluator {
                 : read(node, "(" + type.spelling() + ")", type);
       }
       case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator ->
-          binary(node, Operands.operator(node), type);
+          binary(node, Expressions.operator(node), type);
       case CXCursor_UnaryOperator -> unary(node, type);
       case CXCursor_ConditionalOperator -> {
         String condition = truth(node.child(0));

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.probes.TotalArithmetic.IntegerType;
 import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
 import org.jspecify.annotations.NullMarked;

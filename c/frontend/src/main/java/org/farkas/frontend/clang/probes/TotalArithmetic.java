@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,10 +37,7 @@ final class TotalArithmetic {
   record IntegerType(int bits, boolean signed) {
     /** The type of a node, if it is an integer one of at most 64 bits. */
     static Optional<IntegerType> of(AstNode node) {
-      CXType type = clang_getCanonicalType(node.type());
-      if (type.kind() == CXType_Enum) {
-        type = clang_getCanonicalType(clang_getEnumDeclIntegerType(clang_getTypeDeclaration(type)));
-      }
+      CXType type = Cursors.underlying(node.type());
       return switch (type.kind()) {
         case CXType_Bool -> Optional.of(new IntegerType(1, false));
         case CXType_Char_U,

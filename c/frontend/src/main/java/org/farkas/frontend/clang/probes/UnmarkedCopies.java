@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -6,12 +6,12 @@ import static org.bytedeco.llvm.global.clang.CXLinkage_NoLinkage;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,7 +31,7 @@ record Variable(String object, List<String> path, Storage storage) {
   }
 
   static Variable of(CXCursor declaration) {
-    String name = clang_getCursorSpelling(declaration).getString();
+    String name = Cursors.name(declaration);
     int linkage = clang_getCursorLinkage(declaration);
     Storage storage;
     if (declaration.kind() == CXCursor_ParmDecl) {

@@ -50,9 +50,7 @@ public record ClassSource(CXType owner, AstNode method) {
   }
 
   private List<CXType> parameters() {
-    return CppTypes.parameters(CppTypes.of(method.cursor())).stream()
-        .map(CppTypes::referred)
-        .toList();
+    return CppTypes.parameters(method.cursor()).stream().map(CppTypes::referred).toList();
   }
 
   /** A name for the class of the result. */

@@ -6,12 +6,12 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CXXStaticCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 
 import java.util.Optional;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,16 +22,16 @@ public final class ContextPointers {
 
   /** The first pointer to a class of the user's to which the body casts a parameter. */
   public static Optional<CXType> typeOf(AstNode function, int index) {
-    CXType declared = CppTypes.parameters(CppTypes.of(function.cursor())).get(index);
+    CXType declared = CppTypes.parameters(function.cursor()).get(index);
     if (declared.kind() != CXType_Pointer || CppTypes.target(declared).kind() != CXType_Void) {
       return Optional.empty();
     }
     String name = CppNames.parameterName(function.cursor(), index);
     return function.definition().stream()
         .flatMap(each -> CppSyntax.code(each).stream())
-        .flatMap(TemplateInstances::descendants)
+        .flatMap(Syntax::descendants)
         .filter(each -> isCast(each) && names(each.lastChild(), name))
-        .map(each -> clang_getCanonicalType(each.type()))
+        .map(each -> each.canonicalType())
         .filter(each -> each.kind() == CXType_Pointer && CppClasses.isUsers(CppTypes.target(each)))
         .findFirst();
   }

@@ -29,15 +29,10 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_CXXRecord_isAbstract;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
 import static org.bytedeco.llvm.global.clang.clang_Type_getCXXRefQualifier;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorAvailability;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
 import java.util.ArrayList;
@@ -52,6 +47,7 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.jspecify.annotations.NullMarked;
 
@@ -88,8 +84,7 @@ public final class CppClasses {
   public static boolean isUsers(CXType type) {
     return type.kind() == CXType_Record
         && clang_Type_getSizeOf(type) > 0
-        && clang_Location_isInSystemHeader(clang_getCursorLocation(clang_getTypeDeclaration(type)))
-            == 0
+        && !Cursors.inSystemHeader(type)
         && PlainTypes.accessible(type)
         && !CppNames.unqualified(type).contains("(");
   }
@@ -111,7 +106,7 @@ public final class CppClasses {
   private List<CXType> bases(CXType type, boolean onlyPublic) {
     return own(type, CXCursor_CXXBaseSpecifier).stream()
         .filter(each -> !onlyPublic || CppNames.isPublic(each.cursor()))
-        .map(each -> CppTypes.within(type, clang_getCanonicalType(each.type())))
+        .map(each -> CppTypes.within(type, each.canonicalType()))
         .toList();
   }
 
@@ -185,7 +180,7 @@ public final class CppClasses {
 
   /** The constructors that it declares, and those that it inherits with {@code using}. */
   public List<AstNode> constructors(CXType type) {
-    String name = clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString();
+    String name = Cursors.name(clang_getTypeDeclaration(type));
     boolean inherits =
         own(type, CXCursor_UsingDeclaration).stream().anyMatch(it -> it.spelling().equals(name));
     return Stream.concat(
@@ -298,7 +293,7 @@ public final class CppClasses {
 
   static String overridable(AstNode method) {
     return method.spelling()
-        + CppTypes.parameters(CppTypes.of(method.cursor())).stream().map(CppNames::of).toList()
+        + CppTypes.parameters(method.cursor()).stream().map(CppNames::of).toList()
         + clang_CXXMethod_isConst(method.cursor())
         + clang_Type_getCXXRefQualifier(method.type());
   }
@@ -308,12 +303,8 @@ public final class CppClasses {
     List<AstNode> found =
         derived.computeIfAbsent(
             CppNames.unqualified(base),
-            name ->
-                defined.stream().filter(it -> derives(CppTypes.of(it.cursor()), name)).toList());
-    return found.stream()
-        .map(it -> CppTypes.of(it.cursor()))
-        .filter(it -> !isAbstract(it))
-        .toList();
+            name -> defined.stream().filter(it -> derives(it.canonicalType(), name)).toList());
+    return found.stream().map(it -> it.canonicalType()).filter(it -> !isAbstract(it)).toList();
   }
 
   private boolean derives(CXType type, String base) {
@@ -348,7 +339,7 @@ public final class CppClasses {
         .filter(each -> CppNames.isPublic(each.cursor()) && !CppDeclarations.templated(each))
         .filter(
             each -> {
-              CXType scope = CppTypes.of(clang_getCursorSemanticParent(each.cursor()));
+              CXType scope = CppTypes.owner(each.cursor());
               return each.kind() == CXCursor_FunctionDecl
                   || (isUsers(scope) && !CppNames.unqualified(scope).equals(name));
             })

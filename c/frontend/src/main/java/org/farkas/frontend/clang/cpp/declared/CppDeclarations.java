@@ -27,15 +27,12 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorUSR;
 import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import java.lang.foreign.Linker;
@@ -53,6 +50,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CppOptions;
 import org.farkas.source.Edition.Feature;
@@ -151,20 +149,24 @@ public final class CppDeclarations {
                 each -> each.kind() == CXCursor_CompoundStmt || each.kind() == CXCursor_CXXTryStmt);
     if (body && clang_CXXMethod_isDefaulted(node.cursor()) == 0) {
       definitions.add(node);
-    } else if (lacksBody(node)) {
+    } else if (lacksBody(node)
+        && (!isPure(node) || node.kind() == CXCursor_Destructor)
+        && !templated(node)) {
       undefined.putIfAbsent(clang_getCursorUSR(node.cursor()).getString(), node);
     }
   }
 
-  /** Whether another file is to define it. */
-  private static boolean lacksBody(AstNode function) {
+  /** Whether only another file can define it. */
+  public static boolean lacksBody(AstNode function) {
     CXCursor cursor = function.cursor();
-    return clang_Cursor_isNull(clang_getCursorDefinition(cursor)) != 0
+    return !Cursors.isDefined(cursor)
         && clang_CXXMethod_isDefaulted(cursor) == 0
-        && (clang_CXXMethod_isPureVirtual(cursor) == 0 || function.kind() == CXCursor_Destructor)
         && clang_getCursorLinkage(cursor) == CXLinkage_External
-        && CppClasses.isAvailable(function)
-        && !templated(function);
+        && CppClasses.isAvailable(function);
+  }
+
+  public static boolean isPure(AstNode method) {
+    return clang_CXXMethod_isPureVirtual(method.cursor()) != 0;
   }
 
   /** The first name that the file gives to an instance of a class template around a function. */
@@ -259,8 +261,7 @@ public final class CppDeclarations {
         return true;
       }
     }
-    CXCursor scope = node.cursor();
-    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+    for (CXCursor scope : Cursors.scopes(node.cursor())) {
       if (CppNames.isTemplate(scope.kind())
           || clang_Cursor_isNull(clang_getSpecializedCursorTemplate(scope)) == 0) {
         return true;

@@ -16,13 +16,12 @@ import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDisplayName;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLexicalParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.jspecify.annotations.NullMarked;
 
 /** Names of declarations and types, as code at file scope can spell them. */
@@ -33,17 +32,12 @@ public final class CppNames {
   /** The name with its namespaces and classes. */
   public static String qualified(CXCursor declaration) {
     // In a partial specialisation, a constructor's name has placeholders that only clang knows.
-    String name =
-        clang_getCursorSpelling(declaration)
-            .getString()
-            .replaceFirst("^(~?\\w+)<.*-parameter-\\d.*", "$1");
-    CXCursor scope = clang_getCursorSemanticParent(declaration);
-    while (clang_isDeclaration(scope.kind()) != 0) {
-      String outer = clang_getCursorSpelling(scope).getString();
+    String name = Cursors.name(declaration).replaceFirst("^(~?\\w+)<.*-parameter-\\d.*", "$1");
+    for (CXCursor scope : Cursors.scopes(clang_getCursorSemanticParent(declaration))) {
+      String outer = Cursors.name(scope);
       if (scope.kind() != CXCursor_LinkageSpec && !outer.isEmpty() && !outer.startsWith("(")) {
         name = outer + "::" + name;
       }
-      scope = clang_getCursorSemanticParent(scope);
     }
     return name;
   }
@@ -67,7 +61,7 @@ public final class CppNames {
 
   /** How a call names a method after the dot. */
   public static String member(CXCursor function) {
-    return clang_getCursorSpelling(function).getString() + TemplateArguments.of(function);
+    return Cursors.name(function) + TemplateArguments.of(function);
   }
 
   /** The qualified name with the parameters' types as they are written. */
@@ -77,9 +71,7 @@ public final class CppNames {
 
   public static String signature(String name, CXCursor function) {
     String shown = clang_getCursorDisplayName(function).getString();
-    String parameters =
-        shown.substring(
-            Math.min(shown.length(), clang_getCursorSpelling(function).getString().length()));
+    String parameters = shown.substring(Math.min(shown.length(), Cursors.name(function).length()));
     return name
         + parameters.replaceFirst("^<>", "")
         + (clang_CXXMethod_isConst(function) != 0 ? " const" : "");
@@ -120,7 +112,7 @@ public final class CppNames {
   }
 
   public static String parameterName(CXCursor function, int index) {
-    String name = clang_getCursorSpelling(clang_Cursor_getArgument(function, index)).getString();
+    String name = Cursors.name(clang_Cursor_getArgument(function, index));
     return name.matches("\\w+") ? name : "argument" + (index + 1);
   }
 }

@@ -13,6 +13,7 @@ import static org.bytedeco.llvm.global.clang.clang_getArgType;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorResultType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getNumArgTypes;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
@@ -45,6 +46,15 @@ public final class CppTypes {
 
   public static CXType result(CXCursor function) {
     return clang_getCanonicalType(clang_getCursorResultType(function));
+  }
+
+  /** The class that declares a member. */
+  public static CXType owner(CXCursor member) {
+    return of(clang_getCursorSemanticParent(member));
+  }
+
+  public static List<CXType> parameters(CXCursor function) {
+    return parameters(of(function));
   }
 
   public static List<CXType> parameters(CXType function) {

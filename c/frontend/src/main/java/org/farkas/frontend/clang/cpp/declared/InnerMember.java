@@ -33,13 +33,13 @@ public record InnerMember(String path, AstNode field) {
             .flatMap(kind -> classes.own(type, kind).stream())
             .filter(each -> clang_Cursor_isAnonymousRecordDecl(each.cursor()) != 0)
             .filter(each -> CppNames.isPublic(each.cursor()))
-            .flatMap(each -> within(CppTypes.of(each.cursor()), prefix, true, classes));
+            .flatMap(each -> within(each.canonicalType(), prefix, true, classes));
     Stream<InnerMember> fields =
         classes.own(type, CXCursor_FieldDecl).stream()
             .filter(each -> CppNames.isPublic(each.cursor()) && each.spelling().matches("\\w+"))
             .flatMap(
                 each -> {
-                  CXType own = CppTypes.of(each.cursor());
+                  CXType own = each.canonicalType();
                   String path = prefix + each.spelling();
                   if (own.kind() == CXType_Record && CppNames.of(own).endsWith(")")) {
                     return within(own, path + ".", true, classes);

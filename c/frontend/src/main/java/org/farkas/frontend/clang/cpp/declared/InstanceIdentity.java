@@ -14,12 +14,10 @@ import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_getPresumedLocation;
 import static org.bytedeco.llvm.global.clang.clang_getResultType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -30,6 +28,7 @@ import org.bytedeco.llvm.clang.CXSourceLocation;
 import org.bytedeco.llvm.clang.CXString;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.ContentHash;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.source.CppFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,8 +47,7 @@ public final class InstanceIdentity {
   public static String of(CXCursor function) {
     InstanceIdentity identity = new InstanceIdentity();
     identity.parts.add(clang_Cursor_getMangling(function).getString());
-    CXCursor scope = function;
-    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+    for (CXCursor scope : Cursors.scopes(function)) {
       identity.add(CppTypes.of(scope));
     }
     TemplateArguments.types(function).forEach(identity::add);

@@ -5,14 +5,10 @@ import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_DeclStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_StaticAssert;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
 import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
@@ -26,6 +22,7 @@ import java.util.Optional;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.InstanceMembers;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CppOptions;
@@ -98,8 +95,7 @@ final class MemberReader {
     if (!isUninstantiated(member) || member.kind() == CXCursor_Destructor) {
       return true;
     }
-    return mayCompile(member)
-        && (clang_CXXMethod_isConst(member.cursor()) == 0 || isSmall(owner(member)));
+    return mayCompile(member) && (!CppClasses.isConst(member) || isSmall(owner(member)));
   }
 
   /** Whether it is worth trying to call a function as a unit. */
@@ -116,7 +112,7 @@ final class MemberReader {
   private static boolean isUninstantiated(AstNode member) {
     return clang_Cursor_getNumArguments(member.cursor()) >= 0
         && member.template().isPresent()
-        && clang_Cursor_isNull(clang_getCursorDefinition(member.cursor())) != 0
+        && !Cursors.isDefined(member.cursor())
         && !CppTypes.template(owner(member).type()).isEmpty();
   }
 
@@ -136,8 +132,7 @@ final class MemberReader {
   private static boolean isStaticBase(CXType instance) {
     CXType first = CppTypes.argument(instance, 0);
     return clang_Type_getNumTemplateArguments(first) > 0
-        && clang_Location_isInSystemHeader(clang_getCursorLocation(clang_getTypeDeclaration(first)))
-            == 0
+        && !Cursors.inSystemHeader(first)
         && CppTypes.template(instance).contains("Base");
   }
 }

@@ -33,7 +33,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
 import java.util.ArrayDeque;
@@ -146,15 +145,13 @@ public final class MemberUses {
       }
     }
     if (node.kind() == CXCursor_DeclRefExpr && handsOn(node)) {
-      current.callees().add(keeping(clang_getPointeeType(clang_getCanonicalType(node.type()))));
+      current.callees().add(keeping(clang_getPointeeType(node.canonicalType())));
     }
     if (isShared(node)) {
       current.shared().add(node.spelling());
     }
     if (node.canonicalTypeKind() == CXType_Pointer && isTested(node)) {
-      current
-          .tested()
-          .add(CppNames.unqualified(clang_getPointeeType(clang_getCanonicalType(node.type()))));
+      current.tested().add(CppNames.unqualified(clang_getPointeeType(node.canonicalType())));
     }
   }
 
@@ -185,7 +182,7 @@ public final class MemberUses {
   private static boolean isShared(AstNode node) {
     return node.kind() == CXCursor_MemberRefExpr
         ? node.canonicalTypeKind() == CXType_Pointer
-            && CppTypes.target(clang_getCanonicalType(node.type())).kind() != CXType_Record
+            && CppTypes.target(node.canonicalType()).kind() != CXType_Record
         : node.kind() == CXCursor_DeclRefExpr
             && node.referenced().kind() == CXCursor_VarDecl
             && clang_Cursor_hasVarDeclGlobalStorage(node.referenced()) == 1

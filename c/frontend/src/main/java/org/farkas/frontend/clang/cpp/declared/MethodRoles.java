@@ -15,7 +15,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_ReturnStmt;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.jspecify.annotations.NullMarked;
 
 /** Recognises the methods whose stubs or overrides tests need. */
@@ -66,7 +66,7 @@ public record MethodRoles(CppClasses classes) {
     return body.size() == 1
         && body.getFirst().kind() == CXCursor_ReturnStmt
         && !body.getFirst().children().isEmpty()
-        && TemplateInstances.descendants(body.getFirst())
+        && Syntax.descendants(body.getFirst())
             .noneMatch(
                 each ->
                     each.kind() == CXCursor_CallExpr
@@ -81,7 +81,7 @@ public record MethodRoles(CppClasses classes) {
    * the method.
    */
   public Optional<AstNode> memberOfSetter(AstNode method) {
-    List<CXType> parameters = CppTypes.parameters(CppTypes.of(method.cursor()));
+    List<CXType> parameters = CppTypes.parameters(method.cursor());
     if (!method.spelling().startsWith("set")
         || parameters.size() != 1
         || method.definition().isPresent()
@@ -92,12 +92,10 @@ public record MethodRoles(CppClasses classes) {
     }
     CXType given = CppTypes.referred(parameters.getFirst());
     String property = method.spelling().substring("set".length()).replace("_", "");
-    return classes
-        .own(CppTypes.of(clang_getCursorSemanticParent(method.cursor())), CXCursor_FieldDecl)
-        .stream()
+    return classes.own(CppTypes.owner(method.cursor()), CXCursor_FieldDecl).stream()
         .filter(
             each -> each.spelling().replaceAll("^m(_|(?=[A-Z]))|_", "").equalsIgnoreCase(property))
-        .filter(each -> CppNames.of(CppTypes.of(each.cursor())).equals(CppNames.unqualified(given)))
+        .filter(each -> CppNames.of(each.canonicalType()).equals(CppNames.unqualified(given)))
         .filter(_ -> classes.types.number(given).isPresent() || CppTypes.text(given).isPresent())
         .findFirst();
   }

@@ -38,7 +38,7 @@ final class Overloads {
   static boolean compete(AstNode function, Collection<AstNode> namesakes) {
     AstNode written = function.written();
     String usr = clang_getCursorUSR(written.cursor()).getString();
-    List<CXType> own = CppTypes.parameters(CppTypes.of(function.cursor()));
+    List<CXType> own = CppTypes.parameters(function.cursor());
     int least =
         required(new AstNode(written.unit(), clang_getCanonicalCursor(written.cursor()), null, -1));
     return namesakes.stream()
@@ -55,7 +55,7 @@ final class Overloads {
 
   private static boolean isRival(AstNode other, List<CXType> own, int least) {
     List<CXType> types =
-        CppDeclarations.parameters(other).stream().map(it -> CppTypes.of(it.cursor())).toList();
+        CppDeclarations.parameters(other).stream().map(it -> it.canonicalType()).toList();
     if (clang_Cursor_isVariadic(other.cursor()) != 0
         || types.stream().anyMatch(each -> CppNames.of(each).endsWith("..."))) {
       return true;

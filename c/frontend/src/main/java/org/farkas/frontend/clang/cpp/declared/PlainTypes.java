@@ -29,14 +29,12 @@ import static org.bytedeco.llvm.global.clang.clang_Type_getOffsetOf;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getFieldDeclBitWidth;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import java.util.ArrayList;
@@ -51,6 +49,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
 import org.farkas.source.CppOptions;
@@ -148,8 +147,7 @@ public final class PlainTypes {
 
   /** Whether neither it nor a template argument is local, or a private or protected member. */
   public static boolean accessible(CXType type) {
-    CXCursor scope = clang_getTypeDeclaration(clang_getCanonicalType(type));
-    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+    for (CXCursor scope : Cursors.scopes(clang_getTypeDeclaration(clang_getCanonicalType(type)))) {
       int kind = scope.kind();
       boolean named =
           CppNames.isClass(kind)

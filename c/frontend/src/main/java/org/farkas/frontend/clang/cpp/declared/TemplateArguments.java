@@ -3,7 +3,6 @@ package org.farkas.frontend.clang.cpp.declared;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
-import static org.bytedeco.llvm.global.clang.CXPrintingPolicy_TerseOutput;
 import static org.bytedeco.llvm.global.clang.CXTemplateArgumentKind_Integral;
 import static org.bytedeco.llvm.global.clang.CXTemplateArgumentKind_Type;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
@@ -11,12 +10,7 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getTemplateArgumentKind;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getTemplateArgumentType;
-import static org.bytedeco.llvm.global.clang.clang_PrintingPolicy_dispose;
-import static org.bytedeco.llvm.global.clang.clang_PrintingPolicy_setProperty;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorPrettyPrinted;
-import static org.bytedeco.llvm.global.clang.clang_getCursorPrintingPolicy;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
 
 import java.util.ArrayList;
@@ -26,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
-import org.bytedeco.llvm.clang.CXPrintingPolicy;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.jspecify.annotations.NullMarked;
 
 /** Spells the template arguments of an instance of a function template. */
@@ -48,7 +42,7 @@ public final class TemplateArguments {
   public static String of(CXCursor function) {
     if (!areTakenBy(function)
         || function.kind() == CXCursor_Constructor
-        || clang_getCursorSpelling(function).getString().matches("operator\\b.*")) {
+        || Cursors.name(function).matches("operator\\b.*")) {
       return "";
     }
     CXCursor free = asFree(function);
@@ -98,13 +92,9 @@ public final class TemplateArguments {
 
   /** Only clang's printer tells whether a number is an enumerator or a truth value. */
   private static List<String> printed(CXCursor function) {
-    CXPrintingPolicy policy = clang_getCursorPrintingPolicy(function);
-    clang_PrintingPolicy_setProperty(policy, CXPrintingPolicy_TerseOutput, 1);
-    String head = clang_getCursorPrettyPrinted(function, policy).getString();
-    clang_PrintingPolicy_dispose(policy);
+    String head = Cursors.head(function);
     Matcher name =
-        Pattern.compile("\\b" + Pattern.quote(clang_getCursorSpelling(function).getString()) + "<")
-            .matcher(head);
+        Pattern.compile("\\b" + Pattern.quote(Cursors.name(function)) + "<").matcher(head);
     List<String> arguments = new ArrayList<>();
     int start = name.find() ? name.end() : head.length();
     int depth = 0;

@@ -15,9 +15,7 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLexicalParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
@@ -39,7 +37,9 @@ import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.source.CppOptions;
@@ -89,7 +89,7 @@ public final class TemplateInstances {
         polymorphic.putIfAbsent(CppNames.qualified(scope), node(scope));
       }
     }
-    declarations.initialised().forEach(it -> addClass(CppTypes.target(CppTypes.of(it.cursor()))));
+    declarations.initialised().forEach(it -> addClass(CppTypes.target(it.canonicalType())));
     declarations.classes().forEach(each -> addBases(each.children()));
   }
 
@@ -106,7 +106,7 @@ public final class TemplateInstances {
     Stream<AstNode> functions =
         type.kind() == CXType_Record
             ? functions(types.members(type))
-            : descendants(probe)
+            : Syntax.descendants(probe)
                 .filter(each -> each.kind() == CXCursor_DeclRefExpr)
                 .limit(1)
                 .map(each -> node(each.referenced()));
@@ -114,16 +114,7 @@ public final class TemplateInstances {
         each ->
             requested
                 .computeIfAbsent(place(each), _ -> new ArrayList<>())
-                .add(
-                    new Instance(
-                        each.cursor(),
-                        value,
-                        clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) == 0)));
-  }
-
-  static Stream<AstNode> descendants(AstNode node) {
-    return Stream.concat(
-        Stream.of(node), node.children().stream().flatMap(TemplateInstances::descendants));
+                .add(new Instance(each.cursor(), value, Cursors.isDefined(each.cursor()))));
   }
 
   /** A class is instantiated without the members that nothing uses; tests may call these too. */
@@ -134,7 +125,7 @@ public final class TemplateInstances {
         && CppClasses.isUsers(type)) {
       List<AstNode> members = types.members(type);
       functions(members)
-          .filter(each -> clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) != 0)
+          .filter(each -> !Cursors.isDefined(each.cursor()))
           .forEach(
               each ->
                   unused.computeIfAbsent(place(each), _ -> new ArrayList<>()).add(each.cursor()));
@@ -145,7 +136,7 @@ public final class TemplateInstances {
   private void addBases(List<AstNode> members) {
     members.stream()
         .filter(each -> each.kind() == CXCursor_CXXBaseSpecifier)
-        .forEach(each -> addClass(CppTypes.of(each.cursor())));
+        .forEach(each -> addClass(each.canonicalType()));
   }
 
   private static Stream<AstNode> functions(List<AstNode> members) {
@@ -232,7 +223,7 @@ public final class TemplateInstances {
   }
 
   private static List<AstNode> nodes(AstNode function) {
-    return CppSyntax.code(function).stream().flatMap(TemplateInstances::descendants).toList();
+    return CppSyntax.code(function).stream().flatMap(Syntax::descendants).toList();
   }
 
   private static String identity(CXCursor function) {
@@ -252,6 +243,6 @@ public final class TemplateInstances {
   public static boolean isNameable(CXCursor function) {
     CXCursor scope = clang_getCursorSemanticParent(function);
     return (!CppNames.isClass(scope.kind()) || CppClasses.isUsers(CppTypes.of(scope)))
-        && CppTypes.parameters(CppTypes.of(function)).stream().allMatch(CppTypes::isSpellable);
+        && CppTypes.parameters(function).stream().allMatch(CppTypes::isSpellable);
   }
 }

@@ -43,7 +43,7 @@ public final class ThrownTypes {
       handles = true;
       AstNode first = node.child(0);
       (first.kind() == CXCursor_VarDecl
-              ? example(CppTypes.referred(CppTypes.of(first.cursor())))
+              ? example(CppTypes.referred(first.canonicalType()))
               : Optional.of("'?'"))
           .ifPresent(caught::add);
     }
@@ -77,11 +77,7 @@ public final class ThrownTypes {
     }
     return constructors.stream()
         .filter(each -> CppNames.isPublic(each.cursor()) && CppClasses.isAvailable(each))
-        .map(
-            each ->
-                CppTypes.parameters(CppTypes.of(each.cursor())).stream()
-                    .map(this::argument)
-                    .toList())
+        .map(each -> CppTypes.parameters(each.cursor()).stream().map(this::argument).toList())
         .filter(arguments -> !arguments.contains(""))
         .map(arguments -> "%s(%s)".formatted(name, String.join(", ", arguments)))
         .findFirst();

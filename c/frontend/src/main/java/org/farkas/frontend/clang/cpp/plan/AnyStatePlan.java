@@ -10,15 +10,11 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isVariadic;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
 import static org.bytedeco.llvm.global.clang.clang_Type_getAlignOf;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_getOffsetOfBase;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -35,6 +31,7 @@ import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.TemplateInstances;
@@ -76,7 +73,7 @@ public final class AnyStatePlan {
       types.add(pointerTo(CppTypes.of(scope)));
       objects |= file.types().read(CppTypes.of(scope)).isEmpty();
     }
-    for (CXType each : CppTypes.parameters(CppTypes.of(function))) {
+    for (CXType each : CppTypes.parameters(function)) {
       boolean indirect = CppTypes.isReference(each) || each.kind() == CXType_Pointer;
       Optional<CType> plain = file.types().read(each).filter(_ -> each.kind() != CXType_Record);
       types.add(plain.or(() -> indirect ? pointerTo(CppTypes.target(each)) : Optional.empty()));
@@ -161,8 +158,7 @@ public final class AnyStatePlan {
   /** Adds those of a user's class and its bases, as far as they are typed. */
   private void addMembers(CXType type, long offsetBits, List<CType.Field> members) {
     CXCursor declaration = clang_getTypeDeclaration(type);
-    if (declaration.kind() == CXCursor_UnionDecl
-        || clang_Location_isInSystemHeader(clang_getCursorLocation(declaration)) != 0) {
+    if (declaration.kind() == CXCursor_UnionDecl || Cursors.inSystemHeader(declaration)) {
       return;
     }
     if (CppTypes.template(type).isEmpty()) {
@@ -172,13 +168,13 @@ public final class AnyStatePlan {
                 ? -1
                 : clang_getOffsetOfBase(clang_getCursorDefinition(declaration), base.cursor());
         if (offset >= 0) {
-          addMembers(clang_getCanonicalType(base.type()), offsetBits + offset, members);
+          addMembers(base.canonicalType(), offsetBits + offset, members);
         }
       }
     }
     for (CXCursor field : file.declarations().definitions().getFirst().unit().fields(type)) {
       CXType own = CppTypes.of(field);
-      String name = clang_getCursorSpelling(field).getString();
+      String name = Cursors.name(field);
       long offset = clang_Cursor_getOffsetOfField(field);
       if (clang_Cursor_isBitField(field) == 0
           && !CppTypes.isReference(own)

@@ -40,7 +40,7 @@ record ArgumentListPlan(
   Optional<List<CppArgument>> of(CXType owner, AstNode function, Place outer) {
     Place place = outer.usedBy(file.uses().of(function.spelling()));
     CXCursor cursor = function.cursor();
-    List<CXType> types = CppTypes.parameters(CppTypes.of(cursor));
+    List<CXType> types = CppTypes.parameters(cursor);
     return signature.attempt(
         () -> {
           List<CppArgument> all =
@@ -58,7 +58,7 @@ record ArgumentListPlan(
    * inputs as in C. A method may store a start and an end, which hides that they belong together.
    */
   List<CppArgument> ofUnit(CXCursor function, Place place) {
-    List<CXType> types = CppTypes.parameters(CppTypes.of(function));
+    List<CXType> types = CppTypes.parameters(function);
     CXCursor scope = clang_getCursorSemanticParent(function);
     boolean method = CppNames.isClass(scope.kind()) && clang_CXXMethod_isStatic(function) == 0;
     return supported(
@@ -84,7 +84,7 @@ record ArgumentListPlan(
       return Optional.empty();
     }
     String name = parameterName(function, index);
-    String declared = CppNames.unqualified(CppTypes.parameters(CppTypes.of(function)).get(index));
+    String declared = CppNames.unqualified(CppTypes.parameters(function).get(index));
     List<String> forms = new ArrayList<>();
     if (place.uses().tested().contains("void")) {
       forms.add("static_cast<%s>(nullptr)".formatted(declared));
@@ -115,7 +115,7 @@ record ArgumentListPlan(
    * defaults are a bound.
    */
   Optional<List<CppArgument>> sufficient(CXCursor function, List<CppArgument> own) {
-    boolean all = own.size() == CppTypes.parameters(CppTypes.of(function)).size();
+    boolean all = own.size() == CppTypes.parameters(function).size();
     if (all && clang_Cursor_isVariadic(function) == 0) {
       return Optional.of(own);
     }
@@ -162,7 +162,7 @@ record ArgumentListPlan(
   }
 
   private Optional<List<CppArgument>> range(CXCursor function, int index, Place place) {
-    List<CXType> types = CppTypes.parameters(CppTypes.of(function));
+    List<CXType> types = CppTypes.parameters(function);
     return containers.range(
         types.get(index), types.get(index + 1), parameterName(function, index), place);
   }

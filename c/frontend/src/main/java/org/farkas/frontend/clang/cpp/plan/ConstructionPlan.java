@@ -291,8 +291,8 @@ final class ConstructionPlan {
   /** Whether a public member has an explicit constructor that needs no arguments. */
   private boolean isExplicit(AstNode field) {
     return CppNames.isPublic(field.cursor())
-        && CppClasses.isUsers(CppTypes.of(field.cursor()))
-        && classes.constructors(CppTypes.of(field.cursor())).stream()
+        && CppClasses.isUsers(field.canonicalType())
+        && classes.constructors(field.canonicalType()).stream()
             .anyMatch(
                 each ->
                     clang_CXXConstructor_isDefaultConstructor(each.cursor()) != 0
@@ -318,7 +318,7 @@ final class ConstructionPlan {
           List<CppArgument> values = new ArrayList<>();
           for (AstNode each : fields) {
             arguments
-                .of(CppTypes.within(type, CppTypes.of(each.cursor())), each.spelling(), place)
+                .of(CppTypes.within(type, each.canonicalType()), each.spelling(), place)
                 .ifPresent(values::add);
           }
           return Optional.of(signature.call(CppCall.Form.BRACES, built(), values))

@@ -214,7 +214,7 @@ record ContainerPlan(CppFile file, EntrySignature signature, ArgumentPlan argume
     return constructors.stream()
             .noneMatch(it -> clang_CXXConstructor_isMoveConstructor(it.cursor()) != 0)
         && file.classes().own(type, CXCursor_FieldDecl).stream()
-            .map(it -> CppTypes.of(it.cursor()))
+            .map(it -> it.canonicalType())
             .allMatch(this::isCopyable);
   }
 }

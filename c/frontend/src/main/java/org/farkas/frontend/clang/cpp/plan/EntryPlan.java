@@ -8,7 +8,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.ClassSource;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
@@ -44,8 +44,7 @@ public final class EntryPlan {
     this.file = file;
     this.function = function;
     this.signature = new EntrySignature(file.declarations().definitions().size());
-    this.arguments =
-        new ArgumentPlan(file, signature, clang_getCursorSpelling(function).getString());
+    this.arguments = new ArgumentPlan(file, signature, Cursors.name(function));
     this.unit = ArgumentPlan.Place.ofUnit(file.uses().of(arguments.unit));
   }
 
@@ -134,8 +133,7 @@ public final class EntryPlan {
             && clang_CXXMethod_isStatic(method) == 0
             && file.has(Feature.UNNAMED_TYPES);
     return callable
-        ? ClassSource.of(
-            CppTypes.of(clang_getCursorSemanticParent(method)), file.classes(), file.types())
+        ? ClassSource.of(CppTypes.owner(method), file.classes(), file.types())
         : Optional.empty();
   }
 
@@ -181,7 +179,7 @@ public final class EntryPlan {
         .or(
             () ->
                 refused(
-                    CppTypes.parameters(CppTypes.of(function)).stream()
+                    CppTypes.parameters(function).stream()
                         .skip(own.size())
                         .map(
                             it ->

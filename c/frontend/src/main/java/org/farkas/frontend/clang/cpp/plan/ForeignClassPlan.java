@@ -8,12 +8,9 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXType_Invalid;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
 import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -29,6 +26,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.InstanceMembers;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
@@ -63,8 +61,7 @@ record ForeignClassPlan(CppFile file, EntrySignature signature, ArgumentPlan arg
 
   static boolean isForeign(CXType type) {
     return type.kind() == CXType_Record
-        && clang_Location_isInSystemHeader(clang_getCursorLocation(clang_getTypeDeclaration(type)))
-            != 0
+        && Cursors.inSystemHeader(type)
         && PlainTypes.accessible(type)
         && !OPAQUE.contains(CppNames.unqualified(type))
         && !CppNames.unqualified(type).matches(".*\\((lambda|unnamed|anonymous).*");
@@ -218,10 +215,10 @@ record ForeignClassPlan(CppFile file, EntrySignature signature, ArgumentPlan arg
           .filter(it -> CppNames.isPublic(it.cursor()) && it.spelling().matches("[A-Za-z]\\w*"))
           .filter(it -> !CTypeReader.constant(it.type()))
           .filter(it -> it.canonicalTypeKind() != CXType_Pointer)
-          .filter(it -> !CppTypes.isReference(CppTypes.of(it.cursor())))
+          .filter(it -> !CppTypes.isReference(it.canonicalType()))
           .filter(it -> place.uses().used().contains(it.spelling()))
           .limit(MOST_ASSIGNMENTS)
-          .forEach(it -> assign(self, it.spelling(), CppTypes.of(it.cursor()), place, steps));
+          .forEach(it -> assign(self, it.spelling(), it.canonicalType(), place, steps));
     }
     return steps;
   }
@@ -230,7 +227,7 @@ record ForeignClassPlan(CppFile file, EntrySignature signature, ArgumentPlan arg
     return member.kind() == CXCursor_CXXMethod
         && member.spelling().equals(name)
         && isUsable(member)
-        && clang_CXXMethod_isConst(member.cursor()) == 0;
+        && !CppClasses.isConst(member);
   }
 
   /** The type argument of which the object is a plain array, as far as its name and size show. */

@@ -15,12 +15,7 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalCursor;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
-import static org.bytedeco.llvm.global.clang.clang_getEnumDeclIntegerType;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
-import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
 import java.util.ArrayList;
@@ -34,6 +29,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -73,23 +69,19 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
     if (clang_CXXMethod_isVirtual(method) == 0) {
       return found;
     }
-    String name = clang_getCursorSpelling(method).getString();
+    String name = Cursors.name(method);
     String type = CppNames.of(CppTypes.of(method));
-    for (CXType base : file.classes().publicHierarchy(owner(method))) {
+    for (CXType base : file.classes().publicHierarchy(CppTypes.owner(method))) {
       for (AstNode each : file.classes().own(base, CXCursor_CXXMethod)) {
         if (each.spelling().equals(name)
-            && CppClasses.isUsers(owner(each.cursor()))
+            && CppClasses.isUsers(CppTypes.owner(each.cursor()))
             && clang_CXXMethod_isVirtual(each.cursor()) != 0
-            && CppNames.of(CppTypes.of(each.cursor())).equals(type)) {
+            && CppNames.of(each.canonicalType()).equals(type)) {
           found = each.cursor();
         }
       }
     }
     return found;
-  }
-
-  private static CXType owner(CXCursor member) {
-    return CppTypes.of(clang_getCursorSemanticParent(member));
   }
 
   /**
@@ -99,8 +91,8 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
    */
   Optional<CppCall> call(CXCursor definition, List<CppArgument> values) {
     CXCursor method = declaration(definition, file);
-    String name = clang_getCursorSpelling(method).getString();
-    String owner = CppNames.unqualified(owner(method));
+    String name = Cursors.name(method);
+    String owner = CppNames.unqualified(CppTypes.owner(method));
     boolean constant = clang_CXXMethod_isConst(method) != 0;
     boolean overloaded = file.declarations().overloaded(method);
     if (CppNames.isPublic(method)) {
@@ -109,7 +101,7 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
           new CppCall(signature.id(), CppCall.Form.METHOD, name, values, overloaded, receiver));
     }
     CXType result = CppTypes.result(method);
-    List<CXType> types = CppTypes.parameters(CppTypes.of(method));
+    List<CXType> types = CppTypes.parameters(method);
     if (values.size() != types.size() + (isStatic(method) ? 0 : 1)
         || !Stream.concat(Stream.of(result), types.stream()).allMatch(HiddenMembers::isNameable)) {
       return Optional.empty();
@@ -153,18 +145,18 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
 
   /** Tells it from the other methods of its name. */
   private String suffix(CXCursor method) {
-    String name = clang_getCursorSpelling(method).getString();
+    String name = Cursors.name(method);
     List<String> types =
-        file.classes().own(owner(method), CXCursor_CXXMethod).stream()
+        file.classes().own(CppTypes.owner(method), CXCursor_CXXMethod).stream()
             .filter(each -> each.spelling().equals(name))
-            .map(each -> CppNames.of(CppTypes.of(each.cursor())))
+            .map(each -> CppNames.of(each.canonicalType()))
             .toList();
     return types.size() > 1 ? "_" + (types.indexOf(CppNames.of(CppTypes.of(method))) + 1) : "";
   }
 
   private static String identifier(CXCursor member) {
     return CppNames.identifier(
-        CppNames.unqualified(owner(member)) + "_" + clang_getCursorSpelling(member).getString());
+        CppNames.unqualified(CppTypes.owner(member)) + "_" + Cursors.name(member));
   }
 
   private static boolean isNameable(CXType type) {
@@ -216,7 +208,7 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
 
   /** The class may own what a pointer points to, and would delete a test's variable. */
   private static boolean isSettable(AstNode field) {
-    CXType type = CppTypes.of(field.cursor());
+    CXType type = field.canonicalType();
     return !CppNames.isPublic(field.cursor())
         && field.spelling().matches("\\w+")
         && clang_Cursor_isBitField(field.cursor()) == 0
@@ -227,16 +219,12 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
 
   private void assign(
       CXType owner, AstNode field, CppArgument self, Place place, List<CppCall> to) {
-    CXType type = CppTypes.within(owner, CppTypes.of(field.cursor()));
+    CXType type = CppTypes.within(owner, field.canonicalType());
     boolean array = type.kind() == CXType_ConstantArray;
     CXType element = array ? clang_getArrayElementType(type) : type;
     // A private enumeration is set from a number.
     boolean number = element.kind() == CXType_Enum && !isNameable(element);
-    CXType given =
-        number
-            ? clang_getCanonicalType(
-                clang_getEnumDeclIntegerType(clang_getTypeDeclaration(element)))
-            : element;
+    CXType given = number ? Cursors.underlying(element) : element;
     boolean plain = file.types().read(given).filter(each -> !each.containsPointer()).isPresent();
     boolean library =
         CppTypes.text(given).isPresent()

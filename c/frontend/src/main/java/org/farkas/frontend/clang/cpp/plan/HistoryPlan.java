@@ -2,7 +2,6 @@ package org.farkas.frontend.clang.cpp.plan;
 
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isCopyAssignmentOperator;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isMoveAssignmentOperator;
 
@@ -138,7 +137,7 @@ final class HistoryPlan {
   /** A number beside a pointer is probably its length, so it does not come from a row. */
   private Optional<CppCall> repeatable(AstNode method, String name, int variant, Place place) {
     Place inner = inner(method, name + "_call" + variant, place);
-    List<CXType> types = CppTypes.parameters(CppTypes.of(method.cursor()));
+    List<CXType> types = CppTypes.parameters(method.cursor());
     boolean hasRows =
         types.stream().noneMatch(each -> each.kind() == CXType_Pointer)
             && types.stream().anyMatch(each -> number(each).isPresent());
@@ -203,7 +202,7 @@ final class HistoryPlan {
   private List<AstNode> mutators(Place place) {
     List<AstNode> methods =
         classes.methods(type).stream()
-            .filter(each -> clang_CXXMethod_isConst(each.cursor()) == 0)
+            .filter(each -> !CppClasses.isConst(each))
             .filter(each -> each.definition().isPresent())
             .filter(each -> !file.has(Feature.CALL_HISTORIES) || !isCopy(each))
             .toList();

@@ -15,7 +15,6 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
-import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CppArgument;
 import org.jspecify.annotations.NullMarked;
@@ -51,7 +50,7 @@ public final class IdleAssignments {
     return switch (value) {
       case CppArgument.Value _ -> CppClasses.isAbstract(owner) && !words.contains(field.spelling());
       case CppArgument.Instance object ->
-          isOpaque(CppTypes.of(field.cursor()))
+          isOpaque(field.canonicalType())
               && object.recipes().stream().allMatch(IdleAssignments::onlyPassesValues);
       default -> false;
     };

@@ -18,7 +18,6 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_Type_getClassType;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getEnumDeclIntegerType;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -31,6 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -120,7 +120,7 @@ record LibraryValuePlan(CppFile file, EntrySignature signature, ArgumentPlan arg
           Optional.of(converted(type, "unsigned long long", BITS, name, place));
       case CXType_Enum ->
           file.types()
-              .number(clang_getEnumDeclIntegerType(clang_getTypeDeclaration(type)))
+              .number(Cursors.underlying(type))
               .filter(_ -> PlainTypes.accessible(type) && !own.contains("("))
               .map(_ -> enumerators(type, name, place));
       case CXType_MemberPointer -> Optional.of(memberPointer(type, name, place));

@@ -9,7 +9,6 @@ import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.ClassSource;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
@@ -156,8 +156,7 @@ public final class ObjectPlan {
     String own = CppNames.unqualified(type);
     String name =
         "the_"
-            + clang_getCursorSpelling(clang_getTypeDeclaration(type))
-                .getString()
+            + Cursors.name(clang_getTypeDeclaration(type))
                 .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
                 .toLowerCase(Locale.ROOT);
     return recipes
@@ -370,7 +369,7 @@ public final class ObjectPlan {
         && classes.own(type, CXCursor_Constructor).stream()
             .noneMatch(it -> CppClasses.copiesOrMoves(it.cursor()))
         && classes.own(type, CXCursor_FieldDecl).stream()
-            .map(it -> CppTypes.of(it.cursor()))
+            .map(it -> it.canonicalType())
             .allMatch(it -> it.kind() == CXType_Pointer || file.types().number(it).isPresent());
   }
 

@@ -82,7 +82,7 @@ public final class ObjectState {
         continue;
       }
       for (AstNode field : classes.own(owner, CXCursor_FieldDecl)) {
-        CXType declared = CppTypes.of(field.cursor());
+        CXType declared = field.canonicalType();
         CXType own = CppTypes.within(owner, declared);
         boolean open = CppNames.isPublic(field.cursor());
         if (names.add(field.spelling())

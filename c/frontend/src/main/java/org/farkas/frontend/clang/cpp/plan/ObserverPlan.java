@@ -8,7 +8,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 
@@ -25,6 +24,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
@@ -84,7 +84,7 @@ public final class ObserverPlan {
     this.uses = uses;
     List<AstNode> variables =
         declarations.variables().stream().filter(this::isObject).limit(MOST_VARIABLES).toList();
-    variables.forEach(each -> add(CppTypes.of(each.cursor())));
+    variables.forEach(each -> add(each.canonicalType()));
     this.observers =
         new CppEntry.Observers(
             members,
@@ -114,7 +114,7 @@ public final class ObserverPlan {
   public CppEntry.Effects effects(CXCursor function) {
     CXType result = CppTypes.result(function);
     add(CppTypes.target(result));
-    MemberUses.Uses own = uses.of(clang_getCursorSpelling(function).getString());
+    MemberUses.Uses own = uses.of(Cursors.name(function));
     return new CppEntry.Effects(
         result.kind() != CXType_Void,
         CppNames.of(result).replaceFirst(".*?(&*)$", "$1"),
@@ -163,7 +163,7 @@ public final class ObserverPlan {
     for (AstNode field : classes.visible(type, CXCursor_FieldDecl)) {
       if (clang_Cursor_isBitField(field.cursor()) == 0 && names.add(field.spelling())) {
         found.add(new CppEntry.Observer(field.spelling(), true, Set.of(field.spelling())));
-        add(CppTypes.referred(CppTypes.within(type, CppTypes.of(field.cursor()))), depth + 1);
+        add(CppTypes.referred(CppTypes.within(type, field.canonicalType())), depth + 1);
       }
     }
     for (AstNode method : classes.methods(type)) {
@@ -190,7 +190,7 @@ public final class ObserverPlan {
 
   /** The argument lists to call a method with: none, the first indices, or some enumerators. */
   private List<String> arguments(AstNode method) {
-    List<CXType> parameters = CppTypes.parameters(CppTypes.of(method.cursor()));
+    List<CXType> parameters = CppTypes.parameters(method.cursor());
     if (parameters.size() != 1 || declarations.overloaded(method.cursor())) {
       return parameters.isEmpty() ? List.of("") : List.of();
     }

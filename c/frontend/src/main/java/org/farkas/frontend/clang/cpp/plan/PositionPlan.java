@@ -6,7 +6,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
 
@@ -20,6 +19,7 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -42,7 +42,7 @@ record PositionPlan(CppFile file, ArgumentPlan arguments, CXType container, CppA
    * Empty unless a parameter is an iterator of the container, or a private type that it returns.
    */
   Optional<CppArgument> of(CXCursor function, int index, String prefix) {
-    List<CXType> types = CppTypes.parameters(CppTypes.of(function));
+    List<CXType> types = CppTypes.parameters(function);
     CXType parameter = types.get(index);
     CXType type = CppTypes.referred(parameter);
     if (parameter.kind() == CXType_LValueReference && !CTypeReader.constant(type)) {
@@ -64,7 +64,7 @@ record PositionPlan(CppFile file, ArgumentPlan arguments, CXType container, CppA
       boolean follows = index > 0 && has(types.get(index - 1), name);
       boolean leads = index + 1 < types.size() && has(types.get(index + 1), name);
       // The end is no element, and does not start a range.
-      boolean removes = clang_getCursorSpelling(function).getString().matches("(erase|remove).*");
+      boolean removes = Cursors.name(function).matches("(erase|remove).*");
       first(sources, "c?r?end").filter(_ -> follows || !(leads || removes)).ifPresent(forms::add);
       first(sources, "c?r?begin").ifPresent(forms::add);
     }
@@ -85,7 +85,7 @@ record PositionPlan(CppFile file, ArgumentPlan arguments, CXType container, CppA
 
   /** All arguments of a call that prepares the object; empty unless it gives one of them. */
   Optional<List<CppArgument>> all(CXCursor method, ArgumentPlan.Place place) {
-    List<CXType> types = CppTypes.parameters(CppTypes.of(method));
+    List<CXType> types = CppTypes.parameters(method);
     List<Optional<CppArgument>> positions =
         IntStream.range(0, types.size()).mapToObj(i -> of(method, i, place.prefix())).toList();
     if (positions.stream().allMatch(Optional::isEmpty)) {

@@ -139,20 +139,20 @@ final class RecipePlan {
       return setters;
     }
     for (AstNode method : classes.methods(type)) {
-      List<CXType> parameters = CppTypes.parameters(CppTypes.of(method.cursor()));
+      List<CXType> parameters = CppTypes.parameters(method.cursor());
       if (parameters.size() != 1 || !SETTER.matcher(method.spelling()).lookingAt()) {
         continue;
       }
       String target = CppClasses.returned(parameters.getFirst());
       boolean constructed =
           classes.constructors(type).stream()
-              .flatMap(each -> CppTypes.parameters(CppTypes.of(each.cursor())).stream())
+              .flatMap(each -> CppTypes.parameters(each.cursor()).stream())
               .anyMatch(each -> CppClasses.returned(each).equals(target));
       classes
           .inHierarchy(type, CXCursor_FieldDecl)
           .filter(field -> !constructed && place.uses().used().contains(field.spelling()))
           .filter(field -> file.uses().of(method.spelling()).written().contains(field.spelling()))
-          .filter(field -> pointsTo(CppTypes.of(field.cursor()), target))
+          .filter(field -> pointsTo(field.canonicalType(), target))
           .findFirst()
           .ifPresent(field -> setters.putIfAbsent(field.spelling(), method));
     }
@@ -172,7 +172,7 @@ final class RecipePlan {
    */
   private Optional<Step> wiring(
       CXType type, AstNode setter, boolean unset, CppArgument self, String name, Place place) {
-    CXType parameter = CppTypes.parameters(CppTypes.of(setter.cursor())).getFirst();
+    CXType parameter = CppTypes.parameters(setter.cursor()).getFirst();
     boolean optional =
         !unset && place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
     if (optional && !signature.hasRoom()) {
@@ -191,8 +191,7 @@ final class RecipePlan {
   }
 
   static boolean isAssignable(AstNode field) {
-    return !CppTypes.isReference(CppTypes.of(field.cursor()))
-        && !CTypeReader.constant(field.type());
+    return !CppTypes.isReference(field.canonicalType()) && !CTypeReader.constant(field.type());
   }
 
   /** Public members are set: always those of an aggregate, else on request of a selector. */
@@ -220,7 +219,7 @@ final class RecipePlan {
             form,
             self,
             field.spelling(),
-            CppTypes.within(type, CppTypes.of(field.cursor())),
+            CppTypes.within(type, field.canonicalType()),
             place.within(name, 0),
             calls);
         calls.subList(first, calls.size()).stream()
@@ -230,7 +229,7 @@ final class RecipePlan {
     }
     for (InnerMember each :
         file.has(Feature.UNION_MEMBERS) ? InnerMember.of(type, classes) : List.<InnerMember>of()) {
-      CXType own = CppTypes.of(each.field().cursor());
+      CXType own = each.field().canonicalType();
       if (place.uses().used().contains(each.field().spelling())
           && isAssignable(each.field())
           && file.types().read(own).isPresent()) {
@@ -273,7 +272,7 @@ final class RecipePlan {
       if (INITIALISER.matcher(each.spelling()).matches()
           && (!unit || !file.has(Feature.CALL_HISTORIES))
           && !file.uses().of(each.spelling()).written().isEmpty()
-          && clang_CXXMethod_isConst(each.cursor()) == 0
+          && !CppClasses.isConst(each)
           && (CppTypes.result(each.cursor()).kind() == CXType_Void
               || file.types().number(CppTypes.result(each.cursor())).isPresent())) {
         Optional<CppCall> call =

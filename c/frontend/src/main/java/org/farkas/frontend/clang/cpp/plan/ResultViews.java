@@ -4,7 +4,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
@@ -165,15 +164,14 @@ final class ResultViews {
     for (AstNode field : file.classes().visible(type, CXCursor_FieldDecl)) {
       if (!field.spelling().isEmpty()
           && clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
-        add(CppTypes.within(type, CppTypes.of(field.cursor())), part.then("." + field.spelling()));
+        add(CppTypes.within(type, field.canonicalType()), part.then("." + field.spelling()));
       }
     }
     Set<String> names = new HashSet<>();
     for (AstNode method : file.classes().methods(type)) {
       CXType result = CppTypes.within(type, CppTypes.result(method.cursor()));
       if (CppClasses.isGetter(method)
-          && (clang_CXXMethod_isConst(method.cursor()) != 0
-              || (part.depth() == 0 && !CTypeReader.constant(type)))
+          && (CppClasses.isConst(method) || (part.depth() == 0 && !CTypeReader.constant(type)))
           && clang_CXXMethod_isVirtual(method.cursor()) == 0
           && names.add(method.spelling())) {
         Part call = part.then(".%s()".formatted(method.spelling()));
@@ -205,7 +203,7 @@ final class ResultViews {
           String cast = inherited ? "(const %s &)".formatted(CppNames.unqualified(owner)) : "";
           return bits >= 0
                   && clang_Cursor_isBitField(field.cursor()) == 0
-                  && CppNames.unqualified(CppTypes.of(field.cursor())).equals(result)
+                  && CppNames.unqualified(field.canonicalType()).equals(result)
                   && (!inherited || CppTypes.isSpellable(owner))
               ? Optional.of(
                   "__farkas_field<decltype(%s)>(%s%s, %d)"

@@ -6,8 +6,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
 import java.util.ArrayList;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -36,7 +35,7 @@ final class IncompleteClasses {
     owned.add(shape.result());
     if (shape.is(CXCursor_Constructor) || shape.is(CXCursor_Destructor)) {
       classes.own(shape.owner().orElseThrow(), CXCursor_FieldDecl).stream()
-          .map(each -> CppTypes.of(each.cursor()))
+          .map(each -> each.canonicalType())
           .forEach(owned::add);
     }
     Set<String> keys = new HashSet<>();
@@ -64,7 +63,7 @@ final class IncompleteClasses {
       return CppTypes.arguments(type).stream().flatMap(IncompleteClasses::within);
     }
     boolean incomplete =
-        clang_Cursor_isNull(clang_getCursorDefinition(clang_getTypeDeclaration(type))) != 0
+        !Cursors.isDefined(clang_getTypeDeclaration(type))
             && CppNames.unqualified(type).matches("(?!std::)[\\w:]+");
     return incomplete ? Stream.of(type) : Stream.empty();
   }

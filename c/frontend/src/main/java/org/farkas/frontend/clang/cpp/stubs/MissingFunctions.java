@@ -1,24 +1,14 @@
 package org.farkas.frontend.clang.cpp.stubs;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
-import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
-import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXTemplateArgumentKind_Type;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getTemplateArgumentKind;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorUSR;
 import static org.bytedeco.llvm.global.clang.clang_hashCursor;
 
@@ -35,6 +25,7 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
@@ -63,27 +54,17 @@ public final class MissingFunctions {
   public void look(AstNode reference) {
     CXCursor target = reference.referenced();
     AstNode function = new AstNode(reference.unit(), target, null, -1);
-    if (isFunction(function) && seen.add(clang_hashCursor(target)) && isOfLibrary(function)) {
+    if (Cursors.isFunction(function.kind())
+        && seen.add(clang_hashCursor(target))
+        && isOfLibrary(function)) {
       used.add(function);
     }
-  }
-
-  private static boolean isFunction(AstNode node) {
-    return switch (node.kind()) {
-      case CXCursor_FunctionDecl,
-          CXCursor_CXXMethod,
-          CXCursor_Constructor,
-          CXCursor_Destructor,
-          CXCursor_ConversionFunction ->
-          true;
-      default -> false;
-    };
   }
 
   /** Whether only a system header of a third party declares it. */
   static boolean isOfLibrary(AstNode function) {
     CXCursor cursor = function.cursor();
-    return clang_Location_isInSystemHeader(clang_getCursorLocation(cursor)) != 0
+    return Cursors.inSystemHeader(cursor)
         && !STANDARD.matcher(CppNames.qualified(cursor)).matches()
         && !CppDeclarations.templated(function);
   }
@@ -98,7 +79,7 @@ public final class MissingFunctions {
       Deque<AstNode> body = new ArrayDeque<>();
       if (clang_Cursor_isNull(definition) == 0) {
         body.add(new AstNode(function.unit(), definition, null, -1));
-      } else if (lacksBody(function)) {
+      } else if (CppDeclarations.lacksBody(function) && !CppDeclarations.isPure(function)) {
         missing.putIfAbsent(clang_getCursorUSR(function.cursor()).getString(), function);
       }
       for (; !body.isEmpty() && nodes < MOST_NODES; nodes++) {
@@ -121,15 +102,6 @@ public final class MissingFunctions {
             .filter(each -> clang_CXXMethod_isVirtual(each.cursor()) != 0));
   }
 
-  private static boolean lacksBody(AstNode function) {
-    CXCursor cursor = function.cursor();
-    return clang_Cursor_isNull(clang_getCursorDefinition(cursor)) != 0
-        && clang_CXXMethod_isDefaulted(cursor) == 0
-        && clang_CXXMethod_isPureVirtual(cursor) == 0
-        && clang_getCursorLinkage(cursor) == CXLinkage_External
-        && CppClasses.isAvailable(function);
-  }
-
   /** The explicit specialisations of function templates that other files define. */
   static List<AstNode> specialisations(TranslationUnit unit) {
     Map<String, AstNode> found = new LinkedHashMap<>();
@@ -141,11 +113,12 @@ public final class MissingFunctions {
     CXCursor cursor = node.cursor();
     if (node.kind() == CXCursor_Namespace && node.usersText()) {
       node.children().forEach(each -> addSpecialisations(each, found));
-    } else if (isFunction(node)
+    } else if (Cursors.isFunction(node.kind())
         && clang_Cursor_getNumTemplateArguments(cursor) > 0
         && node.usersText()
-        && lacksBody(node)
-        && !CppNames.of(CppTypes.of(clang_getCursorSemanticParent(cursor))).contains("<")
+        && CppDeclarations.lacksBody(node)
+        && !CppDeclarations.isPure(node)
+        && !CppNames.of(CppTypes.owner(cursor)).contains("<")
         && IntStream.range(0, clang_Cursor_getNumTemplateArguments(cursor))
             .allMatch(
                 i ->

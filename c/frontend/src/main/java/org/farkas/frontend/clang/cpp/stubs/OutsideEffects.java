@@ -65,8 +65,7 @@ public final class OutsideEffects {
             || kind == CXCursor_CStyleCastExpr;
     classes |=
         kind == CXCursor_CXXTypeidExpr
-            || (cast
-                && CppTypes.target(clang_getCanonicalType(node.type())).kind() == CXType_Record);
+            || (cast && CppTypes.target(node.canonicalType()).kind() == CXType_Record);
     switch (kind) {
       case CXCursor_CallExpr,
           CXCursor_DeclRefExpr,

@@ -33,7 +33,7 @@ record StubArguments(PlainTypes types, CppClasses classes) {
     Stream<Optional<CppStub.Part>> fields =
         classes.visible(type, CXCursor_FieldDecl).stream()
             .filter(each -> !each.spelling().isEmpty())
-            .map(each -> part(CppTypes.of(each.cursor()), position, name + "." + each.spelling()));
+            .map(each -> part(each.canonicalType(), position, name + "." + each.spelling()));
     Stream<Optional<CppStub.Part>> getters =
         classes.methods(type).stream()
             .filter(each -> CppClasses.isConst(each) && CppClasses.isGetter(each))

@@ -13,7 +13,6 @@ import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
 import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ final class StubConstructor {
     List<String> parameters = shape.parameters().stream().map(CppNames::of).toList();
     List<String> members = new ArrayList<>();
     for (AstNode field : fields()) {
-      CXType type = CppTypes.of(field.cursor());
+      CXType type = field.canonicalType();
       int source = CppTypes.isReference(type) ? parameters.indexOf(CppNames.of(type)) : -1;
       if (type.kind() != CXType_Record || file.types().read(type).isPresent()) {
         members.add("%s(%s)".formatted(field.spelling(), source < 0 ? "" : "a" + source));
@@ -80,12 +79,12 @@ final class StubConstructor {
   String initialisers() {
     List<String> all = new ArrayList<>();
     for (AstNode each : file.classes().own(owner, CXCursor_CXXBaseSpecifier)) {
-      CXType base = clang_getCanonicalType(each.type());
+      CXType base = each.canonicalType();
       all.add("%s(%s)".formatted(CppNames.unqualified(base), arguments(base, true)));
     }
     boolean union = clang_getTypeDeclaration(owner).kind() == CXCursor_UnionDecl;
     for (AstNode field : fields().stream().limit(union ? 1 : Long.MAX_VALUE).toList()) {
-      CXType type = CppTypes.of(field.cursor());
+      CXType type = field.canonicalType();
       Optional<String> given = copied(field).or(() -> argument(type, field.spelling()));
       given.ifPresent(_ -> fromArguments.add(field.spelling()));
       given
@@ -102,7 +101,7 @@ final class StubConstructor {
     StringBuilder replacing = new StringBuilder();
     for (AstNode field : fields()) {
       String name = field.spelling();
-      CXType type = CppTypes.of(field.cursor());
+      CXType type = field.canonicalType();
       if (!CppNames.isPublic(field.cursor())
           && file.seen().uses(field)
           && !fromArguments.contains(name)
@@ -135,7 +134,7 @@ final class StubConstructor {
 
   /** A copy shares raw pointers only if the file has no destructor that may delete them. */
   private Optional<String> copied(AstNode field) {
-    CXType type = CppTypes.of(field.cursor());
+    CXType type = field.canonicalType();
     boolean value =
         CppTypes.isReference(type)
             || (type.kind() == CXType_Pointer

@@ -153,7 +153,7 @@ public final class StubInstances {
   }
 
   public static List<CXType> parameters(CXType type, AstNode constructor) {
-    return CppTypes.parameters(CppTypes.of(constructor.cursor())).stream()
+    return CppTypes.parameters(constructor.cursor()).stream()
         .map(each -> CppTypes.within(type, each))
         .toList();
   }
@@ -259,7 +259,7 @@ public final class StubInstances {
     boolean kept =
         classes
             .inHierarchy(owner, CXCursor_FieldDecl)
-            .map(each -> CppTypes.of(each.cursor()))
+            .map(each -> each.canonicalType())
             .anyMatch(
                 it ->
                     (CppTypes.isReference(it) || it.kind() == CXType_Pointer)
@@ -282,14 +282,14 @@ public final class StubInstances {
   public String assignments(CXType type, String object, String name) {
     StringBuilder out = new StringBuilder();
     for (AstNode field : classes.visible(type, CXCursor_FieldDecl)) {
-      CXType own = CppTypes.within(type, CppTypes.of(field.cursor()));
+      CXType own = CppTypes.within(type, field.canonicalType());
       if (file.seen().uses(field) && !pointsTo(own, type)) {
         out.append(
             values.assignment(own, object + field.spelling(), joined(name, field.spelling())));
       }
     }
     for (InnerMember each : InnerMember.of(type, classes)) {
-      CXType own = CppTypes.of(each.field().cursor());
+      CXType own = each.field().canonicalType();
       if (file.seen().uses(each.field()) && file.types().read(own).isPresent()) {
         out.append(
             values.assignment(own, object + each.path(), joined(name, each.field().spelling())));

@@ -10,7 +10,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
@@ -31,6 +30,7 @@ import org.farkas.base.Resources;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
@@ -147,7 +147,7 @@ public final class StubPlan {
   /** Whether the types of its pure virtual methods are known. */
   boolean canFake(CXType type) {
     return classes.pureMethods(type).stream()
-        .noneMatch(each -> CppTypes.isDependent(CppTypes.of(each.cursor())));
+        .noneMatch(each -> CppTypes.isDependent(each.canonicalType()));
   }
 
   /**
@@ -166,7 +166,7 @@ public final class StubPlan {
     if (known != null) {
       return known;
     }
-    String simple = clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString();
+    String simple = Cursors.name(clang_getTypeDeclaration(type));
     boolean unique = namesakes.getOrDefault(simple, Set.of()).equals(Set.of(base));
     String stem =
         unique || !file.options().has(Feature.INDEPENDENT_ENTRIES)
@@ -332,7 +332,7 @@ public final class StubPlan {
   }
 
   private boolean hasConstructors(AstNode part) {
-    CXType type = CppTypes.referred(CppTypes.of(part.cursor()));
+    CXType type = CppTypes.referred(part.canonicalType());
     return CppClasses.isUsers(type) && !classes.constructors(type).isEmpty();
   }
 

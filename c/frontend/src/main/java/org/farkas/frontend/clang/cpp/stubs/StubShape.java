@@ -10,7 +10,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXRefQualifier_LValue;
 import static org.bytedeco.llvm.global.clang.CXRefQualifier_None;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getTemplateArgumentType;
@@ -18,11 +17,9 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_isInlineNamespace;
 import static org.bytedeco.llvm.global.clang.clang_Type_getCXXRefQualifier;
 import static org.bytedeco.llvm.global.clang.clang_getCursorExceptionSpecificationType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getResultType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
 import static org.bytedeco.llvm.global.clang.clang_isAttribute;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isFunctionTypeVariadic;
 
 import java.util.ArrayList;
@@ -36,6 +33,7 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
@@ -55,7 +53,7 @@ record StubShape(String name, CXType type, Optional<AstNode> declaration) {
       Pattern.compile(".*\\)[ a-z&]*( noexcept\\(.*?\\)| throw\\(.+?\\))( -> .*)?");
 
   static StubShape of(String name, AstNode declaration) {
-    return new StubShape(name, CppTypes.of(declaration.cursor()), Optional.of(declaration));
+    return new StubShape(name, declaration.canonicalType(), Optional.of(declaration));
   }
 
   boolean is(int kind) {
@@ -150,7 +148,7 @@ record StubShape(String name, CXType type, Optional<AstNode> declaration) {
   /** What follows the parameter list, such as {@code const} and {@code &&}. */
   List<String> qualifiers() {
     List<String> all = new ArrayList<>();
-    if (declaration.filter(each -> clang_CXXMethod_isConst(each.cursor()) != 0).isPresent()) {
+    if (declaration.filter(each -> CppClasses.isConst(each)).isPresent()) {
       all.add("const");
     }
     if (CppNames.of(type).matches(".*\\)( const)? volatile[ &a-z]*")) {
@@ -226,14 +224,13 @@ record StubShape(String name, CXType type, Optional<AstNode> declaration) {
       return "";
     }
     String text = "inline %s;".formatted(new StubShape(simpleName(), type, friend).head());
-    CXCursor scope = clang_getCursorSemanticParent(friend.get().cursor());
-    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+    for (CXCursor scope : Cursors.scopes(clang_getCursorSemanticParent(friend.get().cursor()))) {
       if (scope.kind() == CXCursor_Namespace) {
         text =
             "%snamespace %s { %s }"
                 .formatted(
                     clang_Cursor_isInlineNamespace(scope) != 0 ? "inline " : "",
-                    clang_getCursorSpelling(scope).getString(),
+                    Cursors.name(scope),
                     text);
       }
     }

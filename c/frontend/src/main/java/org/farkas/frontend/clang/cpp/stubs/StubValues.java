@@ -105,7 +105,7 @@ public final class StubValues {
             .filter(each -> each.spelling().equals("operator="))
             .allMatch(each -> CppClasses.isAvailable(each) && CppNames.isPublic(each.cursor()))
         && classes.own(type, CXCursor_FieldDecl).stream()
-            .map(each -> CppTypes.of(each.cursor()))
+            .map(each -> each.canonicalType())
             .allMatch(each -> !CTypeReader.constant(each) && file.types().read(each).isPresent());
   }
 

@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.probes;
+package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
@@ -25,41 +25,44 @@ import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.frontend.clang.ast.Expressions;
-import org.farkas.frontend.clang.ast.ForHeader;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Queries on the syntax tree that several probes need. */
+/** Queries on the syntax tree that several readers need. */
 @NullMarked
-final class Syntax {
+public final class Syntax {
   private Syntax() {}
 
   /** The node with the parentheses around it. */
-  static AstNode parenthesised(AstNode node) {
+  public static AstNode parenthesised(AstNode node) {
     return node.parent().kind() == CXCursor_ParenExpr ? parenthesised(node.parent()) : node;
   }
 
   /** The node with the parentheses and implicit conversions around it. */
-  static AstNode converted(AstNode node) {
+  public static AstNode converted(AstNode node) {
     AstNode parent = node.parent();
     return parent.kind() == CXCursor_ParenExpr || Expressions.implicitCast(parent)
         ? converted(parent)
         : node;
   }
 
-  static void forEach(AstNode node, Consumer<AstNode> action) {
+  /** A node and all below it, in the order of the text. */
+  public static Stream<AstNode> descendants(AstNode node) {
+    return Stream.concat(Stream.of(node), node.children().stream().flatMap(Syntax::descendants));
+  }
+
+  public static void forEach(AstNode node, Consumer<AstNode> action) {
     action.accept(node);
     node.children().forEach(child -> forEach(child, action));
   }
 
   /** Whether a node, or one below it, is of some kind. */
-  static boolean holds(AstNode node, Predicate<AstNode> kind) {
+  public static boolean holds(AstNode node, Predicate<AstNode> kind) {
     return kind.test(node) || node.children().stream().anyMatch(each -> holds(each, kind));
   }
 
   /** Whether it assigns to, increments or decrements its first operand. */
-  static boolean writes(AstNode node) {
+  public static boolean writes(AstNode node) {
     return node.binary(CXBinaryOperator_Assign)
         || node.kind() == CXCursor_CompoundAssignOperator
         || node.unary(CXUnaryOperator_PreInc)
@@ -68,27 +71,27 @@ final class Syntax {
         || node.unary(CXUnaryOperator_PostDec);
   }
 
-  static boolean namesVariable(AstNode node) {
+  public static boolean namesVariable(AstNode node) {
     return node.kind() == CXCursor_DeclRefExpr
         && (node.referenced().kind() == CXCursor_VarDecl || namesParameter(node));
   }
 
-  static boolean namesParameter(AstNode node) {
+  public static boolean namesParameter(AstNode node) {
     return node.kind() == CXCursor_DeclRefExpr && node.referenced().kind() == CXCursor_ParmDecl;
   }
 
   /**
    * Whether an lvalue is an array. libclang shows array parameters so too, but they are pointers.
    */
-  static boolean array(AstNode node) {
+  public static boolean array(AstNode node) {
     return arrayType(node) && !namesParameter(Expressions.withoutParentheses(node));
   }
 
-  static boolean pointerOrArray(AstNode node) {
+  public static boolean pointerOrArray(AstNode node) {
     return node.canonicalTypeKind() == CXType_Pointer || arrayType(node);
   }
 
-  private static boolean arrayType(AstNode node) {
+  public static boolean arrayType(AstNode node) {
     int kind = node.canonicalTypeKind();
     return kind == CXType_ConstantArray
         || kind == CXType_IncompleteArray
@@ -96,7 +99,7 @@ final class Syntax {
   }
 
   /** The size of a scalar of at most 8 bytes; 0 for every other type. */
-  static int scalarBytes(AstNode node) {
+  public static int scalarBytes(AstNode node) {
     boolean scalar =
         Expressions.integer(node)
             || Expressions.floating(node)
@@ -106,7 +109,7 @@ final class Syntax {
   }
 
   /** The condition of an {@code if}, a loop or a conditional operator. */
-  static Optional<AstNode> condition(AstNode node, String text) {
+  public static Optional<AstNode> condition(AstNode node, String text) {
     return switch (node.kind()) {
       case CXCursor_IfStmt, CXCursor_WhileStmt, CXCursor_ConditionalOperator ->
           Optional.of(node.child(0));
@@ -116,7 +119,7 @@ final class Syntax {
     };
   }
 
-  static AstNode body(AstNode function) {
+  public static AstNode body(AstNode function) {
     return function.children().stream()
         .filter(child -> child.kind() == CXCursor_CompoundStmt)
         .findFirst()
