@@ -54,6 +54,7 @@ import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.CrossFlags;
+import org.farkas.frontend.clang.driver.FlagMeanings;
 import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
@@ -160,7 +161,7 @@ public final class ClangEngine implements UnitEngine {
 
   private static void requireRunnable(SourceRequest request, Path scratch) {
     List<String> flags = CrossFlags.forHost(request.clangFlags());
-    ClangFrontEnd.requireTargetOfThisMachine(flags);
+    FlagMeanings.requireTargetOfThisMachine(flags);
     NarrowTarget.requireRunnable(flags, scratch);
   }
 

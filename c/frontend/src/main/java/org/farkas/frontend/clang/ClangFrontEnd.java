@@ -304,15 +304,6 @@ public final class ClangFrontEnd {
     return file.getFileName().toString().replaceAll("\\.[^.]*$|[^\\w.-]", "");
   }
 
-  /**
-   * Refuses to go on where flags choose a processor or a system whose programs can't be run here.
-   *
-   * @throws DiagnosticException category USER if they do
-   */
-  public static void requireTargetOfThisMachine(List<String> clangFlags) {
-    FlagMeanings.requireTargetOfThisMachine(clangFlags);
-  }
-
   /** {@code -m32} if flags choose 32-bit x86, else nothing: all parts of a program need it. */
   public static List<String> widthFlags(List<String> clangFlags) {
     return FlagMeanings.narrow(clangFlags) ? List.of("-m32") : List.of();

@@ -20,6 +20,7 @@ import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
 import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.text.LineMarkers;
 import org.farkas.source.Language;
 import org.farkas.source.UnhashedText;
 import org.jspecify.annotations.NullMarked;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CppCompanions {
   private static final String RENAMED_MAIN = "farkas_other_main";
-  private static final Pattern MARKER = Pattern.compile("# \\d+ \".*\"((?: \\d)*)");
   private static final Pattern WORD = Pattern.compile("[A-Za-z_]\\w*");
 
   private record Compiled(Path text, Path bitcode, BitcodeSymbols symbols) {}
@@ -76,9 +76,9 @@ final class CppCompanions {
     StringBuilder out = new StringBuilder();
     boolean system = false;
     for (String line : expanded.lines().toList()) {
-      Matcher marker = MARKER.matcher(line);
+      Matcher marker = LineMarkers.PATTERN.matcher(line);
       if (marker.matches()) {
-        system = marker.group(1).contains("3");
+        system = LineMarkers.isSystem(marker);
       } else if (!system && !line.isBlank()) {
         out.append(line).append('\n');
       }

@@ -18,7 +18,8 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
-import org.farkas.frontend.clang.cpp.declared.CppDefinitions;
+import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
+import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
@@ -187,16 +188,16 @@ public record MeasuredSource(
     boolean cpp = request.language() == Language.CPP;
     DecisionFinder finder =
         cpp
-            ? CppDefinitions.finder(original, text, request.marks())
+            ? DecisionFinder.ofCpp(original, text, request.marks())
             : new DecisionFinder(original, text, request.marks(), false);
     List<Definition> functions = new ArrayList<>();
-    List<AstNode> all = cpp ? CppDefinitions.of(unit) : definitions(unit);
+    List<AstNode> all = cpp ? new CppDeclarations(unit).definitions() : definitions(unit);
     List<AstNode> measured = new ArrayList<>();
     for (AstNode node : all) {
       SourceSpan where = original.whereNamed(node);
       if (request.measured().test(Path.of(where.file()))) {
         String qualified =
-            cpp ? CppDefinitions.qualifiedName(node) : DeclarationDescriber.irName(node);
+            cpp ? CppNames.qualified(node.cursor()) : DeclarationDescriber.irName(node);
         String name = cpp ? qualified + " " + functions.size() : qualified;
         functions.add(new Definition(name, qualified, where));
         finder.function(name, node);

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.driver.ClangDriver;
+import org.farkas.frontend.clang.text.LineMarkers;
 import org.farkas.source.UnhashedText;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record Preamble(Path file, boolean hasAssembly) {
-  private static final Pattern MARKER = Pattern.compile("# (\\d+) (\".*\")( \\d)*");
   private static final Pattern NO_CODE = Pattern.compile("\\s*|#(include|define|undef) .*");
   private static final Pattern ASSEMBLY = Pattern.compile("\\b(asm|__asm|__asm__)\\b");
 
@@ -43,10 +43,10 @@ record Preamble(Path file, boolean hasAssembly) {
       long line = 0;
       int at = 0;
       for (int end; (end = text.indexOf('\n', at)) >= 0; at = end + 1) {
-        Matcher marker = MARKER.matcher(text).region(at, end);
+        Matcher marker = LineMarkers.PATTERN.matcher(text).region(at, end);
         if (marker.matches()) {
           line = Long.parseLong(marker.group(1));
-          file = marker.group(2);
+          file = '"' + marker.group(2) + '"';
           own = first < 0 ? file : own;
           first = first < 0 ? at : first;
         } else if (text.startsWith(UnhashedText.REST, at - 1)

@@ -164,12 +164,11 @@ final class SourceReader {
 
   /** Reads a C++ file that has been checked to compile. */
   CppSource readCpp(Path file, Path preprocessed, LinkedSymbols linked) throws IOException {
-    return parsed(
+    return readWith(
         file,
         preprocessed,
         (text, unit, original) ->
-            new CppSource(
-                unit, places(unit, original), text, macros, onRequest, flags, entries, linked));
+            new CppSource(unit, original, text, macros, onRequest, flags, entries, linked));
   }
 
   /** Makes something of a preprocessed text, its tree, and the way back to the original. */

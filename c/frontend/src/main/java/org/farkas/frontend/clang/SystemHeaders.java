@@ -9,17 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.farkas.base.NativeLibraries;
 import org.farkas.frontend.clang.driver.ClangDriver;
+import org.farkas.frontend.clang.text.LineMarkers;
 import org.jspecify.annotations.NullMarked;
 
 /** Lists the headers that a program's instrumented texts still include. */
 @NullMarked
 public final class SystemHeaders {
-  private static final Pattern MARKER =
-      Pattern.compile("^# 1 \"([^\"\n]*)\" 1 3", Pattern.MULTILINE);
-
   private SystemHeaders() {}
 
   /** Without the headers that are part of Farkas or that it wrote. */
@@ -34,10 +31,11 @@ public final class SystemHeaders {
     for (Path text : texts) {
       driver.preprocess(text, program.instrumentedFlags(), false, output);
       try {
-        MARKER
+        LineMarkers.PATTERN
             .matcher(new String(Files.readAllBytes(output), StandardCharsets.UTF_8))
             .results()
-            .forEach(each -> headers.add(Path.of(each.group(1))));
+            .filter(each -> each.group(3).startsWith(" 1 3"))
+            .forEach(each -> headers.add(Path.of(each.group(2))));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

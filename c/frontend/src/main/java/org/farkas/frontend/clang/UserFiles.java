@@ -10,17 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
 import org.farkas.frontend.clang.text.LineMarkers;
 import org.farkas.source.SourceWords;
 
 /** The user's own files of a program: the given one and the headers that it includes. */
 final class UserFiles {
-  /** A line marker of a file that is no system header. */
-  private static final Pattern MARKER =
-      Pattern.compile("^# \\d+ \"((?:[^\"\\\\\n]|\\\\.)*)\"(?! (?:\\d )*3)", Pattern.MULTILINE);
-
   private UserFiles() {}
 
   static SourceWords words(Program program) {
@@ -67,9 +62,11 @@ final class UserFiles {
    */
   static Set<Path> named(String preprocessed) {
     Set<Path> files = new LinkedHashSet<>();
-    for (Matcher marker = MARKER.matcher(preprocessed); marker.find(); ) {
+    for (Matcher marker = LineMarkers.PATTERN.matcher(preprocessed); marker.find(); ) {
       try {
-        files.add(Path.of(LineMarkers.fileName(marker.group(1))));
+        if (!LineMarkers.isSystem(marker)) {
+          files.add(Path.of(LineMarkers.fileName(marker)));
+        }
       } catch (InvalidPathException _) {
         // A name of the user's in a #line directive.
       }

@@ -2,23 +2,19 @@ package org.farkas.frontend.clang.ast;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.base.text.CLexer;
+import org.farkas.frontend.clang.text.SourceLexer;
 
 /**
  * The parts of a {@code for} statement. libclang leaves missing parts out, so which child is the
  * condition follows from the two semicolons in the text.
  */
 public final class ForHeader {
-  private final String text;
-  private int at;
-
-  private ForHeader(String text, int at) {
-    this.text = text;
-    this.at = at;
-  }
+  private ForHeader() {}
 
   /** The child that is the condition; null if there is none. */
   public static AstNode condition(AstNode loop, String text) {
-    List<Integer> semicolons = new ForHeader(text, loop.start()).semicolons();
+    List<Integer> semicolons = semicolons(text, loop.start());
     List<AstNode> children = loop.children();
     for (AstNode child : children.subList(0, children.size() - 1)) {
       if (semicolons.size() == 2
@@ -32,60 +28,26 @@ public final class ForHeader {
 
   /** Whether a child is the part before the first semicolon. */
   public static boolean initialises(AstNode loop, AstNode child, String text) {
-    List<Integer> semicolons = new ForHeader(text, loop.start()).semicolons();
+    List<Integer> semicolons = semicolons(text, loop.start());
     return !semicolons.isEmpty() && child.start() < semicolons.getFirst();
   }
 
   /** Offsets of the semicolons that stand in no inner parentheses, braces or literals. */
-  private List<Integer> semicolons() {
+  private static List<Integer> semicolons(String text, int start) {
     List<Integer> found = new ArrayList<>();
     int depth = 0;
-    for (; at < text.length(); at++) {
-      switch (text.charAt(at)) {
-        case '(', '{' -> depth++;
-        case ')', '}' -> {
-          depth--;
-          if (depth == 0) {
-            return found;
-          }
-        }
-        case '<' -> depth += digraph('%'); // <%
-        case '%' -> depth -= digraph('>'); // %>
-        case ';' -> {
-          if (depth == 1) {
-            found.add(at);
-          }
-        }
-        case '"', '\'' -> skipLiteral();
-        case '\n' -> skipDirectives();
-        default -> {}
+    for (int at = start;
+        at < text.length();
+        at = SourceLexer.nextToken(text, CLexer.endOfToken(text, at))) {
+      char c = text.charAt(at);
+      if (c == '(' || c == '{' || text.startsWith("<%", at)) {
+        depth++;
+      } else if ((c == ')' || c == '}' || text.startsWith("%>", at)) && --depth == 0) {
+        break;
+      } else if (c == ';' && depth == 1) {
+        found.add(at);
       }
     }
     return found;
-  }
-
-  private int digraph(char second) {
-    if (at + 1 < text.length() && text.charAt(at + 1) == second) {
-      at++;
-      return 1;
-    }
-    return 0;
-  }
-
-  private void skipLiteral() {
-    char quote = text.charAt(at);
-    for (at++; at < text.length() && text.charAt(at) != quote; at++) {
-      if (text.charAt(at) == '\\') {
-        at++;
-      }
-    }
-  }
-
-  /** Line markers and pragmas may stand between any two lines. */
-  private void skipDirectives() {
-    while (at + 1 < text.length() && text.charAt(at + 1) == '#') {
-      int end = text.indexOf('\n', at + 1);
-      at = end < 0 ? text.length() : end;
-    }
   }
 }

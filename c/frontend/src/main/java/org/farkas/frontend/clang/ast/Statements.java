@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import org.farkas.frontend.clang.text.SourceLexer;
 
 /** Finds the statements directly within another one that do something (C11 6.8). */
 public final class Statements {
@@ -142,16 +143,7 @@ public final class Statements {
     if (text.charAt(from - 1) == ';') {
       return OptionalInt.of(from);
     }
-    int at = from;
-    while (at < text.length() && text.charAt(at) != ';') {
-      char c = text.charAt(at);
-      if (c == '#' && (at == 0 || text.charAt(at - 1) == '\n')) {
-        at = text.indexOf('\n', at); // a line marker
-      } else if (!Character.isWhitespace(c)) {
-        return OptionalInt.empty();
-      }
-      at++;
-    }
-    return at < text.length() ? OptionalInt.of(at + 1) : OptionalInt.empty();
+    int at = SourceLexer.nextToken(text, from);
+    return text.startsWith(";", at) ? OptionalInt.of(at + 1) : OptionalInt.empty();
   }
 }

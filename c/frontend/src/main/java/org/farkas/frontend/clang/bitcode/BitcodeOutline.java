@@ -50,17 +50,7 @@ public final class BitcodeOutline {
   public static Module read(Path bitcode, Columns columns) {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(bitcode)) {
-      LocalNames locals = LocalNames.of(file.module());
-      return new BitcodeOutline(
-              new ModuleContext(
-                  new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module())),
-                  locals,
-                  UninitialisedLocals.mark(file, locals),
-                  new OtherNames(file.module()),
-                  "",
-                  columns,
-                  Set.of()))
-          .module(file);
+      return new BitcodeOutline(ModuleContext.of(file, "", columns)).module(file);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
@@ -91,17 +92,7 @@ public final class BitcodeReader {
         BitcodeFile file = BitcodeFile.load(path)) {
       file.keepOnly(names);
       file.run("function(mem2reg)");
-      LocalNames locals = LocalNames.of(file.module());
-      ModuleContext context =
-          new ModuleContext(
-              new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module())),
-              locals,
-              UninitialisedLocals.mark(file, locals),
-              new OtherNames(file.module()),
-              internalPrefix,
-              Columns.UNKNOWN,
-              Set.of());
-      return part(file, context, false).module();
+      return part(file, ModuleContext.of(file, internalPrefix, Columns.UNKNOWN), false).module();
     }
   }
 
@@ -122,12 +113,8 @@ public final class BitcodeReader {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
       Set<String> names = new LinkedHashSet<>();
-      for (LLVMValueRef function : Llvm.functions(file.module())) {
-        addStrong(function, names);
-      }
-      for (LLVMValueRef global : Llvm.globals(file.module())) {
-        addStrong(global, names);
-      }
+      Llvm.functions(file.module()).forEach(each -> addStrong(each, names));
+      Llvm.globals(file.module()).forEach(each -> addStrong(each, names));
       return names;
     }
   }
@@ -173,20 +160,24 @@ public final class BitcodeReader {
     Set<String> weak = new LinkedHashSet<>();
     Set<String> replaceable = new LinkedHashSet<>();
     Set<String> missing = new LinkedHashSet<>();
+    BiConsumer<LLVMValueRef, String> linkage =
+        (symbol, name) -> {
+          if (ModuleContext.weak(symbol)) {
+            weak.add(name);
+          }
+          if (ModuleContext.replaceable(symbol)) {
+            replaceable.add(name);
+          }
+          if (ModuleContext.mayBeMissing(symbol)) {
+            missing.add(name);
+          }
+        };
     for (LLVMValueRef global : Llvm.globals(file.module())) {
       // Variables named llvm.* are lists for the linker.
       if (!Llvm.name(global).startsWith("llvm.")) {
         Global read = GlobalReader.read(context, global);
         globals.put(read.name(), read);
-        if (ModuleContext.weak(global)) {
-          weak.add(read.name());
-        }
-        if (ModuleContext.replaceable(global)) {
-          replaceable.add(read.name());
-        }
-        if (ModuleContext.mayBeMissing(global)) {
-          missing.add(read.name());
-        }
+        linkage.accept(global, read.name());
       }
     }
     for (LLVMValueRef function : Llvm.functions(file.module())) {
@@ -197,15 +188,7 @@ public final class BitcodeReader {
       if (!hidden) {
         Function read = FunctionReader.read(context, function);
         functions.put(read.name(), read);
-        if (ModuleContext.weak(function)) {
-          weak.add(read.name());
-        }
-        if (ModuleContext.replaceable(function)) {
-          replaceable.add(read.name());
-        }
-        if (ModuleContext.mayBeMissing(function)) {
-          missing.add(read.name());
-        }
+        linkage.accept(function, read.name());
       }
     }
     Set<String> aliases = new LinkedHashSet<>();

@@ -24,11 +24,11 @@ final class ConstantReader {
       case LLVM.LLVMConstantIntValueKind ->
           type instanceof Type.Int integer
               ? Numbers.integer(constant, integer)
-              : splat(constant, type, where, out);
+              : aggregate(constant, type, where, out);
       case LLVM.LLVMConstantFPValueKind ->
           type instanceof Type.Float floating
               ? Numbers.floating(constant, floating)
-              : splat(constant, type, where, out);
+              : aggregate(constant, type, where, out);
       case LLVM.LLVMConstantPointerNullValueKind -> new Value.Null();
       case LLVM.LLVMFunctionValueKind ->
           new Value.FunctionAddress(function.module().name(constant));
@@ -60,6 +60,7 @@ final class ConstantReader {
     };
   }
 
+  /** Also a vector whose elements are all the same number. */
   private Value aggregate(
       LLVMValueRef constant, Type type, SourceSpan where, List<Instruction> out) {
     if (!(type instanceof Type.Aggregate aggregate)) {
@@ -71,11 +72,6 @@ final class ConstantReader {
       members.add(read(LLVM.LLVMGetAggregateElement(constant, i), where, out));
     }
     return build(aggregate, members, where, out);
-  }
-
-  /** A vector whose elements are all the same number. */
-  private Value splat(LLVMValueRef constant, Type type, SourceSpan where, List<Instruction> out) {
-    return aggregate(constant, type, where, out);
   }
 
   /** A constant aggregate, or, if some member had to be computed, the instructions that fill it. */

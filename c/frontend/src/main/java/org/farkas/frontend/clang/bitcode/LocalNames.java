@@ -12,7 +12,6 @@ import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMMetadataRef;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
-import org.bytedeco.llvm.LLVM.LLVMUseRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 
@@ -38,10 +37,7 @@ final class LocalNames {
     if (Llvm.exists(declare)) {
       Set<LLVMBasicBlockRef> inLoops = new HashSet<>();
       Llvm.functions(module).forEach(function -> inLoops.addAll(blocksInLoops(function)));
-      for (LLVMUseRef use = LLVM.LLVMGetFirstUse(declare);
-          Llvm.exists(use);
-          use = LLVM.LLVMGetNextUse(use)) {
-        LLVMValueRef call = LLVM.LLVMGetUser(use);
+      for (LLVMValueRef call : Llvm.users(declare)) {
         boolean inLoop = inLoops.contains(LLVM.LLVMGetInstructionParent(call));
         operand(LLVM.LLVMGetOperand(call, DECLARED_ADDRESS), 0)
             .ifPresent(

@@ -65,6 +65,19 @@ final class ModuleContext {
     this.columns = columns;
   }
 
+  /** The context of a file whose instructions are not lowered. */
+  static ModuleContext of(BitcodeFile file, String internalPrefix, Columns columns) {
+    LocalNames locals = LocalNames.of(file.module());
+    return new ModuleContext(
+        new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module())),
+        locals,
+        UninitialisedLocals.mark(file, locals),
+        new OtherNames(file.module()),
+        internalPrefix,
+        columns,
+        Set.of());
+  }
+
   TypeReader types() {
     return types;
   }

@@ -26,11 +26,7 @@ final class OtherNames {
         }
       }
     }
-    LLVMValueRef alias = LLVM.LLVMGetFirstGlobalAlias(module);
-    while (Llvm.exists(alias)) {
-      add(LLVM.LLVMAliasGetAliasee(alias));
-      alias = LLVM.LLVMGetNextGlobalAlias(alias);
-    }
+    Llvm.aliases(module).forEach(alias -> add(LLVM.LLVMAliasGetAliasee(alias)));
   }
 
   /** Adds a variable, or those that a constant expression speaks of. */

@@ -23,7 +23,6 @@ import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.constants.ConstantFinder;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
-import org.farkas.frontend.clang.cpp.declared.CppDefinitions;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
@@ -73,7 +72,6 @@ import org.jspecify.annotations.NullMarked;
 /** A C++ file that has been read: its model, and its instrumented text with the entries. */
 @NullMarked
 public final class CppSource {
-
   /** Where an error starts; its notes follow it. */
   private static final Pattern ERROR = Pattern.compile("(?m)^(?=.*: (fatal )?error: )");
 
@@ -117,7 +115,7 @@ public final class CppSource {
             flags.target().map(_ -> "C++ types may be laid out differently on the target"));
     PlainTypes types = new PlainTypes(unit, dataModel, entries.cpp());
     ThrownTypes thrown = new ThrownTypes(types);
-    finder = CppDefinitions.finder(original, text, onRequest.kinds());
+    finder = DecisionFinder.ofCpp(original, text, onRequest.kinds());
     MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
     Probes probes = new Probes(original, text, onRequest.kinds(), Optional.empty(), Set.of());
     MemberUses uses = new MemberUses();

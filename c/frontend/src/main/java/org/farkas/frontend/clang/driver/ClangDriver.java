@@ -72,10 +72,8 @@ public final class ClangDriver {
 
   /** The same, with or without generating code. */
   public void check(Path file, List<String> flags, boolean generates) {
-    List<String> command =
-        new ArrayList<>(List.of("sh", "-c", WITH_SMALL_STACK, "sh", clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
+    List<String> command = command(flags);
+    command.addAll(0, List.of("sh", "-c", WITH_SMALL_STACK, "sh"));
     command.addAll(
         generates ? List.of("-c", "-emit-llvm", "-o", "/dev/null") : List.of("-fsyntax-only"));
     command.addAll(List.of("-O0", "-x", language));
@@ -89,9 +87,7 @@ public final class ClangDriver {
    * @param keepSystemIncludes whether system headers stay {@code #include} lines
    */
   public void preprocess(Path file, List<String> flags, boolean keepSystemIncludes, Path output) {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
+    List<String> command = command(flags);
     command.addAll(List.of("-E", "-dD"));
     if (keepSystemIncludes) {
       command.add("-fkeep-system-includes");
@@ -121,9 +117,7 @@ public final class ClangDriver {
 
   /** Preprocesses to a text without includes and macros. */
   public void expand(Path file, List<String> flags, Path output) {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
+    List<String> command = command(flags);
     command.addAll(List.of("-E", "-o", output.toString(), "-x", language, argument(file)));
     run(command);
   }
@@ -136,9 +130,7 @@ public final class ClangDriver {
    */
   public boolean preprocessIgnoringErrors(Path file, List<String> flags, Path output)
       throws IOException {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
+    List<String> command = command(flags);
     command.addAll(List.of("-E", "-dD", "-fkeep-system-includes", "-x", language, argument(file)));
     Files.write(output, new byte[0]);
     try {
@@ -164,9 +156,7 @@ public final class ClangDriver {
    * @param dependencies gets a make rule that names the user's headers
    */
   public void compilePlain(Path file, List<String> flags, Path output, Path dependencies) {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
+    List<String> command = command(flags);
     command.addAll(List.of("-O0", "-g0", "-Xclang", "-disable-O0-optnone", "-c", "-emit-llvm"));
     command.addAll(List.of("-MMD", "-MT", "rule", "-MF", dependencies.toString()));
     command.addAll(List.of("-o", output.toString(), "-x", language, argument(file)));
@@ -189,9 +179,7 @@ public final class ClangDriver {
 
   /** Precompiles a C++ header with the templates that it uses. Returns whether it compiles. */
   public boolean precompile(Path header, List<String> flags, Path output) {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
+    List<String> command = command(flags);
     command.addAll(BuildSettings.SEMANTICS_FLAGS);
     command.addAll(List.of("-fbracket-depth=100000", "-fpch-instantiate-templates"));
     command.addAll(List.of("-o", output.toString(), "-x", "c++-header", argument(header)));
@@ -207,9 +195,7 @@ public final class ClangDriver {
 
   private List<String> bitcodeCommand(
       Path text, List<String> flags, List<String> defines, Path output) {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
+    List<String> command = command(flags);
     command.addAll(BuildSettings.SEMANTICS_FLAGS);
     command.addAll(List.of("-Xclang", "-disable-O0-optnone", "-g", "-fno-discard-value-names"));
     // Without LLVM's passes, an always_inline function stays a function with targets of its own.
@@ -227,15 +213,20 @@ public final class ClangDriver {
   String predefinedMacros(List<String> flags) {
     try {
       Path output = Files.createTempFile(scratch, "macros", ".h");
-      List<String> command = new ArrayList<>(List.of(clang.toString()));
-      command.addAll(flags);
-      command.addAll(COMMON);
+      List<String> command = command(flags);
       command.addAll(List.of("-E", "-dM", "-o", output.toString(), "-x", "c", "/dev/null"));
       run(command);
       return text(output);
     } catch (IOException e) {
       throw notStarted(e);
     }
+  }
+
+  private List<String> command(List<String> flags) {
+    List<String> command = new ArrayList<>(List.of(clang.toString()));
+    command.addAll(flags);
+    command.addAll(COMMON);
+    return command;
   }
 
   private static String argument(Path file) {

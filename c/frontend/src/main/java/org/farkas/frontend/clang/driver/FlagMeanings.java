@@ -44,28 +44,16 @@ public final class FlagMeanings {
 
   /** Whether memory must be accessed through its own type: the last flag about it decides. */
   static boolean effectiveTypes(List<String> flags) {
-    boolean effective = true;
-    for (String flag : expanded(flags, 0)) {
-      if (UNTYPED.contains(flag)) {
-        effective = false;
-      } else if (flag.equals("-fstrict-aliasing")) {
-        effective = true;
-      }
-    }
-    return effective;
+    List<String> all = expanded(flags, 0);
+    return UNTYPED.stream()
+        .allMatch(flag -> all.lastIndexOf(flag) <= all.lastIndexOf("-fstrict-aliasing"));
   }
 
   /** Whether nothing follows from it that a pointer should not be NULL: the last flag decides. */
   static boolean allowsNull(List<String> flags) {
-    boolean allowed = false;
-    for (String flag : expanded(flags, 0)) {
-      if (flag.equals("-fno-delete-null-pointer-checks")) {
-        allowed = true;
-      } else if (flag.equals("-fdelete-null-pointer-checks")) {
-        allowed = false;
-      }
-    }
-    return allowed;
+    List<String> all = expanded(flags, 0);
+    return all.lastIndexOf("-fno-delete-null-pointer-checks")
+        > all.lastIndexOf("-fdelete-null-pointer-checks");
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.instrument;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
@@ -37,10 +36,6 @@ public record CallMarks(Legend legend, List<Site> sites, String declarations, St
 
   /** These sites and those of decisions, outer ones first. A condition encloses its call. */
   List<Site> with(List<Site> decisions) {
-    return Stream.concat(decisions.stream(), sites.stream())
-        .sorted(
-            Comparator.comparingInt(Site::start)
-                .thenComparing(Site::end, Comparator.reverseOrder()))
-        .toList();
+    return VolatileAccesses.nested(Stream.concat(decisions.stream(), sites.stream()).toList());
   }
 }

@@ -11,6 +11,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.source.UnhashedText;
+import org.farkas.source.VolatileReads;
 
 /**
  * Writes the instrumented copy of a preprocessed text, by insertions at byte offsets. The copy does
@@ -113,9 +114,7 @@ public final class Instrumenter {
       int volatileReads,
       String declared) {
     Instrumenter instrumenter = new Instrumenter(text, volatileReads);
-    for (int i = 0; i < sites.size(); i++) {
-      instrumenter.wrap(sites.get(i), i + 1);
-    }
+    instrumenter.wrapAll(sites, false);
     namesOfMain.stream().distinct().forEach(instrumenter::renameMain);
     definitions.forEach(instrumenter::keep);
     String instrumented = instrumenter.apply(DECLARATIONS + declared);
@@ -126,9 +125,7 @@ public final class Instrumenter {
   public static Instrumented instrumentCpp(
       String text, List<Site> sites, List<Integer> endsOfMain, String declared) {
     Instrumenter instrumenter = new Instrumenter(text, 0);
-    for (int i = 0; i < sites.size(); i++) {
-      instrumenter.wrap(forCpp(sites.get(i)), i + 1);
-    }
+    instrumenter.wrapAll(sites, true);
     endsOfMain.forEach(end -> instrumenter.returnZero(end, UnhashedText.RETURN_ZERO));
     String marks = DECLARATIONS.replace(");", ") noexcept;");
     String instrumented =
@@ -139,20 +136,15 @@ public final class Instrumenter {
   /** Wraps the sites and changes nothing else. The declarations must define the marks. */
   static String wrapped(String text, List<Site> sites, boolean cpp, String declared) {
     Instrumenter instrumenter = new Instrumenter(text, 0);
-    for (int i = 0; i < sites.size(); i++) {
-      instrumenter.wrap(cpp ? forCpp(sites.get(i)) : sites.get(i), i + 1);
-    }
+    instrumenter.wrapAll(sites, cpp);
     return instrumenter.apply(declared);
   }
 
   /** Instruments a stretch of a C text with those of the sites that lie in it. */
   public static String excerpt(String text, int start, int end, List<Site> sites, int reads) {
     Instrumenter instrumenter = new Instrumenter(text, reads);
-    for (int i = 0; i < sites.size(); i++) {
-      if (start <= sites.get(i).start() && sites.get(i).end() <= end) {
-        instrumenter.wrap(sites.get(i), i + 1);
-      }
-    }
+    instrumenter.wrapAll(
+        sites.stream().filter(each -> start <= each.start() && each.end() <= end).toList(), false);
     return instrumenter.apply("", start, end);
   }
 
@@ -206,6 +198,12 @@ public final class Instrumenter {
     }
     if (definition.name().equals("main") && definition.returnsInt()) {
       returnZero(definition.end());
+    }
+  }
+
+  private void wrapAll(List<Site> sites, boolean cpp) {
+    for (int i = 0; i < sites.size(); i++) {
+      wrap(cpp ? forCpp(sites.get(i)) : sites.get(i), i + 1);
     }
   }
 

@@ -79,7 +79,7 @@ final class WeakSymbols {
       boolean leads =
           global.initialiser().stream()
               .flatMap(each -> each.relocations().stream())
-              .flatMap(each -> names(each.target()))
+              .flatMap(each -> Operands.symbolsIn(each.target()))
               .anyMatch(each -> symbols.contains(each) || tables.contains(each));
       found |= leads && tables.add(global.name());
     }
@@ -130,13 +130,13 @@ final class WeakSymbols {
   }
 
   private Stream<Value> table(Value place) {
-    return names(place).anyMatch(tables::contains) ? Stream.of(place) : Stream.empty();
+    return Operands.symbolsIn(place).anyMatch(tables::contains) ? Stream.of(place) : Stream.empty();
   }
 
   private List<Instruction> presumptions(Stream<Value> values, SourceSpan where) {
     List<Instruction> calls = new ArrayList<>();
     values
-        .flatMap(WeakSymbols::names)
+        .flatMap(Operands::symbolsIn)
         .distinct()
         .filter(name -> symbols.contains(name) || tables.contains(name))
         .forEach(name -> calls.add(presumption(name, where)));
@@ -179,20 +179,5 @@ final class WeakSymbols {
         1,
         List.of(),
         SourceSpan.UNKNOWN);
-  }
-
-  private static Stream<String> names(Value value) {
-    return switch (value) {
-      case Value.FunctionAddress function -> Stream.of(function.name());
-      case Value.AggregateConstant constant ->
-          constant.members().stream().flatMap(WeakSymbols::names);
-      case Value.GlobalAddress variable -> Stream.of(variable.name());
-      case Value.Register _,
-          Value.IntConstant _,
-          Value.FloatConstant _,
-          Value.Null _,
-          Value.Undefined _ ->
-          Stream.empty();
-    };
   }
 }

@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.library.LibraryModels;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;
@@ -223,18 +222,10 @@ public final class Startup {
       Stream<String> named =
           function == null
               ? Optional.ofNullable(module.globals().get(next)).stream().flatMap(Startup::pointees)
-              : function.blocks().stream().flatMap(Startup::values).flatMap(Startup::symbols);
+              : function.blocks().stream().flatMap(Operands::of).flatMap(Startup::symbols);
       named.filter(reached::add).forEach(pending::add);
     }
     return reached;
-  }
-
-  private static Stream<Value> values(Block block) {
-    return Stream.of(
-            block.phis().stream().flatMap(phi -> phi.incoming().values().stream()),
-            block.instructions().stream().flatMap(each -> Operands.of(each).stream()),
-            Operands.of(block.terminator()).stream())
-        .flatMap(each -> each);
   }
 
   private static Stream<String> pointees(Global global) {

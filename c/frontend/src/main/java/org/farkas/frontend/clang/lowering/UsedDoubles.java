@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.ir.Block;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
@@ -57,8 +56,7 @@ public final class UsedDoubles {
     if (!variables.isEmpty()) {
       module
           .functions()
-          .forEach(
-              (name, it) -> add.accept(name, it.blocks().stream().flatMap(UsedDoubles::values)));
+          .forEach((name, it) -> add.accept(name, it.blocks().stream().flatMap(Operands::of)));
       module
           .globals()
           .forEach(
@@ -70,13 +68,5 @@ public final class UsedDoubles {
                           .map(Global.Relocation::target)));
     }
     return users;
-  }
-
-  private static Stream<Value> values(Block block) {
-    return Stream.of(
-            block.phis().stream().flatMap(phi -> phi.incoming().values().stream()),
-            block.instructions().stream().flatMap(each -> Operands.of(each).stream()),
-            Operands.of(block.terminator()).stream())
-        .flatMap(each -> each);
   }
 }

@@ -26,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record AccessPath(Variable variable, AstNode lvalue, boolean whole) {
-
   /**
    * Follows members and subscripts from a name outwards.
    *

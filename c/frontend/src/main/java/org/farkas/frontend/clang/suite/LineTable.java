@@ -6,7 +6,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.text.LineMarkers;
@@ -15,9 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /** The line markers of a preprocessed text, which has one byte a char. */
 @NullMarked
 final class LineTable {
-  static final Pattern MARKER =
-      Pattern.compile("(?md)^# (\\d{1,9}) \"((?:[^\"\\\\\\n]|\\\\.)*+)\"((?: \\d)*)\\r?$");
-
   private final int[] lineStarts;
   private final NavigableMap<Integer, Marker> markers = new TreeMap<>();
 
@@ -43,11 +39,10 @@ final class LineTable {
             .filter(i -> i == 0 || text.charAt(i - 1) == '\n')
             .toArray();
     markers.put(-1, new Marker(-1, "", 1, ""));
-    for (Matcher each = MARKER.matcher(text); each.find(); ) {
-      String file = baseName(LineMarkers.fileName(each.group(2)));
+    for (Matcher each = LineMarkers.PATTERN.matcher(text); each.find(); ) {
+      String file = baseName(LineMarkers.fileName(each));
       markers.put(
-          each.start(),
-          new Marker(each.start(), file, Integer.parseInt(each.group(1)), each.group(3)));
+          each.start(), new Marker(each.start(), file, LineMarkers.line(each), each.group(3)));
     }
   }
 

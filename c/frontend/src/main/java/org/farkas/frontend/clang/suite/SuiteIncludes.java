@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.instrument.Site;
+import org.farkas.frontend.clang.text.LineMarkers;
 import org.jspecify.annotations.NullMarked;
 
 /** The files that a suite includes, found in the output of {@code cc -E -dD} for the suite. */
@@ -119,7 +120,7 @@ final class SuiteIncludes {
         name -> out.append("#pragma push_macro(\"%1$s\")\n#undef %1$s\n".formatted(name)));
     out.append(
         MACRO
-            .matcher(LineTable.MARKER.matcher(own).replaceAll(""))
+            .matcher(LineMarkers.PATTERN.matcher(own).replaceAll(""))
             .replaceAll(each -> each.group(1).equals("undef") ? "$0" : ""));
     recursive.forEach(name -> out.append("#pragma pop_macro(\"%s\")\n".formatted(name)));
     MACRO.matcher(own).results().forEach(each -> out.append(each.group()).append('\n'));

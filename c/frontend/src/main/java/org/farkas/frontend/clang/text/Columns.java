@@ -13,7 +13,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Leads from columns of the instrumented text, which debug information names, back to the user's:
@@ -23,8 +22,6 @@ import java.util.regex.Pattern;
 public final class Columns {
   /** For texts that are the user's own, or nobody's to read: no column is known. */
   public static final Columns UNKNOWN = new Columns("", "", new TreeMap<>());
-
-  private static final Pattern MARKER = Pattern.compile("# (\\d+) \"((?:[^\"\\\\]|\\\\.)*)\".*");
 
   private final String preprocessed;
   private final NavigableMap<Integer, Integer> origins;
@@ -60,11 +57,11 @@ public final class Columns {
     while (start < instrumented.length()) {
       int newline = instrumented.indexOf('\n', start);
       int end = newline < 0 ? instrumented.length() : newline;
-      Matcher marker = MARKER.matcher(instrumented).region(start, end);
+      Matcher marker = LineMarkers.PATTERN.matcher(instrumented).region(start, end);
       if (instrumented.charAt(start) == '#' && marker.matches()) {
-        number = Integer.parseInt(marker.group(1));
+        number = LineMarkers.line(marker);
         named.add(file);
-        file = LineMarkers.fileName(marker.group(2));
+        file = LineMarkers.fileName(marker);
       } else {
         stretches
             .computeIfAbsent(new Line(file, number), _ -> new ArrayList<>())

@@ -2,6 +2,8 @@ package org.farkas.frontend.clang.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import org.farkas.base.text.CLexer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,65 +12,27 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ContinuedComments {
+  /** Compilers also join lines if blanks follow the backslash, or another backslash precedes it. */
+  private static final Pattern SPLICE = Pattern.compile("(?<!\\\\)\\\\++[ \\t]*+\n");
+
   private ContinuedComments() {}
 
   /** The first swallowed line of each such comment, counted from 1. */
-  public static List<Integer> swallowedLines(String text) {
+  public static List<Integer> swallowedLines(String original) {
+    String text = SPLICE.matcher(original.replaceAll("\r\n?", "\n")).replaceAll("\\\\\n");
     List<Integer> swallowed = new ArrayList<>();
-    State state = State.CODE;
-    boolean reported = false;
-    int number = 0;
-    for (String line : text.lines().toList()) {
-      number++;
-      if (state != State.LINE_COMMENT) {
-        reported = false;
-      } else if (!reported && !line.isBlank() && !line.strip().startsWith("//")) {
-        swallowed.add(number);
-        reported = true;
-      }
-      state = after(line, state);
-      if (state != State.BLOCK_COMMENT && !line.stripTrailing().endsWith("\\")) {
-        state = State.CODE;
+    for (int at = 0, end; at < text.length(); at = end) {
+      int blank = CLexer.endOfBlank(text, at);
+      end = blank > at ? blank : CLexer.endOfToken(text, at);
+      List<String> lines =
+          text.startsWith("//", at) ? text.substring(at, end).lines().toList() : List.of();
+      for (int i = 1; i < lines.size(); i++) {
+        if (!lines.get(i).isBlank() && !lines.get(i).strip().startsWith("//")) {
+          swallowed.add(i + (int) text.substring(0, at + 1).lines().count());
+          break;
+        }
       }
     }
     return swallowed;
-  }
-
-  private enum State {
-    CODE,
-    STRING,
-    CHARACTER,
-    BLOCK_COMMENT,
-    LINE_COMMENT
-  }
-
-  private static State after(String line, State start) {
-    State state = start;
-    int at = 0;
-    while (at < line.length() && state != State.LINE_COMMENT) {
-      char c = line.charAt(at);
-      int length = 1;
-      if (state == State.BLOCK_COMMENT) {
-        if (line.startsWith("*/", at)) {
-          state = State.CODE;
-          length = 2;
-        }
-      } else if (state != State.CODE) {
-        if (c == '\\') {
-          length = 2;
-        } else if (c == (state == State.STRING ? '"' : '\'')) {
-          state = State.CODE;
-        }
-      } else if (line.startsWith("//", at)) {
-        state = State.LINE_COMMENT;
-      } else if (line.startsWith("/*", at)) {
-        state = State.BLOCK_COMMENT;
-        length = 2;
-      } else if (c == '"' || c == '\'') {
-        state = c == '"' ? State.STRING : State.CHARACTER;
-      }
-      at += length;
-    }
-    return state;
   }
 }

@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
  */
 public final class PreprocessedText {
   private static final String KEPT_INCLUDE = " /* clang -E -fkeep-system-includes */";
-  private static final Pattern MARKER = Pattern.compile("# \\d+ \"(.*)\"(( \\d)*)");
   private static final Pattern MACRO = Pattern.compile("#(define|undef) ([\\w$]+).*");
   private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_$][\\w$]*");
 
@@ -54,9 +53,9 @@ public final class PreprocessedText {
     List<String> lines = new ArrayList<>();
     boolean user = true;
     for (String line : raw.split("\n", -1)) {
-      Matcher marker = MARKER.matcher(line);
+      Matcher marker = LineMarkers.PATTERN.matcher(line);
       if (marker.matches()) {
-        user = !marker.group(1).startsWith("<");
+        user = !marker.group(2).startsWith("<");
       }
       if (user) {
         lines.add(line);
@@ -132,7 +131,7 @@ public final class PreprocessedText {
   private void remark(List<String> lines, int index) {
     int count = 0;
     for (int i = index; i >= 0; i--) {
-      if (MARKER.matcher(lines.get(i)).matches()) {
+      if (LineMarkers.PATTERN.matcher(lines.get(i)).matches()) {
         String[] parts = lines.get(i).split(" ", 3);
         append(withoutReturnFlag("# " + (Long.parseLong(parts[1]) + count) + " " + parts[2]));
         return;
@@ -143,11 +142,11 @@ public final class PreprocessedText {
 
   /** Clang rejects the flag 2 ("back from an included file") where the include has gone. */
   private static String withoutReturnFlag(String line) {
-    Matcher marker = MARKER.matcher(line);
-    if (!marker.matches() || !marker.group(2).contains(" 2")) {
+    Matcher marker = LineMarkers.PATTERN.matcher(line);
+    if (!marker.matches() || !marker.group(3).contains(" 2")) {
       return line;
     }
-    return line.substring(0, marker.start(2)) + marker.group(2).replace(" 2", "");
+    return line.substring(0, marker.start(3)) + marker.group(3).replace(" 2", "");
   }
 
   private void append(String line) {

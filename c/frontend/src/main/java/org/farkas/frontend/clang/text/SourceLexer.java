@@ -9,22 +9,10 @@ public final class SourceLexer {
   /** Comments taken out, white space between tokens made one blank; literals stay as they are. */
   public static String onOneLine(String text) {
     StringBuilder out = new StringBuilder();
-    boolean blank = false;
-    int at = 0;
-    while (at < text.length()) {
-      int behind = skipBlank(text, at);
-      if (behind > at) {
-        blank = true;
-        at = behind;
-        continue;
-      }
-      if (blank && !out.isEmpty()) {
-        out.append(' ');
-      }
-      blank = false;
-      int end = CLexer.endOfToken(text, at);
+    for (int at = nextToken(text, 0), end = at; at < text.length(); at = nextToken(text, end)) {
+      out.append(at > end ? " " : "");
+      end = CLexer.endOfToken(text, at);
       out.append(text, at, end);
-      at = end;
     }
     return out.toString();
   }
@@ -51,7 +39,7 @@ public final class SourceLexer {
   }
 
   /** Where the next token begins, from an offset between tokens on. */
-  static int nextToken(String text, int from) {
+  public static int nextToken(String text, int from) {
     int at = from;
     while (at < text.length() && skipBlank(text, at) > at) {
       at = skipBlank(text, at);
@@ -65,10 +53,7 @@ public final class SourceLexer {
     while (end < text.length() && CLexer.isInWord(text.charAt(end))) {
       end++;
     }
-    int open = end;
-    while (open < text.length() && skipBlank(text, open) > open) {
-      open = skipBlank(text, open);
-    }
+    int open = nextToken(text, end);
     if (open == text.length() || text.charAt(open) != '(') {
       return end;
     }
@@ -81,13 +66,7 @@ public final class SourceLexer {
     if (start > end || end > text.length()) {
       return false;
     }
-    int at = start;
-    while (at < end) {
-      int behind = skipBlank(text, at);
-      if (behind > at) {
-        at = behind;
-        continue;
-      }
+    for (int at = nextToken(text, start); at < end; at = nextToken(text, at)) {
       switch (text.charAt(at)) {
         case '(' -> {
           at = closing(text, at, end);
@@ -107,13 +86,7 @@ public final class SourceLexer {
   /** Behind the parenthesis that closes the one at {@code open}; -1 if none does before the end. */
   private static int closing(String text, int open, int end) {
     int depth = 0;
-    int at = open;
-    while (at < end) {
-      int behind = skipBlank(text, at);
-      if (behind > at) {
-        at = behind;
-        continue;
-      }
+    for (int at = open; at < end; at = nextToken(text, at)) {
       char c = text.charAt(at);
       depth += c == '(' ? 1 : c == ')' ? -1 : 0;
       at = CLexer.endOfToken(text, at);

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusions) {
-  private static final Pattern MARKER = Pattern.compile("# (\\d{1,9}) \"(.*)\"((?: \\d)*)");
-
   /** Compilers print these differently, and they change no code. */
   private static final Pattern IGNORED = Pattern.compile("\\s*(#\\s*pragma(?!\\s+pack).*)?");
 
@@ -52,16 +51,16 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
     NavigableMap<Integer, String> current = null;
     int number = 0;
     for (String line : output.split("\n", -1)) {
-      Matcher marker = MARKER.matcher(line);
-      if (!line.startsWith("# ") || !marker.matches()) {
+      Matcher marker = LineMarkers.PATTERN.matcher(line);
+      if (!marker.matches()) {
         if (current != null && !IGNORED.matcher(line).matches()) {
           current.merge(number, line, String::concat);
         }
         number++;
         continue;
       }
-      number = Integer.parseInt(marker.group(1));
-      Path file = paths.computeIfAbsent(marker.group(2), UserLines::path);
+      number = LineMarkers.line(marker);
+      Path file = paths.computeIfAbsent(marker.group(2), _ -> path(marker));
       String flags = marker.group(3);
       if (flags.contains("2") && !entered.isEmpty()) {
         Optional.ofNullable(open.get(entered.pop())).ifPresent(Deque::poll);
@@ -71,7 +70,7 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
       Deque<NavigableMap<Integer, String>> own =
           open.computeIfAbsent(file, _ -> new ArrayDeque<>());
       // Within a user's file, gcc also gives flag 3 to what a system header's macro expands to.
-      boolean ofUser = !flags.contains("3") && Files.isRegularFile(file);
+      boolean ofUser = !LineMarkers.isSystem(marker) && Files.isRegularFile(file);
       if (ofUser && (own.isEmpty() || flags.contains("1"))) {
         own.push(new TreeMap<>());
         inclusions.computeIfAbsent(file, _ -> new ArrayList<>()).add(own.getFirst());
@@ -83,9 +82,9 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
     return new UserLines(inclusions);
   }
 
-  private static Path path(String quoted) {
+  private static Path path(MatchResult marker) {
     try {
-      return Path.of(LineMarkers.fileName(quoted)).toAbsolutePath().normalize();
+      return Path.of(LineMarkers.fileName(marker)).toAbsolutePath().normalize();
     } catch (InvalidPathException _) {
       return Path.of(""); // a name in a #line directive
     }

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
-import org.farkas.frontend.clang.ClangFrontEnd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,12 +117,12 @@ class ClangFlagsTest {
             List.of("-target", "arm-none-eabi"),
             List.of("--target=x86_64-w64-windows-gnu"),
             List.of("-m16"))) {
-      assertThatThrownBy(() -> ClangFrontEnd.requireTargetOfThisMachine(flags))
+      assertThatThrownBy(() -> FlagMeanings.requireTargetOfThisMachine(flags))
           .as(flags.toString())
           .isInstanceOf(DiagnosticException.class)
           .hasMessageContaining("can't be run on this machine");
     }
-    ClangFrontEnd.requireTargetOfThisMachine(
+    FlagMeanings.requireTargetOfThisMachine(
         List.of("--target=arm-none-eabi", "--target=x86_64-pc-linux-gnu", "-m32"));
   }
 }

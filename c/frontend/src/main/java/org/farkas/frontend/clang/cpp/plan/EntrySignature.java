@@ -22,7 +22,6 @@ import org.jspecify.annotations.NullMarked;
 /** Collects the parameters and the result members of one entry. */
 @NullMarked
 public final class EntrySignature {
-
   /** Beyond this many parameters or compared parts, an entry gets only what the unit needs. */
   private static final int ROOM = 200;
 

@@ -37,7 +37,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ObjectState {
-
   private static final int MOST_MEMBERS = 24;
 
   /** Functions whose results change between runs. */
