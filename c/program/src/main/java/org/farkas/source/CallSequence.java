@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Several calls of one function, one after the other on the same memory, as a function of their
@@ -206,31 +208,24 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
    */
   private Optional<String> definition(
       FunctionInfo unit, String nativeName, String called, String first) {
-    List<CType> types = parameterTypes(unit);
-    CType result = unit.type().result();
-    if (!nameable(result) || !types.stream().allMatch(CallSequence::nameable)) {
+    EntryCalls all = new EntryCalls(unit, nativeName, calls);
+    if (!all.isNameable()) {
       return Optional.empty();
     }
+    CType result = unit.type().result();
     boolean nothing = result instanceof CType.Void;
-    List<String> declared = new ArrayList<>();
     StringBuilder body = new StringBuilder(first);
     List<String> values = new ArrayList<>();
     for (int call = 1; call <= calls; call++) {
-      List<String> arguments = new ArrayList<>();
-      for (int i = 0; i < types.size(); i++) {
-        String name = argument(call, i);
-        arguments.add(name);
-        declared.add(AbiTypes.spell(types.get(i)).orElseThrow() + " " + name);
-      }
       String value = OWN + "result" + call;
       body.append(nothing ? "" : "__extension__ __auto_type %s = ".formatted(value))
-          .append("%s(%s); ".formatted(nativeName, String.join(", ", arguments)));
+          .append(all.call(call) + "; ");
       if (!nothing) {
         String type = AbiTypes.spell(result).orElseThrow();
         values.add(result instanceof CType.Pointer ? "(%s)%s".formatted(type, value) : value);
       }
     }
-    String list = declared.isEmpty() ? "void" : String.join(", ", declared);
+    String list = all.parameters();
     if (nothing) {
       return Optional.of("void %s(%s) { %s}\n".formatted(called, list, body));
     }
@@ -241,35 +236,21 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
                 .formatted(type, OWN + "results", String.join(", ", values), OWN + "results"));
   }
 
-  /** What a parameter of a call is called in the text, where the unit's name must not be hidden. */
-  static String argument(int call, int index) {
-    return OWN + "argument%d_%d".formatted(call, index);
-  }
-
   /** The definition of the function that asks a precondition for each call. */
   private Optional<String> definitionOfAll(FunctionInfo precondition, String nativeName) {
-    List<CType> types = parameterTypes(precondition);
-    Optional<String> result = AbiTypes.spell(precondition.type().result());
-    if (result.isEmpty() || !types.stream().allMatch(CallSequence::nameable)) {
+    EntryCalls all = new EntryCalls(precondition, nativeName, calls);
+    if (!all.isNameable()) {
       return Optional.empty();
-    }
-    List<String> declared = new ArrayList<>();
-    List<String> asked = new ArrayList<>();
-    for (int call = 1; call <= calls; call++) {
-      List<String> arguments = new ArrayList<>();
-      for (int i = 0; i < types.size(); i++) {
-        arguments.add(argument(call, i));
-        declared.add(AbiTypes.spell(types.get(i)).orElseThrow() + " " + arguments.getLast());
-      }
-      asked.add("%s(%s)".formatted(nativeName, String.join(", ", arguments)));
     }
     return Optional.of(
         "%s %s(%s) { return %s; }\n"
             .formatted(
-                result.get(),
+                AbiTypes.spell(precondition.type().result()).orElseThrow(),
                 nameOfAll(function, calls),
-                declared.isEmpty() ? "void" : String.join(", ", declared),
-                String.join(" && ", asked)));
+                all.parameters(),
+                IntStream.rangeClosed(1, calls)
+                    .mapToObj(all::call)
+                    .collect(Collectors.joining(" && "))));
   }
 
   /** A text without the definitions of sequences that were added to it. */

@@ -109,7 +109,7 @@ final class PreparationText {
 
   private static String text(Argument argument) {
     return switch (argument) {
-      case Input input -> CallSequence.argument(1, input.index());
+      case Input input -> EntryCalls.argument(1, input.index());
       case Handle handle ->
           handle
               .storage()

@@ -1,9 +1,6 @@
 package org.farkas.source;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -50,32 +47,19 @@ public final class RepeatedCalls {
   static VariableInfo variable() {
     CType times =
         new CType.Array(new CType.Int("unsigned short", 16, false, CType.IntKind.OTHER, 2), STEPS);
-    return new VariableInfo(
-        NAME,
-        TIMES,
-        times,
-        false,
-        true,
-        true,
-        false,
-        true,
-        false,
-        false,
-        Optional.empty(),
-        SourceSpan.UNKNOWN);
+    return VariableInfo.ofEntries(NAME, TIMES, times);
   }
 
   /** The entry in C; empty if a type has no name there. Each step keeps its last result. */
   static Optional<String> definition(FunctionInfo unit, String nativeName) {
-    List<CType> types = CallSequence.parameterTypes(unit);
-    CType result = unit.type().result();
-    if (!CallSequence.nameable(result) || !types.stream().allMatch(CallSequence::nameable)) {
+    EntryCalls steps = new EntryCalls(unit, nativeName, STEPS);
+    if (!steps.isNameable()) {
       return Optional.empty();
     }
     CallSequence sequence = new CallSequence(unit.name(), STEPS, true);
-    boolean nothing = result instanceof CType.Void;
+    boolean nothing = unit.type().result() instanceof CType.Void;
     String type = nothing ? "void" : "struct " + sequence.nameOfResults();
-    List<String> parameters = new ArrayList<>();
+
     StringBuilder body =
         new StringBuilder(
             nothing
@@ -84,12 +68,7 @@ public final class RepeatedCalls {
                     + " __farkas_results; __builtin_memset(&__farkas_results, 0, sizeof"
                     + " __farkas_results); ");
     for (int step = 1; step <= STEPS; step++) {
-      List<String> arguments = new ArrayList<>();
-      for (CType each : types) {
-        arguments.add(CallSequence.argument(step, arguments.size()));
-        parameters.add(AbiTypes.spell(each).orElseThrow() + " " + arguments.getLast());
-      }
-      String call = "%s(%s)".formatted(nativeName, String.join(", ", arguments));
+      String call = steps.call(step);
       body.append(
               "for (__farkas_i = 0; __farkas_i < %s[%d]; __farkas_i++) { "
                   .formatted(TIMES, step - 1))
@@ -108,7 +87,7 @@ public final class RepeatedCalls {
                 .formatted(
                     type,
                     sequence.name(),
-                    parameters.isEmpty() ? "void" : String.join(", ", parameters),
+                    steps.parameters(),
                     body,
                     nothing ? "" : "return __farkas_results; "));
   }

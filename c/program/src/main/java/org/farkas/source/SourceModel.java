@@ -177,7 +177,9 @@ public record SourceModel(
 
   /** The same with other variables. */
   public SourceModel withVariables(List<VariableInfo> others) {
-    return with(others, otherFunctions, hiddenVariables, sequences);
+    Copy copy = new Copy();
+    copy.variables = others;
+    return copy.model();
   }
 
   /** The same with other decisions and conditions. */
@@ -188,77 +190,25 @@ public record SourceModel(
   /** The same with other switches too. */
   public SourceModel withMarks(
       List<Decision> allDecisions, List<Condition> allConditions, List<SwitchInfo> allSwitches) {
-    return new SourceModel(
-        file,
-        functions,
-        variables,
-        allDecisions,
-        allConditions,
-        allSwitches,
-        dataModel,
-        effectiveTypes,
-        compilerChoices,
-        weakDefinitions,
-        pointees,
-        fixedMemory,
-        otherFunctions,
-        hiddenVariables,
-        sequences,
-        imports,
-        edges,
-        mutants,
-        constants,
-        stubs);
+    Copy copy = new Copy();
+    copy.decisions = allDecisions;
+    copy.conditions = allConditions;
+    copy.switches = allSwitches;
+    return copy.model();
   }
 
   /** The same where inputs of any types may overlap. */
   public SourceModel withoutEffectiveTypes() {
-    return new SourceModel(
-        file,
-        functions,
-        variables,
-        decisions,
-        conditions,
-        switches,
-        dataModel,
-        false,
-        compilerChoices,
-        weakDefinitions,
-        pointees,
-        fixedMemory,
-        otherFunctions,
-        hiddenVariables,
-        sequences,
-        imports,
-        edges,
-        mutants,
-        constants,
-        stubs);
+    Copy copy = new Copy();
+    copy.effectiveTypes = false;
+    return copy.model();
   }
 
   /** The same with summaries of its stubs. */
   public SourceModel withStubs(StubSummaries summaries) {
-    return new SourceModel(
-        file,
-        functions,
-        variables,
-        decisions,
-        conditions,
-        switches,
-        dataModel,
-        effectiveTypes,
-        compilerChoices,
-        weakDefinitions,
-        pointees,
-        fixedMemory,
-        otherFunctions,
-        hiddenVariables,
-        sequences,
-        imports,
-        edges,
-        mutants,
-        constants,
-        summaries);
+    Copy copy = new Copy();
+    copy.stubs = summaries;
+    return copy.model();
   }
 
   /** The same with one variable more. */
@@ -270,107 +220,48 @@ public record SourceModel(
 
   /** The same with what the program's other files define. */
   public SourceModel linkedWith(Set<String> theirFunctions, Set<String> theirHiddenVariables) {
-    return with(variables, theirFunctions, theirHiddenVariables, sequences);
+    Copy copy = new Copy();
+    copy.otherFunctions = theirFunctions;
+    copy.hiddenVariables = theirHiddenVariables;
+    return copy.model();
   }
 
   /** The same with what the program's other files say of the outside. */
   public SourceModel withImports(
       Imports theirs, List<FixedMemory> allMemory, PointeeGuesses guesses) {
-    return new SourceModel(
-        file,
-        functions,
-        variables,
-        decisions,
-        conditions,
-        switches,
-        dataModel,
-        effectiveTypes,
-        compilerChoices,
-        weakDefinitions,
-        pointees.with(guesses),
-        allMemory,
-        otherFunctions,
-        hiddenVariables,
-        sequences,
-        theirs,
-        edges,
-        mutants,
-        constants,
-        stubs);
+    Copy copy = new Copy();
+    copy.pointees = pointees.with(guesses);
+    copy.fixedMemory = allMemory;
+    copy.imports = theirs;
+    return copy.model();
   }
 
   /** The same with definitions that other files might replace. */
   public SourceModel withWeakDefinitions(WeakDefinitions weak) {
-    return with(functions, compilerChoices, weak);
+    Copy copy = new Copy();
+    copy.weakDefinitions = weak;
+    return copy.model();
   }
 
   /** The same with what the program's other files leave to the compiler. */
   public SourceModel withCompilerChoices(CompilerChoices theirs) {
-    return with(functions, compilerChoices.and(theirs), weakDefinitions);
+    Copy copy = new Copy();
+    copy.compilerChoices = compilerChoices.and(theirs);
+    return copy.model();
   }
 
   /** The same with functions that are described otherwise. */
   public SourceModel withFunctions(List<FunctionInfo> others) {
-    return with(others, compilerChoices, weakDefinitions);
-  }
-
-  private SourceModel with(
-      List<FunctionInfo> itsFunctions, CompilerChoices choices, WeakDefinitions weak) {
-    return new SourceModel(
-        file,
-        itsFunctions,
-        variables,
-        decisions,
-        conditions,
-        switches,
-        dataModel,
-        effectiveTypes,
-        choices,
-        weak,
-        pointees,
-        fixedMemory,
-        otherFunctions,
-        hiddenVariables,
-        sequences,
-        imports,
-        edges,
-        mutants,
-        constants,
-        stubs);
+    Copy copy = new Copy();
+    copy.functions = others;
+    return copy.model();
   }
 
   /** The same with sequences of calls of its functions. */
   public SourceModel withSequences(List<FunctionInfo> all) {
-    return with(variables, otherFunctions, hiddenVariables, all);
-  }
-
-  /** The same file, with what is known only when the whole program is. */
-  private SourceModel with(
-      List<VariableInfo> itsVariables,
-      Set<String> theirFunctions,
-      Set<String> theirHiddenVariables,
-      List<FunctionInfo> itsSequences) {
-    return new SourceModel(
-        file,
-        functions,
-        itsVariables,
-        decisions,
-        conditions,
-        switches,
-        dataModel,
-        effectiveTypes,
-        compilerChoices,
-        weakDefinitions,
-        pointees,
-        fixedMemory,
-        theirFunctions,
-        theirHiddenVariables,
-        itsSequences,
-        imports,
-        edges,
-        mutants,
-        constants,
-        stubs);
+    Copy copy = new Copy();
+    copy.sequences = all;
+    return copy.model();
   }
 
   /** The function, or sequence of calls, of this name. */
@@ -382,5 +273,48 @@ public record SourceModel(
   private static Optional<FunctionInfo> named(List<FunctionInfo> some, String name) {
     List<FunctionInfo> found = GroupedList.of(some, FunctionInfo::name).named(name);
     return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst());
+  }
+
+  /** The components while some of them are replaced. */
+  private final class Copy {
+    List<FunctionInfo> functions = functions();
+    List<VariableInfo> variables = variables();
+    List<Decision> decisions = decisions();
+    List<Condition> conditions = conditions();
+    List<SwitchInfo> switches = switches();
+    boolean effectiveTypes = effectiveTypes();
+    CompilerChoices compilerChoices = compilerChoices();
+    WeakDefinitions weakDefinitions = weakDefinitions();
+    PointeeTypes pointees = pointees();
+    List<FixedMemory> fixedMemory = fixedMemory();
+    Set<String> otherFunctions = otherFunctions();
+    Set<String> hiddenVariables = hiddenVariables();
+    List<FunctionInfo> sequences = sequences();
+    Imports imports = imports();
+    StubSummaries stubs = stubs();
+
+    SourceModel model() {
+      return new SourceModel(
+          file,
+          functions,
+          variables,
+          decisions,
+          conditions,
+          switches,
+          dataModel,
+          effectiveTypes,
+          compilerChoices,
+          weakDefinitions,
+          pointees,
+          fixedMemory,
+          otherFunctions,
+          hiddenVariables,
+          sequences,
+          imports,
+          edges,
+          mutants,
+          constants,
+          stubs);
+    }
   }
 }

@@ -113,4 +113,21 @@ public record VariableInfo(
         completed,
         where);
   }
+
+  /** An input that only added entries have: tests set it, and the program does not. */
+  static VariableInfo ofEntries(String name, String irName, CType type) {
+    return new VariableInfo(
+        name,
+        irName,
+        type,
+        false,
+        true,
+        true,
+        false,
+        true,
+        false,
+        false,
+        Optional.empty(),
+        SourceSpan.UNKNOWN);
+  }
 }

@@ -1,9 +1,6 @@
 package org.farkas.source;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import org.farkas.base.SourceSpan;
 
 /**
  * Values of their own for the first reads of volatile objects in a run: what hardware and interrupt
@@ -59,19 +56,7 @@ public final class VolatileReads {
   static VariableInfo variable(int reads) {
     CType.Int value =
         new CType.Int("unsigned long long", 64, false, CType.IntKind.OTHER, Long.BYTES);
-    return new VariableInfo(
-        NAME,
-        VALUES,
-        new CType.Array(value, reads),
-        false,
-        true,
-        true,
-        false,
-        true,
-        false,
-        false,
-        Optional.empty(),
-        SourceSpan.UNKNOWN);
+    return VariableInfo.ofEntries(NAME, VALUES, new CType.Array(value, reads));
   }
 
   /** How many reads have values of their own in runs of a function. */
@@ -120,17 +105,11 @@ public final class VolatileReads {
    * @return empty if a type can't be named there
    */
   static Optional<String> definition(FunctionInfo function, String nativeName, int reads) {
-    List<CType> types = CallSequence.parameterTypes(function);
-    CType result = function.type().result();
-    if (!CallSequence.nameable(result) || !types.stream().allMatch(CallSequence::nameable)) {
+    EntryCalls one = new EntryCalls(function, nativeName, 1);
+    if (!one.isNameable()) {
       return Optional.empty();
     }
-    List<String> declared = new ArrayList<>();
-    List<String> arguments = new ArrayList<>();
-    for (CType type : types) {
-      arguments.add(CallSequence.argument(1, arguments.size()));
-      declared.add(AbiTypes.spell(type).orElseThrow() + " " + arguments.getLast());
-    }
+    CType result = function.type().result();
     String type = AbiTypes.spell(result).orElseThrow();
     String returned =
         switch (result) {
@@ -139,14 +118,13 @@ public final class VolatileReads {
           default -> "return ";
         };
     return Optional.of(
-        "%s %s(%s) { %s%s%s(%s); }\n"
+        "%s %s(%s) { %s%s%s; }\n"
             .formatted(
                 type,
                 nameOf(function.name()),
-                declared.isEmpty() ? "void" : String.join(", ", declared),
+                one.parameters(),
                 start(reads),
                 returned,
-                nativeName,
-                String.join(", ", arguments)));
+                one.call(1)));
   }
 }
