@@ -1,44 +1,27 @@
 package org.farkas.testcase;
 
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A call of a function without source, as a run made it.
  *
  * @param function the stub's IR name
- * @param arguments by parameter index, the scalars and pointers that are known for certain; none if
- *     a parameter is a structure
  * @param values by parameter index, all arguments, as far as they are known
  * @param pointees by parameter index, the first bytes that a pointer points to during the call
  * @param setUp whether the test's set-up makes the call, before the function under test runs
  */
 public record ObservedCall(
     String function,
-    SortedMap<Integer, Argument> arguments,
     Map<Integer, Contents> values,
     Map<Integer, Contents> pointees,
     boolean setUp) {
-  public ObservedCall {
-    arguments = Collections.unmodifiableSortedMap(new TreeMap<>(arguments));
-  }
 
   /** The same call, of whose arguments nothing is known. */
   public ObservedCall withoutArguments() {
-    return new ObservedCall(function, new TreeMap<>(), Map.of(), Map.of(), setUp);
+    return new ObservedCall(function, Map.of(), Map.of(), setUp);
   }
-
-  /**
-   * What was given for a parameter.
-   *
-   * @param text what a pointer to constant characters leads to, one char for each byte before the
-   *     NUL; empty for others, and where there is no NUL soon
-   */
-  public record Argument(ObjectValue value, Optional<String> text) {}
 
   /**
    * A value or a piece of memory, without a type. The sets are not to be changed.

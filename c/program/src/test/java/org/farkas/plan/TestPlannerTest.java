@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.exec.observe.AssertedCalls;
@@ -97,7 +96,6 @@ class TestPlannerTest {
                 each ->
                     new ObservedCall(
                         stub,
-                        new TreeMap<>(),
                         Map.of(0, new Contents(number(each), new BitSet(), new BitSet(), false)),
                         Map.of(),
                         false))

@@ -7,10 +7,6 @@ import org.farkas.emit.syntax.OwnNames;
 
 /** A program of its own that runs what goes wrong and tells how each run ended. */
 final class FindingsStyle implements SuiteStyle {
-  @Override
-  public String fileName(SuiteTests suite) {
-    return suite.name() + ".c";
-  }
 
   @Override
   public List<String> usage(SuiteTests suite) {
@@ -19,7 +15,7 @@ final class FindingsStyle implements SuiteStyle {
 
   @Override
   public String beforeExpectations(SuiteTests suite) {
-    return ProgramUsage.platform(suite);
+    return suite.processes(ProgramUsage.LIBRARY) + Helper.read("platform.c");
   }
 
   @Override

@@ -9,7 +9,7 @@ import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
 
 /** A program of its own that prints TAP and exits with 0 if all tests pass. */
-public final class PlainStyle implements SuiteStyle {
+public sealed class PlainStyle implements SuiteStyle permits SharedRuntimeStyle {
   /** For a run-time that defines {@code farkas_main}. */
   static final String MAIN =
       OwnNames.markAll(
@@ -26,11 +26,6 @@ public final class PlainStyle implements SuiteStyle {
       {
           int count = (int)(sizeof farkas_tests / sizeof farkas_tests[0]);\
       """;
-
-  @Override
-  public String fileName(SuiteTests suite) {
-    return suite.name() + ".c";
-  }
 
   @Override
   public List<String> usage(SuiteTests suite) {
@@ -66,11 +61,6 @@ public final class PlainStyle implements SuiteStyle {
   @Override
   public boolean runsOnBoards() {
     return true;
-  }
-
-  @Override
-  public String beforeTests(SuiteTests suite) {
-    return "";
   }
 
   @Override

@@ -40,11 +40,6 @@ final class ProgramUsage {
     return lines;
   }
 
-  /** The text behind the source in a program without a framework. */
-  static String platform(SuiteTests suite) {
-    return suite.processes(LIBRARY) + Helper.read("platform.c");
-  }
-
   /** The end of a program that shows findings. */
   static String findingsRunner() {
     return HelperText.filled(
@@ -94,10 +89,5 @@ final class ProgramUsage {
     return names.stream()
         .map(name -> "#define " + OwnNames.mark(name) + "\n")
         .collect(Collectors.joining());
-  }
-
-  /** The line that turns processes off, if the source defines what they need. */
-  static String oneProcess(SuiteTests suite) {
-    return suite.oneProcess(LIBRARY);
   }
 }

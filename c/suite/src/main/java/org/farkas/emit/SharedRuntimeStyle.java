@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Plain programs that take the expectations and the runner from one header. */
 @NullMarked
-public final class SharedRuntimeStyle implements SuiteStyle {
+public final class SharedRuntimeStyle extends PlainStyle {
   public static final String HEADER = "farkas_test.h";
 
   /** The helpers that need nothing of the C library, so that every suite can include them. */
@@ -41,8 +41,6 @@ public final class SharedRuntimeStyle implements SuiteStyle {
   private static final String WRAPPERS =
       AllocationWrappers.of(ReplacedFunctions.ALLOCATORS) + Helper.FREED.text();
   private static final String WANTS_WRAPPERS = "FARKAS_WRAP_ALLOCATIONS";
-
-  private final PlainStyle plain = new PlainStyle();
 
   private final boolean sharesWrappers;
 
@@ -98,19 +96,9 @@ public final class SharedRuntimeStyle implements SuiteStyle {
   }
 
   @Override
-  public String fileName(SuiteTests suite) {
-    return plain.fileName(suite);
-  }
-
-  @Override
-  public List<String> usage(SuiteTests suite) {
-    return plain.usage(suite);
-  }
-
-  @Override
   public String beforeExpectations(SuiteTests suite) {
     return ProgramUsage.facts(suite)
-        + ProgramUsage.oneProcess(suite)
+        + suite.oneProcess(ProgramUsage.LIBRARY)
         + (sharesWrappers ? "#define " + WANTS_WRAPPERS + "\n" : "")
         + "#include \""
         + HEADER
@@ -126,27 +114,7 @@ public final class SharedRuntimeStyle implements SuiteStyle {
   }
 
   @Override
-  public String beforeTests(SuiteTests suite) {
-    return "";
-  }
-
-  @Override
-  public List<String> resets() {
-    return plain.resets();
-  }
-
-  @Override
-  public void listTests(SuiteTests suite, CodeText out) {
-    plain.listTests(suite, out);
-  }
-
-  @Override
   public String afterTests(SuiteTests suite) {
     return PlainStyle.MAIN;
-  }
-
-  @Override
-  public boolean runsOnBoards() {
-    return true;
   }
 }

@@ -69,7 +69,7 @@ public final class SuiteFile {
   }
 
   private List<EmittedFile> write() {
-    boolean keepsState = SuiteTests.keepsState(request);
+    boolean keepsState = KeptVariables.any(request);
     List<SuiteTests.Entry> candidates = new ArrayList<>();
     for (EmissionTest test : request.tests()) {
       String id = identifier(test.id());

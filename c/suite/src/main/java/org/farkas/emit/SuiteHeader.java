@@ -2,6 +2,8 @@ package org.farkas.emit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.Shell;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
@@ -62,27 +64,24 @@ public final class SuiteHeader {
 
   /** The program's other files, each with a space before it, as words of a command. */
   public static String others(EmissionRequest request) {
-    StringBuilder files = new StringBuilder();
-    for (OtherFile each : request.others()) {
-      files.append(' ').append(Shell.word(each.ownFlags().isEmpty() ? each.path() : each.object()));
-    }
-    return files.toString();
+    return words(
+        request.others().stream()
+            .map(each -> each.ownFlags().isEmpty() ? each.path() : each.object()));
   }
 
   /** Those of them that no {@linkplain #preparations preparation} compiles, likewise. */
   public static String otherSources(EmissionRequest request) {
-    StringBuilder files = new StringBuilder();
-    request.others().stream()
-        .filter(each -> each.ownFlags().isEmpty())
-        .forEach(each -> files.append(' ').append(Shell.word(each.path())));
-    return files.toString();
+    return words(
+        request.others().stream().filter(each -> each.ownFlags().isEmpty()).map(OtherFile::path));
   }
 
   /** The objects that a compiler with {@code -c} makes of them, likewise. */
   public static String otherObjects(EmissionRequest request) {
-    StringBuilder files = new StringBuilder();
-    request.others().forEach(each -> files.append(' ').append(Shell.word(each.object())));
-    return files.toString();
+    return words(request.others().stream().map(OtherFile::object));
+  }
+
+  private static String words(Stream<String> files) {
+    return files.map(each -> " " + Shell.word(each)).collect(Collectors.joining());
   }
 
   /** Commands that must go before: they make objects of files with flags of their own. */

@@ -11,7 +11,9 @@ import org.farkas.emit.syntax.CodeText;
  */
 public interface SuiteStyle {
   /** The name of the C file that holds the source and the tests. */
-  String fileName(SuiteTests suite);
+  default String fileName(SuiteTests suite) {
+    return suite.name() + ".c";
+  }
 
   /** Lines of the comment at the top: how to build and run the suite, and what runs where. */
   List<String> usage(SuiteTests suite);
@@ -28,7 +30,9 @@ public interface SuiteStyle {
   }
 
   /** C text behind the {@code expect_...}, before stubs and tests. */
-  String beforeTests(SuiteTests suite);
+  default String beforeTests(SuiteTests suite) {
+    return "";
+  }
 
   /** Statements that forget what the test before has left, beside those on stubs. */
   default List<String> resets() {

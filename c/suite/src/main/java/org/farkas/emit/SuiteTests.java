@@ -74,11 +74,6 @@ public record SuiteTests(
     }
   }
 
-  /** Whether tests of a request can see what others have left: {@link #keepsState}. */
-  static boolean keepsState(EmissionRequest request) {
-    return KeptVariables.any(request);
-  }
-
   /**
    * The tests that return, but are skipped if all run in one process: an earlier test may have
    * changed a variable that they cannot set.

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.exec.observe.PrintFormat;
@@ -19,8 +18,6 @@ import org.farkas.testcase.ObservedCall.Contents;
 
 /** Notes what functions without source are given, and what is printed, in one concrete run. */
 final class CallObserver {
-  /** Longer texts are not kept as {@link ObservedCall.Argument}. */
-  private static final int TEXT_CHARACTERS = 59;
 
   private static final int POINTEE_BYTES = 128;
 
@@ -52,8 +49,7 @@ final class CallObserver {
     List<CType> parameters = type.map(CType.Function::parameters).orElse(List.of());
     boolean hidden =
         type.isPresent() && type.get().result() instanceof CType.Record && op.result() < 0;
-    boolean scalars = parameters.stream().allMatch(CallObserver::isScalar);
-    TreeMap<Integer, ObservedCall.Argument> arguments = new TreeMap<>();
+
     Map<Integer, Contents> values = new HashMap<>();
     Map<Integer, Contents> pointees = new HashMap<>();
     Snapshots snapshots = new Snapshots(x, x.state);
@@ -82,18 +78,10 @@ final class CallObserver {
         if (pointee.isPresent()) {
           pointees.put(i, pointee.get());
         }
-        if (scalars && value.get().unknown().isEmpty() && value.get().computed().isEmpty()) {
-          Optional<String> text =
-              pointee
-                  .filter(_ -> isText(parameter))
-                  .flatMap(CallObserver::text)
-                  .filter(all -> all.length() <= TEXT_CHARACTERS);
-          arguments.put(i, new ObservedCall.Argument(value.get().value(), text));
-        }
       }
       at += count;
     }
-    calls.add(new ObservedCall(name, arguments, values, pointees, x.marks.inSetUp() || inSetUp()));
+    calls.add(new ObservedCall(name, values, pointees, x.marks.inSetUp() || inSetUp()));
   }
 
   /** Notes the call of an output function that is being made. */
@@ -179,13 +167,6 @@ final class CallObserver {
       case CType.Floating floating -> floating.valueBits() == 32 || floating.valueBits() == 64;
       case CType.Void _, CType.Array _, CType.Record _, CType.Function _, CType.Opaque _ -> false;
     };
-  }
-
-  private static boolean isText(CType type) {
-    return type instanceof CType.Pointer pointer
-        && pointer.pointeeConst()
-        && pointer.pointee() instanceof CType.Int integer
-        && integer.kind() == CType.IntKind.CHAR;
   }
 
   private static Optional<String> text(Contents contents) {

@@ -124,8 +124,7 @@ final class Judge {
     for (ObservedCall call : run.calls()) {
       Map<Integer, ObservedCall.Contents> pointees = new HashMap<>(call.pointees());
       pointees.values().removeIf(it -> it.value().sizeBytes() <= Long.BYTES);
-      calls.add(
-          new ObservedCall(call.function(), call.arguments(), call.values(), pointees, false));
+      calls.add(new ObservedCall(call.function(), call.values(), pointees, false));
     }
     return new MachineOutcome(
         new MutantRuns.Run(run.result(), run.reached(), calls, run.printed(), run.end()));

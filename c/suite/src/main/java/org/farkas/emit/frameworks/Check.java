@@ -1,7 +1,6 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
@@ -10,27 +9,7 @@ import org.farkas.emit.syntax.CodeText;
 /** Check: one C file; it runs each test in a process of its own, and knows exits and signals. */
 final class Check extends TestFramework {
   Check() {
-    super("check");
-  }
-
-  @Override
-  public String title() {
-    return "Check";
-  }
-
-  @Override
-  public Optional<String> packageName() {
-    return Optional.of("check");
-  }
-
-  @Override
-  public String header() {
-    return "check.h";
-  }
-
-  @Override
-  public Optional<String> debianPackage() {
-    return Optional.of("check");
+    super("check", "Check", "check", "check.h", "check");
   }
 
   @Override

@@ -1,7 +1,6 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.syntax.CodeText;
@@ -10,27 +9,7 @@ import org.farkas.emit.syntax.OwnNames;
 /** cmocka: one C file, a table of tests; it has no means for tests that end their process. */
 final class Cmocka extends TestFramework {
   Cmocka() {
-    super("cmocka");
-  }
-
-  @Override
-  public String title() {
-    return "cmocka";
-  }
-
-  @Override
-  public Optional<String> packageName() {
-    return Optional.of("cmocka");
-  }
-
-  @Override
-  public String header() {
-    return "cmocka.h";
-  }
-
-  @Override
-  public Optional<String> debianPackage() {
-    return Optional.of("libcmocka-dev");
+    super("cmocka", "cmocka", "cmocka", "cmocka.h", "libcmocka-dev");
   }
 
   @Override

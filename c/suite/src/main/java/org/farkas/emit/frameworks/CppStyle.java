@@ -9,8 +9,8 @@ import org.farkas.emit.syntax.CodeText;
 
 /** A framework for C++: the tests' bodies are C beside a C++ file, since the unit is C. */
 abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTest {
-  CppStyle(String name) {
-    super(name);
+  CppStyle(String name, String title, String packageName, String header, String debianPackage) {
+    super(name, title, packageName, header, debianPackage);
   }
 
   @Override
@@ -33,6 +33,11 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
                 fileName(suite)));
     runner(suite, out);
     return List.of(EmittedFile.beside(suite.name() + ".cpp", out.toString()));
+  }
+
+  @Override
+  public final String afterTests(SuiteTests suite) {
+    return shared("guard.c") + "\n" + own("fixture.c", suite);
   }
 
   /** Writes the C++ file. */

@@ -1,7 +1,6 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.syntax.CharacterText;
@@ -10,27 +9,7 @@ import org.farkas.emit.syntax.CodeText;
 /** CppUTest, by its own means for C: {@code TEST_C} and its wrappers. */
 final class CppUTest extends CppStyle {
   CppUTest() {
-    super("cpputest");
-  }
-
-  @Override
-  public String title() {
-    return "CppUTest";
-  }
-
-  @Override
-  public Optional<String> packageName() {
-    return Optional.of("cpputest");
-  }
-
-  @Override
-  public String header() {
-    return "CppUTest/TestHarness.h";
-  }
-
-  @Override
-  public Optional<String> debianPackage() {
-    return Optional.of("libcpputest-dev");
+    super("cpputest", "CppUTest", "cpputest", "CppUTest/TestHarness.h", "libcpputest-dev");
   }
 
   @Override
@@ -50,11 +29,6 @@ final class CppUTest extends CppStyle {
     return test.returns()
         ? "TEST_C(%s, %s)".formatted(test.unit(), test.label())
         : "void " + test.function() + "(void)";
-  }
-
-  @Override
-  public String afterTests(SuiteTests suite) {
-    return shared("guard.c") + "\n" + own("fixture.c", suite);
   }
 
   @Override

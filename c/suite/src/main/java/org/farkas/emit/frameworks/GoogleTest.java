@@ -1,7 +1,6 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.syntax.CodeText;
@@ -9,27 +8,7 @@ import org.farkas.emit.syntax.CodeText;
 /** GoogleTest; its death tests are the processes of tests that need one. */
 final class GoogleTest extends CppStyle {
   GoogleTest() {
-    super("googletest");
-  }
-
-  @Override
-  public String title() {
-    return "GoogleTest";
-  }
-
-  @Override
-  public Optional<String> packageName() {
-    return Optional.of("gtest");
-  }
-
-  @Override
-  public String header() {
-    return "gtest/gtest.h";
-  }
-
-  @Override
-  public Optional<String> debianPackage() {
-    return Optional.of("libgtest-dev");
+    super("googletest", "GoogleTest", "gtest", "gtest/gtest.h", "libgtest-dev");
   }
 
   @Override
@@ -49,11 +28,6 @@ final class GoogleTest extends CppStyle {
   @Override
   public String head(SuiteTests.Entry test) {
     return "void " + test.function() + "(void)";
-  }
-
-  @Override
-  public String afterTests(SuiteTests suite) {
-    return shared("guard.c") + "\n" + own("fixture.c", suite);
   }
 
   @Override

@@ -170,12 +170,12 @@ final class NondetInputs {
   }
 
   private static String number(CType.Int type, ObjectValue value) {
-    byte[] bytes = value.bytes();
-    byte[] ordered = new byte[bytes.length];
-    for (int i = 0; i < bytes.length; i++) {
-      ordered[bytes.length - 1 - i] = bytes[i];
-    }
-    return (type.signed() ? new BigInteger(ordered) : new BigInteger(1, ordered)).toString();
+    int width = value.sizeBytes() * Byte.SIZE;
+    BigInteger bits = value.number(0, width);
+    return (type.signed() && bits.testBit(width - 1)
+            ? bits.subtract(BigInteger.ONE.shiftLeft(width))
+            : bits)
+        .toString();
   }
 
   /** Each float is a double, and a double's shortest decimal reads back as itself. */

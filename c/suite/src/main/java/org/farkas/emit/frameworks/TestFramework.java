@@ -23,9 +23,19 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
       Set.of("fork", "waitpid", "alarm", "exit", "mmap", "setenv", "atexit", "_exit");
 
   private final String name;
+  private final String title;
+  private final String packageName;
+  private final String header;
+  private final String debianPackage;
 
-  TestFramework(String name) {
+  /** The packages are empty for a framework that is distributed as source. */
+  TestFramework(
+      String name, String title, String packageName, String header, String debianPackage) {
     this.name = name;
+    this.title = title;
+    this.packageName = packageName;
+    this.header = header;
+    this.debianPackage = debianPackage;
   }
 
   public static Optional<TestFramework> named(String name) {
@@ -38,16 +48,24 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
   }
 
   /** As its authors write it. */
-  public abstract String title();
+  public final String title() {
+    return title;
+  }
 
   /** Its name for pkg-config, if it has one. */
-  public abstract Optional<String> packageName();
+  public final Optional<String> packageName() {
+    return packageName.isEmpty() ? Optional.empty() : Optional.of(packageName);
+  }
 
   /** A header that is there if the framework is, with its folder. */
-  public abstract String header();
+  public final String header() {
+    return header;
+  }
 
   /** What Debian calls its package, if it has one. */
-  public abstract Optional<String> debianPackage();
+  public final Optional<String> debianPackage() {
+    return debianPackage.isEmpty() ? Optional.empty() : Optional.of(debianPackage);
+  }
 
   /** How a machine comes to have it. */
   public final String howToGet() {
@@ -67,11 +85,6 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
   public abstract Pattern allPassed(int tests);
 
   @Override
-  public String fileName(SuiteTests suite) {
-    return suite.name() + ".c";
-  }
-
-  @Override
   public String beforeExpectations(SuiteTests suite) {
     return String.join(
         "\n",
@@ -84,11 +97,6 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
   @Override
   public Optional<String> helper(String resource) {
     return read(name + "/" + resource);
-  }
-
-  @Override
-  public String beforeTests(SuiteTests suite) {
-    return "";
   }
 
   /** A text that several frameworks have. */

@@ -2,7 +2,6 @@ package org.farkas.emit.frameworks;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.base.Shell;
 import org.farkas.emit.SuiteHeader;
@@ -18,27 +17,7 @@ import org.farkas.emit.syntax.CodeText;
  */
 final class Unity extends TestFramework {
   Unity() {
-    super("unity");
-  }
-
-  @Override
-  public String title() {
-    return "Unity";
-  }
-
-  @Override
-  public Optional<String> packageName() {
-    return Optional.empty();
-  }
-
-  @Override
-  public String header() {
-    return "unity.h";
-  }
-
-  @Override
-  public Optional<String> debianPackage() {
-    return Optional.empty();
+    super("unity", "Unity", "", "unity.h", "");
   }
 
   @Override

@@ -18,16 +18,8 @@ public final class RunTimeLengths {
           function.parameters().stream()
               .anyMatch(
                   each ->
-                      each
-                                  instanceof
-                                  CType.Pointer(
-                                      CType _,
-                                      boolean _,
-                                      long _,
-                                      long elements,
-                                      String _,
-                                      boolean _)
-                              && elements == CType.Pointer.RUN_TIME
+                      each instanceof CType.Pointer pointer
+                              && pointer.elements() == CType.Pointer.RUN_TIME
                           || in(each));
       case CType.Void _,
           CType.Int _,
