@@ -2,9 +2,11 @@ package org.farkas.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.scenario.Scenario;
 
 /**
  * A test before it is printed: its inputs with the plans of its stubs, and its checks. The printers
@@ -13,6 +15,16 @@ import org.farkas.testcase.InputVector;
  * @param checks the {@linkplain StubRole#COMMAND commands} that have none must not be called
  */
 public record TestPlan(InputVector inputs, List<Check> checks, TestPlanner planner) {
+  /** The calls, values and stub plans by name; empty if the source lacks the test's entry. */
+  public Optional<Scenario> scenario() {
+    return Scenario.of(inputs, planner.source());
+  }
+
+  /** Stays the same when the expected values change; see {@link Scenario#id}. */
+  public Optional<String> id() {
+    return scenario().map(Scenario::id);
+  }
+
   /** The checks of one kind, in their order. */
   public <T extends Check> Stream<T> checks(Class<T> kind) {
     return checks.stream().filter(kind::isInstance).map(kind::cast);

@@ -65,6 +65,10 @@ public final class TestPlanner {
     return new TestPlan(inputs, List.copyOf(checks), this);
   }
 
+  SourceModel source() {
+    return source;
+  }
+
   /** Whether a test's statements after the call run. */
   static boolean goesOnAfter(RunEnd end) {
     return end.equals(RunEnd.RETURNED) || end.equals(RunEnd.STOPPED);

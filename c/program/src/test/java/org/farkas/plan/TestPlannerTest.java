@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.base.SourceSpan;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.observe.Observation;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -127,7 +129,23 @@ class TestPlannerTest {
             List.of(),
             List.of());
     SourceModel source =
-        new SourceModel(Path.of("a.c"), List.of(), List.of(), List.of(), List.of(), List.of(), 8);
+        new SourceModel(
+            Path.of("a.c"),
+            List.of(
+                new FunctionInfo(
+                    "f",
+                    new CType.Function(INT, List.of(type), false, true),
+                    List.of(new FunctionInfo.Parameter("p", type)),
+                    false,
+                    true,
+                    false,
+                    false,
+                    SourceSpan.UNKNOWN)),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            8);
     return new TestPlanner(source, new AssertedCalls(false, Set.of("send"), false), List.of())
         .plan(inputs, run);
   }
@@ -186,5 +204,15 @@ class TestPlannerTest {
     assertThat(
             plan.failsIn(new Run(new RunEnd(RunEnd.Kind.EXITED, 2), known(0), known(0), List.of())))
         .isTrue();
+  }
+
+  @Test
+  void theIdDependsOnTheScenarioAndNotOnTheChecks() {
+    TestPlan plan = plan(leaving(1, 2), false);
+    TestPlan other = plan.planner().plan(plan.inputs().withValue(1, number(7)), leaving(1, 2));
+    assertThat(plan.id())
+        .contains("110ee597854f")
+        .isEqualTo(plan(leaving(3, 4), false).id())
+        .isNotEqualTo(other.id());
   }
 }

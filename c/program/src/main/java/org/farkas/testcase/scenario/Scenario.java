@@ -82,4 +82,9 @@ public record Scenario(
   public InputVector inputs(InputLayout layout, SourceModel source) throws Misfit {
     return new ScenarioInputs(this, layout, source).build();
   }
+
+  /** Identifies the test. Lines, offsets, and the order of parameters and members do not count. */
+  public String id() {
+    return ScenarioId.of(this);
+  }
 }

@@ -47,7 +47,7 @@ final class ScenarioJson {
   private ScenarioJson() {}
 
   static ObjectNode write(Scenario scenario) {
-    ObjectNode node = NODES.objectNode();
+    ObjectNode node = NODES.objectNode().put("id", scenario.id());
     ArrayNode operations = node.putArray("operations");
     for (Scenario.Operation each : scenario.operations()) {
       ObjectNode operation = operations.addObject().put(key(each.form()), each.name());
