@@ -46,6 +46,12 @@ public final class CadicalSolver implements Solver {
    */
   private static final long POLL_NANOS = 500_000;
 
+  /** Beyond so many nodes, the work between two polls grows with the square of their number. */
+  private static final double LARGE = 100_000;
+
+  /** It counts so many times at most, because a large formula may also be an easy one. */
+  private static final double MOST_POLL_GROWTH = 20;
+
   private final Footprints footprints = new Footprints();
   private Circuit circuit;
   private BitBlaster blaster;
@@ -130,9 +136,10 @@ public final class CadicalSolver implements Solver {
     for (Asked each : asked) {
       assumptions.add(current.clauses().literal(each.literal()));
     }
+    double growth = Math.clamp(Math.pow(current.clauses().size() / LARGE, 2), 1, MOST_POLL_GROWTH);
     BooleanSupplier enough =
         () -> {
-          limit.spend(POLL_NANOS);
+          limit.spend((long) (growth * POLL_NANOS));
           return limit.passed();
         };
     Cadical.Result result =
