@@ -2,19 +2,27 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.PrintWriter;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import org.farkas.app.c.ClangEngine;
+import java.util.Optional;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.app.delivery.InputsFile;
+import org.farkas.app.project.CProject;
 import org.farkas.app.project.function.Stage;
+import org.farkas.app.project.module.UnfinishedRun;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.base.Budget;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
-import org.farkas.report.console.Style;
+import org.farkas.job.UserInterface;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.report.Report;
+import org.farkas.schedule.Progress;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** A run that was interrupted goes through the stages that it had not reached. */
 class ResumedRunTest extends CommandLineFixture {
@@ -28,63 +36,119 @@ class ResumedRunTest extends CommandLineFixture {
       }
       """;
 
-  private List<String> generate(String out, boolean deterministic) {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of("generate", folder.resolve("unit.c").toString(), "--jobs=1", "--budget=500ms"));
-    arguments.add("--out=" + folder.resolve(out));
-    if (deterministic) {
-      arguments.add("--deterministic");
-    }
-    return arguments;
+  private List<String> generate(String out) {
+    return List.of(
+        "generate",
+        folder.resolve("unit.c").toString(),
+        "--jobs=1",
+        "--budget=500ms",
+        "--deterministic",
+        "--accept",
+        "--out=" + folder.resolve(out));
   }
 
-  /** Interrupts a run while it searches its second function. */
-  private void interrupted(List<String> arguments) throws InterruptedException {
-    Budget whole = Budget.ofMillis(120_000);
-    Path state = folder.resolve("out/modules/unit/mix/state.json");
-    TerminalConsole console =
-        new TerminalConsole(new PrintWriter(out), new PrintWriter(errors), Style.PLAIN, arguments);
-    Thread watcher =
-        Thread.startVirtualThread(
-            () -> {
-              while (!whole.exhausted() && !Files.exists(state)) {
-                LockSupport.parkNanos(1_000_000);
-              }
-              whole.cancel();
-            });
-    assertThat(Cli.run(arguments, console, ClangEngine::open, whole))
-        .isEqualTo(ExitStatus.INTERRUPTED);
-    watcher.join();
-    assertThat(FunctionState.read(state.getParent()).orElseThrow().finishedStages())
-        .doesNotContain(Stage.STRENGTHENING);
+  /** Runs the project into {@code out}, and interrupts it at the status that ends with a text. */
+  private void interruptAt(String status) {
+    GenerateCommand command = new GenerateCommand(null);
+    new CommandLine(command).parseArgs(generate("out").stream().skip(1).toArray(String[]::new));
+    RunConfiguration configuration =
+        CodeUnderTest.of(command.file, OptionSpecs.given(command.options)).configuration();
+    CRunOptions options =
+        new CRunOptions(configuration, folder.resolve("unit.c"), List.of(), _ -> {});
+    ProjectOptions project = configuration.projectOptions(options.criterion(), Optional.empty());
+    Interrupter user = new Interrupter(status, Budget.ofMillis(CountedWork.HANG_GUARD_MILLIS));
+    try (CProject files =
+        new CProject(options.selection(), project, options::module, user, user.whole())) {
+      assertThat(files.run(user.whole()).status()).isEqualTo(ExitStatus.INTERRUPTED);
+    }
+    assertThat(unfinished()).exists();
+  }
+
+  private record Interrupter(String status, Budget whole) implements UserInterface {
+    @Override
+    public void status(String unit, String text) {
+      if (text.endsWith(status)) {
+        whole.cancel();
+      }
+    }
+
+    @Override
+    public Progress progress(String unit, Budget budget) {
+      return Progress.NONE;
+    }
+
+    @Override
+    public void unitDone(Report report, List<Path> written) {}
+
+    @Override
+    public ExitStatus failed(String unit, Throwable failure) {
+      throw new AssertionError(failure);
+    }
+
+    @Override
+    public void note(String text) {}
+  }
+
+  private Path unfinished() {
+    return folder.resolve("out/modules/unit/unfinished.json");
+  }
+
+  private FunctionState stateOfMix() {
+    return FunctionState.read(folder.resolve("out/modules/unit/mix")).orElseThrow();
+  }
+
+  private void assertEndsLikeAnUnbrokenRun() {
+    assertThat(farkas(generate("out"))).as(said()).isOne();
+    assertThat(farkas(generate("unbroken"))).as(said()).isOne();
+    assertThat(folder.resolve("out/tests/test_unit.c"))
+        .hasSameTextualContentAs(folder.resolve("unbroken/tests/test_unit.c"));
+    assertThat(unfinished()).doesNotExist();
   }
 
   @Test
-  void itStrengthensTheTestsThatWereFoundBefore() throws Exception {
+  void itStrengthensTheTestsThatWereFoundBefore() throws IOException {
     source(MIX);
-    interrupted(generate("out", false));
+    interruptAt(": steps");
+    assertThat(stateOfMix().finishedStages()).doesNotContain(Stage.STRENGTHENING);
+    Files.delete(unfinished()); // a run in real time leaves none, and so does not start again
 
-    assertThat(farkasInRealTime(generate("out", false))).as(said()).isOne();
+    assertThat(farkas(generate("out"))).as(said()).isOne();
 
     assertThat(folder.resolve("out/tests/test_unit.c"))
         .content()
         .contains("mix(")
         .doesNotContain("mix(0, 0, 0)");
-    assertThat(FunctionState.read(folder.resolve("out/modules/unit/mix")).orElseThrow().stages())
-        .containsExactly(Stage.values());
+    assertThat(stateOfMix().stages()).containsExactly(Stage.values());
   }
 
   @Test
-  void withCountedWorkItDeliversTheSuiteOfAnUnbrokenRun() throws Exception {
+  void withCountedWorkItDeliversTheSuiteOfAnUnbrokenRun() throws IOException {
     source(MIX);
-    interrupted(generate("out", true));
+    interruptAt(": steps");
 
-    assertThat(farkas(generate("out", true))).as(said()).isOne();
-    assertThat(farkas(generate("unbroken", true))).as(said()).isOne();
+    assertEndsLikeAnUnbrokenRun();
+  }
 
-    assertThat(folder.resolve("out/tests/test_unit.c"))
-        .hasSameTextualContentAs(folder.resolve("unbroken/tests/test_unit.c"));
-    assertThat(folder.resolve("out/modules/unit/unfinished.json")).doesNotExist();
+  @Test
+  void aKillBetweenTheLastWritesLosesNoEarlierResult() throws IOException {
+    source(MIX.replace("3 * a + b - c", "b"));
+    assertThat(farkas(generate("out"))).as(said()).isOne();
+    assertThat(farkas(generate("unbroken"))).as(said()).isOne();
+    Path inputs = folder.resolve("out/modules/unit/mix/" + InputsFile.PATH);
+    source(MIX.replace("3 * a + b - c", "a > 7 ? c : b"));
+    String before = Files.readString(inputs);
+
+    interruptAt(": checking the suite");
+    Files.writeString(inputs, "what the last writes have left");
+    interruptAt(": mix");
+
+    assertThat(
+            RecordJson.read(unfinished(), UnfinishedRun.class)
+                .orElseThrow()
+                .files()
+                .get("mix/" + InputsFile.PATH))
+        .asString()
+        .isEqualTo(before);
+    assertEndsLikeAnUnbrokenRun();
   }
 }

@@ -28,6 +28,7 @@ import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.module.UnfinishedRun;
 import org.farkas.app.project.scope.InstanceCensus;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
@@ -271,7 +272,7 @@ public final class CProject implements Project, AutoCloseable {
     return new ProjectJob.Outcome(outcome.report(), status);
   }
 
-  /** Names the suites, and moves the stored results of modules whose names have changed. */
+  /** Names the suites, moves the results of renamed modules, and undoes unfinished counted runs. */
   private void nameModules() {
     Set<String> names = new HashSet<>();
     Stream.concat(all.stream(), chosen.stream()).forEach(each -> names.add(each.name()));
@@ -283,6 +284,9 @@ public final class CProject implements Project, AutoCloseable {
         named.stream()
             .collect(
                 Collectors.toMap(ModuleSource::file, ModuleSource::name, (first, _) -> first)));
+    if (options.deterministic() && !options.onlyMeasures()) {
+      named.forEach(each -> UnfinishedRun.undo(layout, each.name()));
+    }
     modules = named.stream().map(each -> new CModule(this, each)).toList();
   }
 

@@ -68,9 +68,6 @@ final class FunctionStore {
   private boolean unchanged;
   private boolean held;
 
-  /** Whether nothing is written until the suite is chosen. */
-  private boolean deferred;
-
   private boolean restoredKills;
 
   /** Whether the stored tests must stay as they are, because the new suite may be refused. */
@@ -117,11 +114,6 @@ final class FunctionStore {
   /** Takes note of the inputs of the tests in the module's suite, for the next {@link #write}. */
   void chosen(Set<InputVector> suite) {
     chosen = Optional.of(suite);
-  }
-
-  /** Keeps the stored result as it is until the suite is {@link #chosen}. */
-  void defer() {
-    deferred = true;
   }
 
   /** Until {@link #release}, nothing is written, and stored tests may give other results. */
@@ -285,7 +277,7 @@ final class FunctionStore {
 
   /** Stores a result. The state comes last. */
   void write(FunctionResult result) {
-    if (held || frozen || (deferred && chosen.isEmpty())) {
+    if (held || frozen) {
       return;
     }
     if (fingerprintIsDue) {

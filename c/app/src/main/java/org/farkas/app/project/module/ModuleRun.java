@@ -110,11 +110,6 @@ public final class ModuleRun {
               target -> verdicts.fromCallers(target).isPresent()));
     }
     searches.values().forEach(it -> it.store().freeze(!judge.hasPassed() && !options.accept()));
-    if (restarts) {
-      searches.values().stream()
-          .filter(each -> module.hasStoredResult(each.name()))
-          .forEach(each -> each.store().defer());
-    }
   }
 
   /**
@@ -140,7 +135,7 @@ public final class ModuleRun {
   public Optional<Result> run(long weight) {
     if (searches.isEmpty() && module.options.existing().isPresent()) {
       time.take(weight, 0);
-      UnfinishedRun.end(module);
+      UnfinishedRun.end(module.layout, module.name);
       return Optional.of(result(judgedSuite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
@@ -151,7 +146,7 @@ public final class ModuleRun {
       }
       all.forEach(each -> each.ended(stage));
     }
-    UnfinishedRun.end(module);
+    UnfinishedRun.end(module.layout, module.name);
     return Optional.of(result(delivered.orElseThrow(), isComplete()));
   }
 

@@ -116,7 +116,7 @@ public final class OpenModule {
     return functions.stream().anyMatch(this::hasStoredResult);
   }
 
-  boolean hasStoredResult(String function) {
+  private boolean hasStoredResult(String function) {
     return Files.exists(layout.resolve(ProjectLayout.function(name, function)));
   }
 

@@ -3,45 +3,72 @@ package org.farkas.app.project.module;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
-import org.jspecify.annotations.NullMarked;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.job.output.ResultFolders;
 
 /**
  * Makes a resumed {@code --deterministic} run end like an unbroken one. What a pass finds depends
  * on all passes before it, so an unfinished module starts again from the results that it first had.
  *
- * @param newFunctions those that had no stored result when the run began
+ * @param functions those whose folders the run may write
+ * @param files what these folders held when the run began, by path from the module's folder
  */
-@NullMarked
-record UnfinishedRun(List<String> newFunctions) {
+public record UnfinishedRun(List<String> functions, Map<String, byte[]> files) {
   private static final String FILE_NAME = "unfinished.json";
 
-  /** Deletes the results that an unfinished run has added, and notes the start of this one. */
-  static void begin(OpenModule module) {
-    RecordJson.read(module.layout.resolve(path(module)), UnfinishedRun.class).stream()
-        .flatMap(each -> each.newFunctions().stream())
-        .filter(module.functions::contains)
-        .forEach(
-            each -> module.layout.out().deleteFolder(ProjectLayout.function(module.name, each)));
-    List<String> fresh =
-        module.functions.stream().filter(each -> !module.hasStoredResult(each)).toList();
-    if (!fresh.isEmpty()) {
-      module.layout.store(path(module), RecordJson.write(new UnfinishedRun(fresh)));
-    }
+  /** Puts back the results that a module had before its unfinished run, if there is such a run. */
+  public static void undo(ProjectLayout layout, String module) {
+    Path folder = layout.resolve(ProjectLayout.module(module));
+    RecordJson.read(folder.resolve(FILE_NAME), UnfinishedRun.class)
+        .ifPresent(run -> run.restore(folder));
+    end(layout, module);
   }
 
-  static void end(OpenModule module) {
-    Path file = module.layout.resolve(path(module));
+  private void restore(Path folder) {
+    OutputFolder out = new OutputFolder(folder, "", true);
+    ResultFolders.in(folder).stream()
+        .map(each -> String.valueOf(each.getFileName()))
+        .filter(functions::contains)
+        .forEach(out::deleteFolder);
+    files.forEach(
+        (path, content) -> {
+          if (folder.resolve(path).normalize().startsWith(folder)) {
+            out.store(new OutputFile(path, content, false));
+          }
+        });
+  }
+
+  /** Saves the results that a run starts from. */
+  static void begin(OpenModule module) {
+    undo(module.layout, module.name);
+    Path folder = module.layout.resolve(ProjectLayout.module(module.name));
+    Map<String, byte[]> files = new HashMap<>();
     try {
-      Files.deleteIfExists(file);
+      for (String function : module.functions) {
+        for (Path file : ProjectFiles.below(folder.resolve(function), "")) {
+          files.put(folder.relativize(file).toString(), Files.readAllBytes(file));
+        }
+      }
     } catch (IOException e) {
       throw module.layout.out().notWritable(e);
     }
+    module.layout.store(
+        ProjectLayout.module(module.name) + "/" + FILE_NAME,
+        RecordJson.write(new UnfinishedRun(module.functions, files)));
   }
 
-  private static String path(OpenModule module) {
-    return ProjectLayout.module(module.name) + "/" + FILE_NAME;
+  static void end(ProjectLayout layout, String module) {
+    try {
+      Files.deleteIfExists(layout.resolve(ProjectLayout.module(module)).resolve(FILE_NAME));
+    } catch (IOException e) {
+      throw layout.out().notWritable(e);
+    }
   }
 }
