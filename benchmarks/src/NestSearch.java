@@ -117,7 +117,8 @@ final class NestSearch implements AutoCloseable {
             true,
             Optional.empty(),
             Optional.empty(),
-            GenerateOptions.Contract.NONE);
+            GenerateOptions.Contract.NONE,
+            false);
     engine.search(new UnitEngine.Task(name(target), ledger, all, budget, Progress.NONE));
     return ledger.undecided().isEmpty() && count.get() <= limit
         ? OptionalLong.of(count.get())

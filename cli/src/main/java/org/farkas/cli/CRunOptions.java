@@ -120,7 +120,6 @@ record CRunOptions(
             ofBuild.get(Options.BUILD).strip(),
             ofBuild.get(Options.PRESET),
             ofBuild.all(Options.CMAKE_ARG),
-            settings.get(Options.EXISTING),
             settings.get(Options.ALLOW_UNCONTAINED));
     return new CProject.Selection(
         configuration

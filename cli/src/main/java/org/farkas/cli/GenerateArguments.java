@@ -64,7 +64,6 @@ final class GenerateArguments {
             CallArguments.precondition(settings),
             seeds(settings),
             samples(settings),
-            settings.get(Options.CALLS),
             CallArguments.variadic(settings),
             AcceptedAssumptions.of(settings)),
         assertsAllCalls(settings.get(Options.ASSERT_CALLS)));

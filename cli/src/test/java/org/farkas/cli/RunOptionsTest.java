@@ -15,6 +15,7 @@ import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.JavaSettings;
 import org.farkas.app.project.CProject;
+import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.job.Version;
@@ -100,11 +101,25 @@ class RunOptionsTest {
         file("farkas.yaml", "include: [src]\nfiles: {src/deep/a.c: {functions: {f: {seed: 7}}}}");
     assertThat(c(source).choosesFunctions()).isFalse();
     assertThat(c(source).selection())
-        .isEqualTo(new CProject.Selection(source, List.of(), List.of(), Callees.STUB));
+        .isEqualTo(
+            new CProject.Selection(
+                source,
+                List.of(),
+                List.of(),
+                List.of(),
+                new BuildRequest("", "", List.of(), false),
+                Callees.STUB));
     assertThat(c(source).module(source).sections().options().get("f").work().seed()).isEqualTo(7);
 
     assertThat(c(root).selection())
-        .isEqualTo(new CProject.Selection(root, List.of("src"), List.of(), Callees.STUB));
+        .isEqualTo(
+            new CProject.Selection(
+                root,
+                List.of("src"),
+                List.of(),
+                List.of(),
+                new BuildRequest("", "", List.of(), false),
+                Callees.STUB));
     assertThat(c(source, "--config=" + yaml).module(source).general().functions())
         .containsExactly("f");
   }

@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.farkas.app.jvm.JavaSettings;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cli.strategy.StrategyArguments;
+import org.farkas.evolve.fitness.Adaptation;
+import org.farkas.evolve.fitness.EvolutionOptions;
+import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.PublishedSystem;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
-import org.farkas.systems.CbFfSystem;
-import org.farkas.systems.CsbStdgSystem;
-import org.farkas.systems.EgafStdgSystem;
 import org.junit.jupiter.api.Test;
 
 class SystemNamesTest extends CommandLineFixture {
@@ -69,9 +72,25 @@ class SystemNamesTest extends CommandLineFixture {
   }
 
   @Test
-  void theOptionsOfANameAreThoseOfItsClass() {
-    assertThat(RunOptions.evolution(named("csb-stdg"))).isEqualTo(CsbStdgSystem.PUBLISHED);
-    assertThat(RunOptions.evolution(named("cb-ff"))).isEqualTo(CbFfSystem.PUBLISHED);
-    assertThat(RunOptions.evolution(named("egaf-stdg"))).isEqualTo(EgafStdgSystem.PUBLISHED);
+  void aNameStandsForThePublishedOptions() {
+    Set<Adaptation> own = Set.of(Adaptation.EXTRA_STEPS, Adaptation.SEEDING);
+    assertThat(RunOptions.evolution(named("csb-stdg")))
+        .isEqualTo(
+            new EvolutionOptions(
+                Optional.empty(), Optional.empty(), Optional.of(Hybrid.BOTH), Set.of()));
+    assertThat(RunOptions.evolution(named("cb-ff")))
+        .isEqualTo(
+            new EvolutionOptions(
+                Optional.of("annealing"),
+                Optional.of(FitnessFunction.DIFFICULTY_LEVEL),
+                Optional.empty(),
+                own));
+    assertThat(RunOptions.evolution(named("egaf-stdg")))
+        .isEqualTo(
+            new EvolutionOptions(
+                Optional.of("egaf"),
+                Optional.of(FitnessFunction.ROYAL_ROAD),
+                Optional.empty(),
+                own));
   }
 }

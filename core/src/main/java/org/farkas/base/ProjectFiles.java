@@ -2,11 +2,19 @@ package org.farkas.base;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -75,6 +83,56 @@ public final class ProjectFiles {
       return all.filter(each -> !("/" + folder.relativize(each)).contains("/.")).sorted().toList();
     } catch (IOException | UncheckedIOException _) {
       return List.of();
+    }
+  }
+
+  /** The entries of a folder in the order of their names; none if it cannot be read. */
+  public static List<Path> entries(Path folder) {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.sorted().toList();
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
+  public static List<Path> subfolders(Path folder) {
+    return entries(folder).stream().filter(Files::isDirectory).toList();
+  }
+
+  /** The text of a file, with invalid bytes replaced; empty if it cannot be read. */
+  public static String text(Path file, Charset charset) {
+    try {
+      return new String(Files.readAllBytes(file), charset);
+    } catch (IOException _) {
+      return "";
+    }
+  }
+
+  /** Visits the files in the folders that are entered, and skips what cannot be read. */
+  public static void walk(
+      Path top, Predicate<Path> entered, Consumer<Path> visitor, FileVisitOption... options) {
+    SimpleFileVisitor<Path> adapter =
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            return entered.test(folder) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            visitor.accept(file);
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException failure) {
+            return FileVisitResult.CONTINUE;
+          }
+        };
+    try {
+      Files.walkFileTree(top, Set.of(options), Integer.MAX_VALUE, adapter);
+    } catch (IOException e) {
+      DebugLog.failure("cannot list " + top, e);
     }
   }
 

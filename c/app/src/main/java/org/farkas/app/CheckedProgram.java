@@ -24,19 +24,13 @@ public interface CheckedProgram extends AutoCloseable {
   String sourceHash();
 
   /** Whether these entry points are all that call a static helper. */
-  default BiPredicate<String, Set<String>> allCallers() {
-    return (_, _) -> false;
-  }
+  BiPredicate<String, Set<String>> allCallers();
 
   /** A hash of the files that it includes, and of the program's other files. */
-  default String othersHash() {
-    return "";
-  }
+  String othersHash();
 
   /** Why the runs of a function prove nothing of its targets, if that is so. */
-  default Optional<String> proofObstacle(String function) {
-    return Optional.empty();
-  }
+  Optional<String> proofObstacle(String function);
 
   /**
    * A hash of the preprocessed text and the flags, without the places of the lines.
@@ -54,14 +48,12 @@ public interface CheckedProgram extends AutoCloseable {
   /**
    * Looks for an invariant that excludes targets. It is only a hint, which the checker confirms.
    */
-  default Optional<Certificate.Invariant> invariant(
+  Optional<Certificate.Invariant> invariant(
       Unit unit,
       ShapeOptions shapes,
       Optional<String> precondition,
       List<Target> targets,
-      Budget budget) {
-    return Optional.empty();
-  }
+      Budget budget);
 
   @Override
   void close();

@@ -52,40 +52,6 @@ public record GenerateOptions(
     functions = List.copyOf(functions);
   }
 
-  /** With the default checks of stub calls. */
-  public GenerateOptions(
-      SourceRequest source,
-      List<String> functions,
-      boolean all,
-      Scope scope,
-      Criterion criterion,
-      Strategy strategy,
-      ShapeOptions shapes,
-      Work work,
-      boolean countPaths,
-      Path out,
-      boolean force,
-      Optional<AllPathsOptions> paths,
-      Optional<SuiteFormat> format,
-      Contract contract) {
-    this(
-        source,
-        functions,
-        all,
-        scope,
-        criterion,
-        strategy,
-        shapes,
-        work,
-        countPaths,
-        out,
-        force,
-        paths,
-        format,
-        contract,
-        false);
-  }
-
   /** The stubs of a program whose calls the tests count. */
   public AssertedCalls assertedCalls(Module module, SourceModel model) {
     return assertsAllCalls ? AssertedCalls.ALL : AssertedCalls.commandsOf(module, model);
@@ -97,7 +63,6 @@ public record GenerateOptions(
    * @param precondition name of a function that says which inputs are meant
    * @param seeds a folder with tests that are kept
    * @param samples example contents for buffers, strings and streams
-   * @param calls how often a test may call the function
    * @param variadic types of what it gets behind its parameters, if it is variadic
    * @param assumed what proofs may assume of the surroundings
    */
@@ -105,7 +70,6 @@ public record GenerateOptions(
       Optional<String> precondition,
       Optional<Path> seeds,
       Optional<Samples> samples,
-      int calls,
       List<String> variadic,
       AcceptedAssumptions assumed) {
     /** Nothing: one call of any inputs. */
@@ -114,7 +78,6 @@ public record GenerateOptions(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            1,
             List.of(),
             AcceptedAssumptions.NONE);
 
@@ -130,12 +93,12 @@ public record GenerateOptions(
 
   /** The same for other functions. */
   public GenerateOptions withFunctions(List<String> others) {
-    return with(source, others, work);
+    return with(source, others, work, format);
   }
 
   /** The same for a source that is built otherwise. */
   public GenerateOptions withSource(SourceRequest other) {
-    return with(other, functions, work);
+    return with(other, functions, work, format);
   }
 
   /** The same with other targets or another search. */
@@ -158,13 +121,26 @@ public record GenerateOptions(
         assertsAllCalls);
   }
 
+  /** The same with another search. */
+  public GenerateOptions with(Strategy other) {
+    return with(scope, criterion, other);
+  }
+
   /** The same with another budget or seed. */
   public GenerateOptions withWork(Work other) {
-    return with(source, functions, other);
+    return with(source, functions, other, format);
+  }
+
+  /** The same with another format of the suites. */
+  public GenerateOptions withFormat(Optional<SuiteFormat> other) {
+    return with(source, functions, work, other);
   }
 
   private GenerateOptions with(
-      SourceRequest otherSource, List<String> otherFunctions, Work otherWork) {
+      SourceRequest otherSource,
+      List<String> otherFunctions,
+      Work otherWork,
+      Optional<SuiteFormat> otherFormat) {
     return new GenerateOptions(
         otherSource,
         otherFunctions,
@@ -178,14 +154,9 @@ public record GenerateOptions(
         out,
         force,
         paths,
-        format,
+        otherFormat,
         contract,
         assertsAllCalls);
-  }
-
-  /** How often a test may call the function. */
-  public int calls() {
-    return contract.calls();
   }
 
   /** The function that says which inputs are meant, if there is one. */

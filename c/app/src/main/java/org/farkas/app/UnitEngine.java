@@ -29,39 +29,27 @@ import org.farkas.testcase.InputVector;
  * different threads at the same time.
  */
 public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
-  /** The name of the language in results. */
-  String LANGUAGE = "c";
 
   /** What the user should know about how the file was read. */
-  default List<String> notes() {
-    return List.of();
-  }
+  List<String> notes();
 
   /** Names of the functions that a function may call, through pointers too. */
   Collection<String> callees(String function);
 
   /** Whether a function, or one that it calls, reads volatile objects. */
-  default boolean readsVolatile(String function) {
-    return false;
-  }
+  boolean readsVolatile(String function);
 
   /** Whether the body of a function compares values. */
-  default boolean compares(String function) {
-    return false;
-  }
+  boolean compares(String function);
 
   /** How many reads of volatile objects have values of their own in runs of a function. */
-  default int volatileReads(String function) {
-    return 0;
-  }
+  int volatileReads(String function);
 
   /** Tells the text of the file, with all that it includes and the flags, from other texts. */
   String textHash();
 
   /** The files that the program was read from, without system headers. */
-  default Collection<Path> userFiles() {
-    return List.of();
-  }
+  Collection<Path> userFiles();
 
   /**
    * An engine for a request that {@linkplain SourceRequest#instrumentsLike instruments alike}. It
@@ -80,27 +68,6 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
       PathSink paths,
       Optional<EarlierPaths> earlier,
       KnownInputs known) {
-    /** An enumeration of paths, or a search, that begins with nothing. */
-    public Task(
-        String function,
-        Ledger ledger,
-        GenerateOptions options,
-        Budget budget,
-        Simplification simplification,
-        Progress progress,
-        PathSink paths,
-        Optional<EarlierPaths> earlier) {
-      this(
-          function,
-          ledger,
-          options,
-          budget,
-          simplification,
-          progress,
-          paths,
-          earlier,
-          KnownInputs.NONE);
-    }
 
     /** The same with tests that there are already. */
     public Task with(List<InputVector> tests) {
@@ -122,29 +89,30 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
           function, ledger, options, budget, simplification, progress, paths, earlier, other);
     }
 
-    /** A search for a criterion with targets. */
+    /** A search after which nothing is simplified. */
     public Task(
-        String function,
-        Ledger ledger,
-        GenerateOptions options,
-        Budget budget,
-        Simplification simplification,
-        Progress progress) {
+        String function, Ledger ledger, GenerateOptions options, Budget budget, Progress progress) {
       this(
           function,
           ledger,
           options,
           budget,
-          simplification,
+          Simplification.ofFindings(budget),
           progress,
           PathSink.NOTHING,
-          Optional.empty());
+          Optional.empty(),
+          KnownInputs.NONE);
     }
 
-    /** A search after which nothing is simplified. */
-    public Task(
-        String function, Ledger ledger, GenerateOptions options, Budget budget, Progress progress) {
-      this(function, ledger, options, budget, new Simplification(_ -> Set.of(), budget), progress);
+    /** The same with a step after the search. */
+    public Task then(Simplification step) {
+      return new Task(function, ledger, options, budget, step, progress, paths, earlier, known);
+    }
+
+    /** The same as an enumeration of paths, which may go on with an earlier one. */
+    public Task enumerating(PathSink sink, Optional<EarlierPaths> before) {
+      return new Task(
+          function, ledger, options, budget, simplification, progress, sink, before, known);
     }
   }
 
@@ -160,6 +128,11 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
       Function<StrategyResult, Set<Integer>> kept, Budget budget, boolean explainsPairs) {
     public Simplification(Function<StrategyResult, Set<Integer>> kept, Budget budget) {
       this(kept, budget, false);
+    }
+
+    /** Leaves the tests as they are. */
+    public static Simplification ofFindings(Budget budget) {
+      return new Simplification(_ -> Set.of(), budget);
     }
   }
 

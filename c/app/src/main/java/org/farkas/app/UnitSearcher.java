@@ -21,21 +21,17 @@ public interface UnitSearcher {
   NativeRunner runner();
 
   /** If uncontained runs are allowed: the protections that this kernel lacks, perhaps none. */
-  default Optional<List<String>> missingProtection() {
-    return Optional.empty();
-  }
+  Optional<List<String>> missingProtection();
 
   /** A note on the protections that native runs lack, once the native program is built. */
-  default Optional<String> uncontainedNote() {
-    return Optional.empty();
-  }
+  Optional<String> uncontainedNote();
 
   /**
    * Does what the file needs once, before any budget runs: it builds the native program.
    *
    * @throws org.farkas.base.DiagnosticException if that fails
    */
-  default void prepare() {}
+  void prepare();
 
   /**
    * Decides the ledger's targets as far as the budget allows. When the budget is cancelled, it
@@ -49,16 +45,14 @@ public interface UnitSearcher {
    * @param task its ledger has credited the tests
    * @param budget starts the time for this step, once the mutants are built
    */
-  default StrategyResult strengthen(
+  StrategyResult strengthen(
       UnitEngine.Task task,
       StrategyResult found,
       SuiteStrengthener.Request request,
-      Supplier<Budget> budget) {
-    return found;
-  }
+      Supplier<Budget> budget);
 
   /** Builds mutants only for these functions. */
-  default void keepMutantsOf(Set<String> functions) {}
+  void keepMutantsOf(Set<String> functions);
 
   /** A new machine for the whole program. */
   Machine machine();

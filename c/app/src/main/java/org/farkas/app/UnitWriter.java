@@ -8,15 +8,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface UnitWriter {
   /** What the user should know about the format of the suites before a run. */
-  default Optional<String> remark(GenerateOptions options) {
-    return Optional.empty();
-  }
+  Optional<String> remark(GenerateOptions options);
 
   /** Writes and tries the tests, and stores their inputs as data. */
   Delivered deliver(UnitEngine.Delivery delivery);
 
   /** See {@link org.farkas.job.UnitOutcome#draft}. */
-  default Optional<Delivered> draft(UnitEngine.Delivery delivery) {
-    return Optional.empty();
-  }
+  Optional<Delivered> draft(UnitEngine.Delivery delivery);
 }

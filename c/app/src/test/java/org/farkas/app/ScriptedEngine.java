@@ -2,29 +2,39 @@ package org.farkas.app;
 
 import static org.farkas.trace.TraceSketch.trace;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
+import org.farkas.certificate.Certificate;
 import org.farkas.cfg.CallGraph;
+import org.farkas.criteria.Target;
 import org.farkas.exec.machine.Machine;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.RunEnd;
 import org.farkas.proof.query.Outcome;
+import org.farkas.proof.query.Unit;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.SourceModel;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.ShapeOptions;
 import org.farkas.trace.Trace;
 
 /** An engine whose searches replay what a test wrote down: traces per function, or an action. */
@@ -167,5 +177,87 @@ public final class ScriptedEngine implements UnitEngine {
   @Override
   public void close() {
     closed = true;
+  }
+
+  @Override
+  public List<String> notes() {
+    return List.of();
+  }
+
+  @Override
+  public boolean readsVolatile(String function) {
+    return false;
+  }
+
+  @Override
+  public boolean compares(String function) {
+    return false;
+  }
+
+  @Override
+  public int volatileReads(String function) {
+    return 0;
+  }
+
+  @Override
+  public Collection<Path> userFiles() {
+    return List.of();
+  }
+
+  @Override
+  public Optional<List<String>> missingProtection() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> uncontainedNote() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void prepare() {}
+
+  @Override
+  public StrategyResult strengthen(
+      Task task, StrategyResult found, SuiteStrengthener.Request request, Supplier<Budget> budget) {
+    return found;
+  }
+
+  @Override
+  public void keepMutantsOf(Set<String> functions) {}
+
+  @Override
+  public Optional<String> remark(GenerateOptions options) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Delivered> draft(Delivery delivery) {
+    return Optional.empty();
+  }
+
+  @Override
+  public BiPredicate<String, Set<String>> allCallers() {
+    return (_, _) -> false;
+  }
+
+  @Override
+  public String othersHash() {
+    return "";
+  }
+
+  @Override
+  public Optional<String> proofObstacle(String function) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Certificate.Invariant> invariant(
+      Unit unit,
+      ShapeOptions shapes,
+      Optional<String> precondition,
+      List<Target> targets,
+      Budget budget) {
+    return Optional.empty();
   }
 }

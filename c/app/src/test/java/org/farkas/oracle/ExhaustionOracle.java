@@ -238,7 +238,8 @@ final class ExhaustionOracle {
                   true,
                   Optional.empty(),
                   Optional.empty(),
-                  GenerateOptions.Contract.NONE),
+                  GenerateOptions.Contract.NONE,
+                  false),
               CountedWork.budget(budgetMillis),
               (_, _, _, _) -> {});
       StrategyResult result = engine.search(task).result();

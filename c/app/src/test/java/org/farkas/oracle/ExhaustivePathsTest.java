@@ -106,7 +106,8 @@ class ExhaustivePathsTest {
                       0,
                       false)),
               Optional.empty(),
-              GenerateOptions.Contract.NONE);
+              GenerateOptions.Contract.NONE,
+              false);
       return engine
           .search(
               new UnitEngine.Task(

@@ -155,7 +155,7 @@ public final class ReportSketch {
             Map.of()),
         interrupted,
         ledger,
-        SearchResults.of(result, Set.of(), Optional.empty()),
+        SearchResults.of(result),
         TestNames.described(plan, ledger, _ -> new TestedCall("f", "f", "", List.of())),
         remarks,
         ReportBuilder.decisionsIn(source.decisions(), Set.of("f")),

@@ -46,6 +46,10 @@ public enum Language {
     CLASS_LIBRARY(CPP),
     /** Any call without a model may throw or call back. */
     EXCEPTIONS(CPP),
+    /** A build takes seconds, so that time and further builds are rationed. */
+    SLOW_BUILDS(CPP),
+    /** Functions reach many of the same targets, as public methods reach the private ones. */
+    SHARED_TARGETS(CPP),
     /** The functions of a header belong to the source file of the same name. */
     OWNED_HEADERS(CPP),
     /** Suites use a test framework unless the user asks for a plain program. */

@@ -34,6 +34,18 @@ public record StrategyResult(
     Optional<RefinementCounts> refinement,
     boolean complete,
     Effort effort) {
+  /** Nothing was found, at no cost. */
+  public static final StrategyResult NONE =
+      new StrategyResult(
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          false,
+          new Effort(0, 0, 0, 0, 0));
+
   public StrategyResult {
     candidates = List.copyOf(candidates);
     findings = List.copyOf(findings);

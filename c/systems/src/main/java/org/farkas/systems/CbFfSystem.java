@@ -1,10 +1,6 @@
 package org.farkas.systems;
 
-import java.util.Optional;
-import java.util.Set;
-import org.farkas.evolve.fitness.Adaptation;
 import org.farkas.evolve.fitness.EvolutionOptions;
-import org.farkas.evolve.fitness.FitnessFunction;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.jspecify.annotations.NullMarked;
@@ -17,17 +13,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class CbFfSystem {
-  public static final EvolutionOptions PUBLISHED =
-      new EvolutionOptions(
-          Optional.of("annealing"),
-          Optional.of(FitnessFunction.DIFFICULTY_LEVEL),
-          Optional.empty(),
-          Set.of(Adaptation.EXTRA_STEPS, Adaptation.SEEDING));
 
   private CbFfSystem() {}
 
-  /** The system, with the user's options in place of the published ones. */
-  public static Strategy strategy(EvolutionOptions given) {
-    return EvolveSearch.strategy(given.or(PUBLISHED));
+  /** The system; its name stands for the published options, where the user gives no others. */
+  public static Strategy strategy(EvolutionOptions options) {
+    return EvolveSearch.strategy(options);
   }
 }

@@ -1,9 +1,6 @@
 package org.farkas.systems;
 
-import java.util.Optional;
-import java.util.Set;
 import org.farkas.evolve.fitness.EvolutionOptions;
-import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.jspecify.annotations.NullMarked;
@@ -16,13 +13,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class CsbStdgSystem {
-  public static final EvolutionOptions PUBLISHED =
-      new EvolutionOptions(Optional.empty(), Optional.empty(), Optional.of(Hybrid.BOTH), Set.of());
 
   private CsbStdgSystem() {}
 
-  /** The system, with the user's options in place of the published ones. */
-  public static Strategy strategy(EvolutionOptions given) {
-    return EvolveSearch.strategy(given.or(PUBLISHED));
+  /** The system; its name stands for the published options, where the user gives no others. */
+  public static Strategy strategy(EvolutionOptions options) {
+    return EvolveSearch.strategy(options);
   }
 }

@@ -13,13 +13,4 @@ public record EvolutionOptions(
     Set<Adaptation> disabled) {
   public static final EvolutionOptions DEFAULT =
       new EvolutionOptions(Optional.empty(), Optional.empty(), Optional.empty(), Set.of());
-
-  /** These options, with the defaults in place of those that are empty. */
-  public EvolutionOptions or(EvolutionOptions defaults) {
-    return new EvolutionOptions(
-        algorithm.or(defaults::algorithm),
-        fitness.or(defaults::fitness),
-        hybrid.or(defaults::hybrid),
-        disabled.isEmpty() ? defaults.disabled : disabled);
-  }
 }

@@ -1,11 +1,10 @@
 package org.farkas.job.output;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds stored results in an output folder. */
@@ -21,11 +20,7 @@ public final class ResultFolders {
 
   /** The subfolders of a folder in the order of their names; none if it cannot be read. */
   public static List<Path> in(Path folder) {
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.filter(Files::isDirectory).sorted().toList();
-    } catch (IOException _) {
-      return List.of();
-    }
+    return ProjectFiles.subfolders(folder);
   }
 
   /** The folder itself and the folders below it that hold an entry of this name. */

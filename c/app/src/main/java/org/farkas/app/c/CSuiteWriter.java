@@ -16,7 +16,6 @@ import org.farkas.app.delivery.TestCompSuite;
 import org.farkas.app.delivery.TestDelivery;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.search.PreparedUnits;
-import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.PointerNumbers;
 import org.farkas.criteria.Criterion;
 import org.farkas.emit.frameworks.PlainCpp;
@@ -25,9 +24,6 @@ import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
-import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.SuiteBuild;
@@ -40,17 +36,16 @@ final class CSuiteWriter implements SuiteWriter {
 
   private final ClangEngine engine;
   private final Program program;
-  private final CallGraph calls;
   private final Path scratch;
   private final Map<TestFramework, FrameworkSuite> suites = new ConcurrentHashMap<>();
   private final AtomicReference<SuiteCompilers> compilers =
       new AtomicReference<>(SuiteCompilers.BOTH);
   private final AtomicReference<QuietWarnings> warnings = new AtomicReference<>(QuietWarnings.NONE);
 
-  CSuiteWriter(ClangEngine engine, CallGraph calls, Path scratch) {
+  CSuiteWriter(ClangEngine engine, Path scratch) {
     this.engine = engine;
     this.program = engine.program();
-    this.calls = calls;
+
     this.scratch = scratch;
     program.clangRefusal().map(SuiteCompilers.BOTH::gccAlone).ifPresent(compilers::set);
   }
@@ -69,13 +64,15 @@ final class CSuiteWriter implements SuiteWriter {
 
   private TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {
     Set<String> reached =
-        calls.reachableFrom(
-            Stream.concat(
-                    order.functions().stream(),
-                    order.functions().stream()
-                        .flatMap(each -> PreparedUnits.of(each, program.source()).stream())
-                        .map(each -> each.entry().name()))
-                .toList());
+        engine
+            .calls()
+            .reachableFrom(
+                Stream.concat(
+                        order.functions().stream(),
+                        order.functions().stream()
+                            .flatMap(each -> PreparedUnits.of(each, program.source()).stream())
+                            .map(each -> each.entry().name()))
+                    .toList());
     Set<String> stubs = new LinkedHashSet<>(engine.built().stubs());
     // Emitted files include the whole source, so they need what its other functions call, too.
     stubs.removeIf(name -> program.source().function(name).isEmpty());
@@ -88,12 +85,12 @@ final class CSuiteWriter implements SuiteWriter {
                     .function("free")
                     .filter(each -> each.parameters().size() > 1)
                     .isEmpty());
-    Machine machine = machine(options);
+
     return new TestDelivery(
             program,
             options.format().map(format -> output(format, options.criterion())),
             engine.replaySource().endingStubs(),
-            inputs -> machine.observe(inputs, MAX_OBSERVED_INSTRUCTIONS),
+            inputs -> engine.observe(inputs, MAX_OBSERVED_INSTRUCTIONS),
             compilers,
             warnings,
             scratch)
@@ -103,14 +100,6 @@ final class CSuiteWriter implements SuiteWriter {
             releasesMemory,
             PointerNumbers.areMadeBy(program.module(), reached),
             options.assertedCalls(program.module(), program.source()));
-  }
-
-  private Machine machine(GenerateOptions options) {
-    return new Machine(
-        program.module(),
-        program.source(),
-        Simplifications.newContext(),
-        MachineOptions.DEFAULT.withWrap(options.source().wrap()));
   }
 
   @Override

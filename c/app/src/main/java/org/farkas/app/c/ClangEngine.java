@@ -13,7 +13,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -135,7 +134,7 @@ public final class ClangEngine implements UnitEngine {
     this.mutated = new MutatedModule(program);
     this.suites =
         switch (program.source().language()) {
-          case C -> new CSuiteWriter(this, calls, scratch.path());
+          case C -> new CSuiteWriter(this, scratch.path());
           case CPP -> new CppSuiteWriter(this, scratch.path());
         };
   }
@@ -192,15 +191,9 @@ public final class ClangEngine implements UnitEngine {
 
   /** An engine with other summaries of its stubs. It replaces this one, which must be unused. */
   public ClangEngine with(StubSummaries stubs) {
-    if (stubs.equals(request.entries().stubs())) {
-      return this;
-    }
-    try {
-      return new ClangEngine(request, solvers, scratch, loaded.with(stubs));
-    } catch (RuntimeException | Error e) {
-      close();
-      throw e;
-    }
+    return stubs.equals(request.entries().stubs())
+        ? this
+        : replaced(request, () -> loaded.with(stubs));
   }
 
   /**
@@ -209,9 +202,12 @@ public final class ClangEngine implements UnitEngine {
    */
   @Override
   public ClangEngine with(SourceRequest other) {
+    return replaced(other, () -> LoadedProgram.of(other.entries(), loaded.frontEnd()));
+  }
+
+  private ClangEngine replaced(SourceRequest other, Supplier<LoadedProgram> load) {
     try {
-      return new ClangEngine(
-          other, solvers, scratch, LoadedProgram.of(other.entries(), loaded.frontEnd()));
+      return new ClangEngine(other, solvers, scratch, load.get());
     } catch (RuntimeException | Error e) {
       close();
       throw e;
@@ -577,15 +573,11 @@ public final class ClangEngine implements UnitEngine {
 
   /** What a test can assert beyond the values of a native run. */
   public Observation observe(InputVector inputs, long maxInstructions) {
-    return onIdleMachine(machine -> machine.observe(inputs, maxInstructions));
-  }
-
-  /** A new machine would decode the same functions again. */
-  private <T> T onIdleMachine(Function<Machine, T> run) {
+    // A new machine would decode the same functions again.
     Machine machine = Optional.ofNullable(idleMachines.poll()).orElseGet(this::machine);
-    T result = run.apply(machine);
+    Observation seen = machine.observe(inputs, maxInstructions);
     idleMachines.add(machine);
-    return result;
+    return seen;
   }
 
   @Override

@@ -69,10 +69,12 @@ final class SuiteMutants {
         unit -> {
           try (ScratchFolder scratch = ScratchFolder.create()) {
             SuiteMutants mutants = new SuiteMutants(program, scratch.path());
+            Optional<SuiteFormat> plainFormat =
+                mutants.cpp ? Optional.of(new PlainCpp()) : Optional.empty();
             TriedSuite plain =
                 mutants.isPlain(suite, options)
                     ? suite
-                    : writer.write(order, mutants.plain(options));
+                    : writer.write(order, options.withFormat(plainFormat));
             if (plain.build().isEmpty()
                 || !plain.delivered().remarks().keySet().equals(delivered.remarks().keySet())) {
               throw unsupported("it has other tests as a plain program");
@@ -93,26 +95,6 @@ final class SuiteMutants {
     return cpp
         ? suite.build().filter(each -> each.libraries().containsAll(CppTrial.GOOGLE_TEST)).isEmpty()
         : options.format().isEmpty();
-  }
-
-  private GenerateOptions plain(GenerateOptions it) {
-    Optional<SuiteFormat> format = cpp ? Optional.of(new PlainCpp()) : Optional.empty();
-    return new GenerateOptions(
-        it.source(),
-        it.functions(),
-        it.all(),
-        it.scope(),
-        it.criterion(),
-        it.strategy(),
-        it.shapes(),
-        it.work(),
-        it.countPaths(),
-        it.out(),
-        it.force(),
-        it.paths(),
-        format,
-        it.contract(),
-        it.assertsAllCalls());
   }
 
   private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, Subject.Unit unit)

@@ -22,6 +22,7 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateDigest;
@@ -71,18 +72,11 @@ public final class CertifyJob {
 
   /** One certificate's file. */
   private record Stored(
-      Path folder,
-      Certificate certificate,
-      Optional<CertificateBasis> basis,
-      int format,
-      boolean intact) {
+      Path folder, Certificate certificate, CertificateBasis basis, int format, boolean intact) {
     String unit() {
       return folder.getFileName().toString();
     }
   }
-
-  /** What a program is made of; certificates that agree in it share one. */
-  private record Request(SourceRequest source) {}
 
   /**
    * Checks all certificates in the folder.
@@ -90,7 +84,8 @@ public final class CertifyJob {
    * @param foreign whether a folder holds results of a language that has another checker
    */
   public CertifyResult run(Predicate<Path> foreign) {
-    Map<Request, List<Stored>> byProgram = new LinkedHashMap<>();
+    // Certificates with the same request share one program.
+    Map<SourceRequest, List<Stored>> byProgram = new LinkedHashMap<>();
     List<Path> modules =
         ResultFolders.holding(options.folder(), ModuleState.FILE_NAME).stream()
             .filter(foreign.negate())
@@ -108,9 +103,7 @@ public final class CertifyJob {
             .ifPresent(
                 stored -> {
                   beside.add(stored.certificate());
-                  stored
-                      .basis()
-                      .flatMap(basis -> request(stored, basis))
+                  request(stored)
                       .ifPresent(
                           request ->
                               byProgram
@@ -145,17 +138,12 @@ public final class CertifyJob {
     if (Files.exists(folder.resolve(RESULT)) || Files.exists(folder.resolve(FOLDER))) {
       return List.of(folder.toAbsolutePath().normalize());
     }
-    try (Stream<Path> all = Files.list(folder)) {
-      List<Path> units =
-          all.filter(each -> Files.exists(each.resolve(RESULT)))
-              .map(each -> each.toAbsolutePath().normalize())
-              .sorted()
-              .toList();
-      if (!units.isEmpty()) {
-        return units;
-      }
-    } catch (IOException _) {
-      // said below
+    List<Path> units =
+        ProjectFiles.entries(folder.toAbsolutePath().normalize()).stream()
+            .filter(each -> Files.exists(each.resolve(RESULT)))
+            .toList();
+    if (!units.isEmpty()) {
+      return units;
     }
     throw DiagnosticException.user(
         "results-missing",
@@ -171,12 +159,8 @@ public final class CertifyJob {
     try (Stream<Path> all = Files.list(folder)) {
       return all.filter(file -> file.toString().endsWith(".json")).sorted().toList();
     } catch (IOException e) {
-      throw unreadable(folder);
+      throw DiagnosticException.user("file-unreadable", "can't read " + folder, "");
     }
-  }
-
-  private static DiagnosticException unreadable(Path file) {
-    return DiagnosticException.user("file-unreadable", "can't read " + file, "");
   }
 
   /** Reads a certificate; one that can't be checked at all has its verdict then. */
@@ -223,7 +207,7 @@ public final class CertifyJob {
           new Stored(
               unit,
               certificate,
-              basis,
+              basis.get(),
               CertificateReader.readFormat(text),
               CertificateDigest.intact(text)));
     } catch (DiagnosticException e) {
@@ -239,7 +223,8 @@ public final class CertifyJob {
     items.add(new CertifyResult.Item(unit, id, new CertifyResult.Refused(why)));
   }
 
-  private Optional<Request> request(Stored stored, CertificateBasis basis) {
+  private Optional<SourceRequest> request(Stored stored) {
+    CertificateBasis basis = stored.basis();
     Optional<Criterion> criterion = Criterion.named(basis.criterion());
     if (criterion.isEmpty()) {
       refuse(stored, "its criterion '" + basis.criterion() + "' is unknown");
@@ -267,15 +252,14 @@ public final class CertifyJob {
         ProbeCriterion.postcondition(criterion.get())
             .map(name -> basis.shapes().postcondition(EntryKind.of(function).unit(), name));
     return Optional.of(
-        new Request(
-            new SourceRequest(
-                files.getFirst(),
-                files.subList(1, files.size()),
-                there.flags(basis.flags(), Path.of(basis.file())),
-                new MarkRequest(marked, postcondition),
-                entries(function, basis).with(basis.cpp()),
-                basis.wrap(),
-                false)));
+        new SourceRequest(
+            files.getFirst(),
+            files.subList(1, files.size()),
+            there.flags(basis.flags(), Path.of(basis.file())),
+            new MarkRequest(marked, postcondition),
+            entries(function, basis).with(basis.cpp()),
+            basis.wrap(),
+            false));
   }
 
   /** What makes the program have the sequence of calls that a certificate is about. */
@@ -296,9 +280,9 @@ public final class CertifyJob {
     refuse(stored.unit(), stored.certificate().id(), why);
   }
 
-  private void check(Request request, List<Stored> certificates, Path scratch) {
-    user.status("", "reading " + request.source().file());
-    try (CheckedProgram engine = programs.apply(withOwnEntries(request.source(), certificates))) {
+  private void check(SourceRequest request, List<Stored> certificates, Path scratch) {
+    user.status("", "reading " + request.file());
+    try (CheckedProgram engine = programs.apply(withOwnEntries(request, certificates))) {
       Path module = certificates.getFirst().folder().getParent();
       moduleVerdicts.stream()
           .filter(each -> each.folder().equals(module))
@@ -331,7 +315,7 @@ public final class CertifyJob {
 
   private CertifyResult.Verdict verdict(CheckedProgram engine, Stored stored, Path scratch) {
     Certificate certificate = stored.certificate();
-    CertificateBasis basis = stored.basis().orElseThrow();
+    CertificateBasis basis = stored.basis();
     if (ChangedSource.since(basis, stored.folder(), engine)) {
       return new CertifyResult.Refused("the source, its headers or the flags have changed");
     }

@@ -24,15 +24,6 @@ final class ShapeCheck {
   }
 
   /**
-   * Checks the options for these functions.
-   *
-   * @throws DiagnosticException category USER
-   */
-  static void check(SourceModel source, List<String> functions, ShapeOptions shapes) {
-    check(source, functions, shapes, shapes);
-  }
-
-  /**
    * Checks some of the options for these functions.
    *
    * @param all with them

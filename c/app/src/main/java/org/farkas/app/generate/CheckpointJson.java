@@ -118,9 +118,7 @@ public record CheckpointJson(String key, long bytes, Checkpoint checkpoint) {
   }
 
   private static <T> List<T> list(JsonNode node, Function<JsonNode, T> read) {
-    List<T> list = new ArrayList<>();
-    node.forEach(each -> list.add(read.apply(each)));
-    return list;
+    return node.valueStream().map(read).toList();
   }
 
   private static List<Checkpoint.Value> model(JsonNode node) {

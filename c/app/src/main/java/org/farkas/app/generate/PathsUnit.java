@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
@@ -50,7 +49,7 @@ public final class PathsUnit implements UnitOutcome {
     this.paths =
         PathSurroundings.checked(
             outcome.enumeration().orElseThrow(), engine, unit.function(), options);
-    this.found = SearchResults.of(result, Set.of(), Optional.empty());
+    this.found = SearchResults.of(result);
   }
 
   public static PathsUnit search(
@@ -66,14 +65,8 @@ public final class PathsUnit implements UnitOutcome {
       UnitEngine.Outcome outcome =
           engine.search(
               new UnitEngine.Task(
-                  function,
-                  unit.ledger(),
-                  options,
-                  budget,
-                  new UnitEngine.Simplification(_ -> Set.of(), budget),
-                  progress(user, function, budget),
-                  paths,
-                  paths.earlier()));
+                      function, unit.ledger(), options, budget, progress(user, function, budget))
+                  .enumerating(paths, paths.earlier()));
       for (Candidate candidate : outcome.result().candidates()) {
         unit.ledger().credit(candidate.number(), candidate.usable());
       }
@@ -125,7 +118,7 @@ public final class PathsUnit implements UnitOutcome {
   public Report.Header header() {
     return new Report.Header(
         Version.text(),
-        UnitEngine.LANGUAGE,
+        engine.source().language().label(),
         options.file().toString(),
         engine.sourceHash(),
         unit.function(),

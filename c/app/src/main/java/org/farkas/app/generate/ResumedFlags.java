@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
+import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,25 +34,14 @@ public final class ResumedFlags {
       return options;
     }
     SourceRequest source = options.source();
-    return folders(options).stream()
+    return ProjectFiles.entries(options.out()).stream()
+        .filter(
+            it -> options.all() || options.functions().contains(String.valueOf(it.getFileName())))
         .flatMap(folder -> storedFlags(folder, source.wrap()).stream())
         .filter(flags -> BuildFlags.normalize(flags, Path.of("")).equals(source.clangFlags()))
         .findFirst()
         .map(flags -> options.withSource(source.withFlags(flags)))
         .orElse(options);
-  }
-
-  private static List<Path> folders(GenerateOptions options) {
-    try (Stream<Path> folders = Files.list(options.out())) {
-      return folders
-          .filter(
-              folder ->
-                  options.all() || options.functions().contains(folder.getFileName().toString()))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      return List.of(); // nothing is stored
-    }
   }
 
   private static Optional<List<String>> storedFlags(Path folder, boolean wrap) {

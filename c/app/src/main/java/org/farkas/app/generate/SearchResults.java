@@ -2,15 +2,19 @@ package org.farkas.app.generate;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.search.ReadSearch;
+import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.SuitePlan;
 import org.farkas.job.Work;
+import org.farkas.model.Decision;
 import org.farkas.model.RunEnd;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
@@ -41,17 +45,16 @@ public final class SearchResults {
 
   private SearchResults() {}
 
+  /** Translates a result without stored tests, counts of paths, or ranks. */
+  public static SearchResult of(StrategyResult found) {
+    return ranked(found, Set.of(), Optional.empty(), _ -> ModuleReport.Rank.FAULT);
+  }
+
   /**
-   * Translates a result.
+   * Translates a result whose findings have ranks.
    *
    * @param stored numbers of the tests that come from an earlier suite
    */
-  public static SearchResult of(
-      StrategyResult found, Set<Integer> stored, Optional<Report.Paths> paths) {
-    return ranked(found, stored, paths, _ -> ModuleReport.Rank.FAULT);
-  }
-
-  /** Translates a result whose findings have ranks. */
   public static SearchResult ranked(
       StrategyResult found,
       Set<Integer> stored,
@@ -85,15 +88,28 @@ public final class SearchResults {
   }
 
   /**
-   * By number, how much a reviewer would object to each test. None has a drawback if the user asks
-   * for the smallest suite.
+   * Chooses a small suite. Drawbacks of tests do not count if the user asks for the smallest one.
+   *
+   * @param stored the tests that stay in it
+   * @param lastResort tests that are chosen only for what no other one covers
    */
-  public static Map<Integer, Integer> drawbacks(StrategyResult found, Work work) {
-    return found.candidates().stream()
-        .filter(_ -> work.strengthen())
-        .collect(Collectors.toMap(Candidate::number, SearchResults::drawback));
+  public static SuitePlan plan(
+      StrategyResult found,
+      Set<Integer> stored,
+      Set<Integer> lastResort,
+      Ledger ledger,
+      List<Decision> decisions,
+      Work work,
+      Budget whole) {
+    Map<Integer, Integer> drawbacks = new HashMap<>();
+    if (work.strengthen()) {
+      found.candidates().forEach(test -> drawbacks.put(test.number(), drawback(test)));
+    }
+    return ranked(found, stored, Optional.empty(), _ -> ModuleReport.Rank.FAULT)
+        .plan(ledger, decisions, lastResort, drawbacks, work.coverBudget(whole));
   }
 
+  /** How much a reviewer would object to a test. */
   private static int drawback(Candidate test) {
     boolean built =
         test.inputs().kind().prepared().filter(each -> !each.constructors().isEmpty()).isPresent();

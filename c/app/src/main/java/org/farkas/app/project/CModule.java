@@ -36,8 +36,6 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.model.DecisionModel;
-import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.report.ModuleReport;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -51,7 +49,7 @@ final class CModule implements Project.Source {
   private final ModuleSource source;
   private final ProjectLayout layout;
   private final Optional<ModuleState> stored;
-  private final ModuleStore store;
+  final ModuleStore store;
   private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
 
   /** Stubs that {@code --callees auto} would replace in functions with uncovered targets. */
@@ -81,11 +79,6 @@ final class CModule implements Project.Source {
     return layout.root().resolve(source.file()).toFile().length();
   }
 
-  /** How its suite is built: the one that stands in the output folder now. */
-  List<SuiteBuild> build() {
-    return store.build();
-  }
-
   /** Runs the committed suite. Call it before anything in the output folder is written. */
   void runCommittedSuite(Budget whole) {
     judge = Optional.of(new ModuleJudge(project, source, stored, whole));
@@ -93,11 +86,6 @@ final class CModule implements Project.Source {
 
   private boolean hasPassed() {
     return judge.map(ModuleJudge::hasPassed).orElse(true);
-  }
-
-  /** Its committed tests, if the file has lost all its functions. */
-  List<ModuleReport.Change> orphanedTests() {
-    return store.orphanedTests();
   }
 
   List<String> obstructingStubs() {
@@ -350,7 +338,7 @@ final class CModule implements Project.Source {
 
   private Project.Done write(StubFallback.Outcome outcome, ReadTask first, Claim claim) {
     ModuleRun.Result result = outcome.result();
-    Optional<StubFallback.Relinked> relinked = outcome.relinked();
+    Optional<StubFallback.Relinked> relinked = outcome.relinked().stream().findFirst();
     relinked.ifPresent(each -> project.linked.writeOnly(each.program()));
     Project.Done done =
         store.store(

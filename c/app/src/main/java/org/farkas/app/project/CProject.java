@@ -1,7 +1,5 @@
 package org.farkas.app.project;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +27,7 @@ import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.UnfinishedRun;
+import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.scope.InstanceCensus;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
@@ -118,10 +117,6 @@ public final class CProject implements Project, AutoCloseable {
       List<String> also,
       BuildRequest build,
       Callees callees) {
-    /** With the default scope and build. */
-    public Selection(Path path, List<String> includes, List<String> excludes, Callees callees) {
-      this(path, includes, excludes, List.of(), BuildRequest.DEFAULT, callees);
-    }
 
     /** Whether it is a source file, and nothing remains to be chosen. */
     public boolean isOneFile() {
@@ -307,19 +302,14 @@ public final class CProject implements Project, AutoCloseable {
       return List.of();
     }
     return Stream.concat(
-            modules.stream().flatMap(each -> each.orphanedTests().stream()),
+            modules.stream().flatMap(each -> each.store.orphanedTests().stream()),
             Objects.requireNonNull(stored).orphanedTests().stream())
         .toList();
   }
 
   /** Whether a file, named from the root, has a match; false if it cannot be read. */
   boolean mentions(Path file, Pattern pattern) {
-    try {
-      String text = Files.readString(layout.root().resolve(file), StandardCharsets.ISO_8859_1);
-      return pattern.matcher(text).find();
-    } catch (IOException _) {
-      return false;
-    }
+    return pattern.matcher(HeaderText.of(layout.root().resolve(file)).text()).find();
   }
 
   /** What the executors of a campaign need to link modules. */
@@ -422,7 +412,7 @@ public final class CProject implements Project, AutoCloseable {
       return ExitStatus.DECIDED;
     }
     List<SuiteBuild> builds = new ArrayList<>();
-    modules.forEach(each -> builds.addAll(each.build()));
+    modules.forEach(each -> builds.addAll(each.store.build()));
     builds.addAll(
         Objects.requireNonNull(stored).deleteOrphans(options.accept(), files, user::note));
     boolean needed =

@@ -56,10 +56,12 @@ final class ModuleStore {
     this.build = stored.map(ModuleState::build).orElse(List.of());
   }
 
+  /** How its suite is built: the one that stands in the output folder now. */
   List<SuiteBuild> build() {
     return build;
   }
 
+  /** Its committed tests, if the file has lost all its functions. */
   List<ModuleReport.Change> orphanedTests() {
     return orphanedTests;
   }
@@ -91,20 +93,26 @@ final class ModuleStore {
   }
 
   Project.Done store(ModuleRun.Result result, Claim claim) {
-    if (result.files().isEmpty()) {
+    if (result.blocked()) {
       return done(result.report(), result.status());
     }
     if (project.options.onlyMeasures()) {
-      return storeMeasured(result);
+      // Generated tests stay as they are. The next run that generates writes their result again.
+      List<String> outputs = stored.map(ModuleState::outputs).orElse(List.of());
+      storeReports(
+          result,
+          new ModuleState(
+              ModuleState.FORMAT, "", Map.of(), Map.of(), outputs, build, result.report()));
+      return done(result.report(), result.status());
     }
-    List<OutputFile> files = result.files().get();
+    List<OutputFile> files = result.files();
     List<String> outputs = files.stream().map(OutputFile::path).toList();
     ExitStatus written = project.write(files);
     stored.stream()
         .flatMap(state -> state.outputs().stream())
         .filter(path -> !outputs.contains(path))
         .forEach(project.files::delete);
-    build = result.build().stream().toList();
+    build = result.build();
     String folder = ProjectLayout.module(source.name());
     Set<String> kept = new HashSet<>(claim.seen().names);
     kept.addAll(
@@ -114,39 +122,27 @@ final class ModuleStore {
       kept.add(StubFallback.FILE_NAME);
     }
     layout.out().retain(folder, kept);
-    layout.store(folder + "/" + ResultJson.FILE_NAME, result.result());
-    layout.store(folder + "/" + Outline.FILE_NAME, result.outline());
+
     layout.store(folder + "/" + ModuleScope.FILE_NAME, RecordJson.write(claim.seen().scope()));
     boolean complete = result.complete() && written == ExitStatus.DECIDED;
-    layout.store(
-        folder + "/" + ModuleState.FILE_NAME,
-        RecordJson.write(
-            new ModuleState(
-                ModuleState.FORMAT,
-                claim.settings(),
-                complete ? claim.inputs() : Map.of(),
-                claim.seen().ofHeaders,
-                outputs,
-                build,
-                result.report())));
+    storeReports(
+        result,
+        new ModuleState(
+            ModuleState.FORMAT,
+            claim.settings(),
+            complete ? claim.inputs() : Map.of(),
+            claim.seen().ofHeaders,
+            outputs,
+            build,
+            result.report()));
     return done(result.report(), result.status().and(written));
   }
 
-  /** Generated tests stay as they are. The next run that generates writes their result again. */
-  private Project.Done storeMeasured(ModuleRun.Result result) {
+  /** The state comes last. */
+  private void storeReports(ModuleRun.Result result, ModuleState state) {
     String folder = ProjectLayout.module(source.name()) + "/";
     layout.store(folder + ResultJson.FILE_NAME, result.result());
     layout.store(folder + Outline.FILE_NAME, result.outline());
-    ModuleState state =
-        new ModuleState(
-            ModuleState.FORMAT,
-            "",
-            Map.of(),
-            Map.of(),
-            stored.map(ModuleState::outputs).orElse(List.of()),
-            build,
-            result.report());
     layout.store(folder + ModuleState.FILE_NAME, RecordJson.write(state));
-    return done(result.report(), result.status());
   }
 }

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -20,17 +19,13 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
-import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
-import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
-import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.report.ModuleReport;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,45 +43,6 @@ public record ModuleTask(
     List<String> functions,
     Map<String, List<String>> settings,
     String programHash) {
-
-  /** A {@link StubFallback.Outcome} as JSON can hold it. */
-  record Result(
-      ModuleReport report,
-      boolean blocked,
-      List<OutputFile> files,
-      List<SuiteBuild> build,
-      String result,
-      String outline,
-      boolean complete,
-      ExitStatus status,
-      List<StubFallback.Relinked> relinked) {
-    static Result of(StubFallback.Outcome outcome) {
-      ModuleRun.Result run = outcome.result();
-      return new Result(
-          run.report(),
-          run.files().isEmpty(),
-          run.files().orElse(List.of()),
-          run.build().stream().toList(),
-          run.result(),
-          run.outline(),
-          run.complete(),
-          run.status(),
-          outcome.relinked().stream().toList());
-    }
-
-    StubFallback.Outcome asOutcome() {
-      ModuleRun.Result run =
-          new ModuleRun.Result(
-              report,
-              Optional.of(files).filter(_ -> !blocked),
-              build.stream().findFirst(),
-              result,
-              outline,
-              complete,
-              status);
-      return new StubFallback.Outcome(run, relinked.stream().findFirst());
-    }
-  }
 
   /** Files that are found from the project's root travel; executors must have the others. */
   Parcel pack(
@@ -108,7 +64,7 @@ public record ModuleTask(
         sent,
         travels.getOrDefault(false, Set.of()),
         List.of(Language.of(Path.of(program.file())).gnuCompiler()),
-        json -> write.apply(RecordJson.parse(json, Result.class).asOutcome()));
+        json -> write.apply(RecordJson.parse(json, StubFallback.Outcome.class)));
   }
 
   /** Runs the module on an executor. */
@@ -122,21 +78,13 @@ public record ModuleTask(
       if (!opened.engine().programHash(program.flags()).equals(programHash)) {
         throw TaskPlace.differs("reads %s differently than before".formatted(program.file()));
       }
-      ModuleOptions options =
-          new ModuleOptions(
-              given.general(),
-              given.sections(),
-              settings,
-              given.fixedBudgets(),
-              given.existing(),
-              given.recorded());
+      ModuleOptions options = given.withSettings(settings);
       OpenModule module = checked(opened, options, functions, layout, place.user());
       SearchTime time = place.time(project);
       ModuleRun.Result first =
           new ModuleRun(module, project, time, SuiteJudge.PASSED).run(place.weight()).orElseThrow();
-      return Result.of(
-          new StubFallback(linked, layout, project, options, functions)
-              .after(opened, first, time, place.weight()));
+      return new StubFallback(linked, layout, project, options, functions)
+          .after(opened, first, time, place.weight());
     }
   }
 

@@ -102,7 +102,7 @@ final class ProjectInventory {
         selection.isSourceFile()
             ? PlainFolder.EMPTY
             : PlainFolder.of(home, ProjectFiles.real(results));
-    this.build = describe(new BuildInspector(selection.build(), out, user, whole));
+    this.build = describe(new BuildInspector(selection.build(), measures, out, user, whole));
     scope.learn(build.compilations());
     build
         .compilations()

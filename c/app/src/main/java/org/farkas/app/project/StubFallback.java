@@ -59,8 +59,8 @@ record StubFallback(
    */
   record Relinked(ReadTask program, Map<String, String> hashes) {}
 
-  /** The result that is kept. The results of its functions are stored. */
-  record Outcome(ModuleRun.Result result, Optional<Relinked> relinked) {}
+  /** The result that is kept, with one relinking at most. Those of its functions are stored. */
+  record Outcome(ModuleRun.Result result, List<Relinked> relinked) {}
 
   static List<String> stored(Path moduleFolder) {
     return RecordJson.read(moduleFolder.resolve(FILE_NAME), Stored.class)
@@ -75,10 +75,10 @@ record StubFallback(
    */
   Outcome after(LinkedFiles.Opened module, ModuleRun.Result first, SearchTime time, long weight) {
     ReadTask program = module.program();
-    Outcome same = new Outcome(first, Optional.empty());
+    Outcome same = new Outcome(first, List.of());
     if (linked.callees() != Callees.AUTO
         || program.link().files().isEmpty()
-        || first.files().isEmpty()
+        || first.blocked()
         || (hasCommittedSuite(program) && !project.accept())) {
       return same;
     }
@@ -172,7 +172,7 @@ record StubFallback(
                               .toList())));
       ModuleSurvey survey = ModuleSurvey.of(module, options.general(), layout.root(), path -> path);
       return Optional.of(
-          new Outcome(second.get(), Optional.of(new Relinked(program, survey.hashes()))));
+          new Outcome(second.get(), List.of(new Relinked(program, survey.hashes()))));
     }
   }
 

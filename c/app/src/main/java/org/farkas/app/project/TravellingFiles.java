@@ -1,22 +1,19 @@
 package org.farkas.app.project;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.Include;
 import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
@@ -87,7 +84,7 @@ final class TravellingFiles {
   Set<Path> all() {
     while (!pending.isEmpty()) {
       Path file = pending.remove();
-      String text = text(file);
+      String text = ProjectFiles.text(file, StandardCharsets.UTF_8);
       Include.mentionedIn(text).stream()
           .filter(Include::isLiteral)
           .forEach(it -> addNamed(file.resolveSibling(""), it.name()));
@@ -115,36 +112,18 @@ final class TravellingFiles {
   }
 
   private void addHeaders(Path top) {
-    SimpleFileVisitor<Path> visitor =
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            boolean skipped =
-                String.valueOf(folder.getFileName()).startsWith(".")
-                    || folder.normalize().equals(out);
-            return skipped && !folder.equals(top)
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
+    Predicate<Path> skipped =
+        folder ->
+            String.valueOf(folder.getFileName()).startsWith(".") || folder.normalize().equals(out);
+    ProjectFiles.walk(
+        top,
+        skipped.negate().or(top::equals),
+        file -> {
+          if (FileKind.isIncluded(file.toString())) {
+            add(file);
           }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (FileKind.isIncluded(file.toString())) {
-              add(file);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure) {
-            return FileVisitResult.CONTINUE; // no compiler can read it either
-          }
-        };
-    try {
-      Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+        },
+        FileVisitOption.FOLLOW_LINKS);
   }
 
   /** The folder itself if the name is no valid path. */
@@ -153,14 +132,6 @@ final class TravellingFiles {
       return folder.resolve(name);
     } catch (InvalidPathException _) {
       return folder;
-    }
-  }
-
-  private static String text(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    } catch (IOException _) {
-      return "";
     }
   }
 }

@@ -1,15 +1,11 @@
 package org.farkas.app.qualify;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.Resources;
 import org.farkas.job.output.ResultFolders;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,12 +39,7 @@ record KnownProgram(String module, String text) {
   }
 
   static String resource(String name) {
-    try (InputStream stream = KnownProgram.class.getResourceAsStream(name)) {
-      return new String(
-          Objects.requireNonNull(stream, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text(KnownProgram.class, name);
   }
 
   String file() {

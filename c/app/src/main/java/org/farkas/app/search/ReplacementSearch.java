@@ -70,12 +70,12 @@ public final class ReplacementSearch {
     Budget budget = first.budget().slice(first.budget().remainingMillis() / 2);
     UnitEngine.Task task =
         new UnitEngine.Task(
-            first.function(),
-            new Ledger(ledger.source(), wanted),
-            first.options().withWork(reseeded),
-            budget,
-            new UnitEngine.Simplification(ReplacementSearch::bulky, budget),
-            Progress.NONE.withFailuresTo(first.progress()::failed));
+                first.function(),
+                new Ledger(ledger.source(), wanted),
+                first.options().withWork(reseeded),
+                budget,
+                Progress.NONE.withFailuresTo(first.progress()::failed))
+            .then(new UnitEngine.Simplification(ReplacementSearch::bulky, budget));
     return appended(earlier, engine.search(task.refusing(refused)).result(), ledger);
   }
 

@@ -228,16 +228,7 @@ public final class RunUnits {
     return source()
         .function(CallSequence.nameOf(unit.name(), number))
         .orElseThrow(
-            () ->
-                new DiagnosticException(
-                    new Diagnostic(
-                        Category.UNSUPPORTED,
-                        "calls-not-possible",
-                        unit.where(),
-                        "'%s' has a parameter or return type without a usable name, so"
-                                .formatted(unit.name())
-                            + " Farkas cannot build a sequence of calls",
-                        "remove --calls for this function")));
+            () -> unnamedType(unit, "calls-not-possible", "calls", "build a sequence of calls"));
   }
 
   /** What runs a function, or a sequence of its calls, with values for volatile objects. */
@@ -246,15 +237,23 @@ public final class RunUnits {
         .function(VolatileReads.nameOf(run.name()))
         .orElseThrow(
             () ->
-                new DiagnosticException(
-                    new Diagnostic(
-                        Category.UNSUPPORTED,
-                        "volatile-reads-not-possible",
-                        run.where(),
-                        "'%s' has a parameter or return type without a usable name, so"
-                                .formatted(EntryKind.of(run.name()).unit())
-                            + " Farkas cannot supply values for its volatile reads",
-                        "remove --volatile-reads for this function")));
+                unnamedType(
+                    run,
+                    "volatile-reads-not-possible",
+                    "volatile-reads",
+                    "supply values for its volatile reads"));
+  }
+
+  private static DiagnosticException unnamedType(
+      FunctionInfo run, String code, String option, String what) {
+    return new DiagnosticException(
+        new Diagnostic(
+            Category.UNSUPPORTED,
+            code,
+            run.where(),
+            "'%s' has a parameter or return type without a usable name, so Farkas cannot %s"
+                .formatted(EntryKind.of(run.name()).unit(), what),
+            "remove --%s for this function".formatted(option)));
   }
 
   /** Whether a function reads volatile objects at all. */

@@ -87,7 +87,10 @@ class ShapeCheckTest {
       Set<String> buffers,
       Set<String> notNull) {
     ShapeCheck.check(
-        source(), List.of("f"), new ShapeOptions(ranges, lengths, strings, buffers, notNull, true));
+        source(),
+        List.of("f"),
+        new ShapeOptions(ranges, lengths, strings, buffers, notNull, true),
+        new ShapeOptions(ranges, lengths, strings, buffers, notNull, true));
   }
 
   private static void range(String path, String low, String high) {

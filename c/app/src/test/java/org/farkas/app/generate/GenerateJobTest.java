@@ -17,6 +17,7 @@ import org.farkas.app.ScriptedEngine;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.FunctionRun;
+import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.search.Strategies;
@@ -68,7 +69,8 @@ class GenerateJobTest {
         force,
         Optional.empty(),
         Optional.empty(),
-        GenerateOptions.Contract.NONE);
+        GenerateOptions.Contract.NONE,
+        false);
   }
 
   private ExitStatus generate(String... functions) {
@@ -85,7 +87,13 @@ class GenerateJobTest {
             Optional.empty(),
             new RecordedCalls());
     return new FunctionRun(
-            new CProject.Selection(options.file(), List.of(), List.of(), Callees.STUB),
+            new CProject.Selection(
+                options.file(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new BuildRequest("", "", List.of(), false),
+                Callees.STUB),
             UnitRuns.options(options.out(), options.work().jobs()),
             _ -> module,
             _ -> engine,

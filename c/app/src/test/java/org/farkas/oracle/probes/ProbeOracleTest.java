@@ -112,7 +112,8 @@ class ProbeOracleTest {
                     true,
                     Optional.empty(),
                     Optional.empty(),
-                    GenerateOptions.Contract.NONE);
+                    GenerateOptions.Contract.NONE,
+                    false);
             StrategyResult result =
                 engine
                     .search(

@@ -133,15 +133,6 @@ public final class AllPathsSearch {
   }
 
   /**
-   * Enumerates until there are no more paths, or the budget ends.
-   *
-   * @throws org.farkas.base.DiagnosticException if the precondition is none
-   */
-  public Result run() {
-    return run(Optional.empty());
-  }
-
-  /**
    * Goes on with an enumeration that was interrupted.
    *
    * @param earlier what it had found

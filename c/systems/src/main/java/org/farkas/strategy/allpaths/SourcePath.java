@@ -85,11 +85,6 @@ public final class SourcePath {
     return steps.length;
   }
 
-  /** Whether no condition and no switch is on it. */
-  public boolean isEmpty() {
-    return steps.length == 0;
-  }
-
   /**
    * Of all its prefixes, the shortest first. Made by mixing one step after the other into two words
    * (the finaliser of MurmurHash3).

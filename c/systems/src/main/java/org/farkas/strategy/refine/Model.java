@@ -87,10 +87,6 @@ final class Model {
     return statistics;
   }
 
-  int size() {
-    return size;
-  }
-
   private Node only(Place place) {
     return nodes.get(place).getFirst();
   }

@@ -55,7 +55,6 @@ final class Runs {
   private final ProgramGraph graph;
   private final MemoryRegions regions;
   private long instructions;
-  private int runs;
 
   Runs(Machine machine, FlatUnit unit) {
     this.machine = machine;
@@ -98,11 +97,11 @@ final class Runs {
    */
   Course follow(State start, UnitEntrance entrance, Budget budget, Follower follower) {
     State state = start;
-    runs++;
+
     Place.Code place = graph.entry();
     Map<Term, Term> marks = new HashMap<>();
     List<Alternative> sides = new ArrayList<>();
-    follower.at(place, new Visit(runs, state, true, marks, entrance));
+    follower.at(place, new Visit(state, true, marks, entrance));
     while (state.instructions() < MOST_INSTRUCTIONS && !budget.exhausted()) {
       long before = state.instructions();
       StepResult result = machine.runToBlock(state);
@@ -136,7 +135,7 @@ final class Runs {
             }
           }
           place = next.get();
-          follower.at(place, new Visit(runs, state, true, marks, entrance));
+          follower.at(place, new Visit(state, true, marks, entrance));
         }
       }
     }
@@ -152,7 +151,7 @@ final class Runs {
       Place.Code from, State state, Map<Term, Term> marks, UnitEntrance entrance, Follower to) {
     for (Step step : graph.from(from)) {
       if (step.to() instanceof Place.Left left) {
-        to.at(left, new Visit(runs, state, true, marks, entrance));
+        to.at(left, new Visit(state, true, marks, entrance));
       }
     }
   }

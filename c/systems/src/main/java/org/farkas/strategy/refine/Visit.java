@@ -8,15 +8,14 @@ import org.farkas.search.entry.UnitEntrance;
 /**
  * A run that stands at a place.
  *
- * @param run its number
  * @param state of the run
  * @param goesOn whether the state is the run's own, which goes on
  * @param marks what conditions gave so far, by their variables
  * @param entrance the layout of its inputs
  */
-record Visit(int run, State state, boolean goesOn, Map<Term, Term> marks, UnitEntrance entrance) {
+record Visit(State state, boolean goesOn, Map<Term, Term> marks, UnitEntrance entrance) {
   /** The same, to be kept. */
   Visit kept() {
-    return goesOn ? new Visit(run, state.copy(), false, Map.copyOf(marks), entrance) : this;
+    return goesOn ? new Visit(state.copy(), false, Map.copyOf(marks), entrance) : this;
   }
 }

@@ -1,6 +1,5 @@
 package org.farkas.app.project.buildsystem;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,13 +19,13 @@ final class BuildChoices {
   /** The databases in a folder, in its build folders, and in their subfolders. */
   static List<Path> databases(Path folder) {
     List<Path> builds =
-        subfolders(folder).stream()
+        ProjectFiles.subfolders(folder).stream()
             .filter(each -> String.valueOf(each.getFileName()).matches("(?i).*build.*|out"))
             .toList();
     Stream<Path> nested =
         Stream.concat(builds.stream(), Stream.of(folder.resolve("out/build")))
             .filter(each -> !Files.exists(each.resolve(CompilationDatabase.FILE_NAME)))
-            .flatMap(each -> subfolders(each).stream());
+            .flatMap(each -> ProjectFiles.subfolders(each).stream());
     Set<Path> seen = new HashSet<>();
     return Stream.of(Stream.of(folder, folder.resolve("build")), builds.stream(), nested)
         .flatMap(each -> each)
@@ -44,7 +43,7 @@ final class BuildChoices {
     if (Files.exists(home.resolve(CMakeBuild.FILE_NAME)) || !systems(home, root, "").isEmpty()) {
       return root;
     }
-    return subfolders(home).stream()
+    return ProjectFiles.subfolders(home).stream()
         .filter(
             each -> 2 * sources.stream().filter(it -> it.startsWith(each)).count() > sources.size())
         .map(home::relativize)
@@ -74,13 +73,5 @@ final class BuildChoices {
       return presets.getFirst();
     }
     return presets.contains("default") ? "default" : "";
-  }
-
-  private static List<Path> subfolders(Path folder) {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.filter(Files::isDirectory).sorted().toList();
-    } catch (IOException _) {
-      return List.of();
-    }
   }
 }

@@ -32,6 +32,7 @@ public final class BuildInspector {
       "To use only your own flags, pass --build none and put them after --.";
 
   private final BuildRequest request;
+  private final boolean measures;
   private final OutputFolder out;
   private final UserInterface user;
   private final Budget whole;
@@ -40,10 +41,14 @@ public final class BuildInspector {
   /**
    * Runs nothing yet.
    *
+   * @param measures whether the project's tests will run; CMake then configures with the same
+   *     rights
    * @param out takes generated headers, and the output of builds that fail
    */
-  public BuildInspector(BuildRequest request, OutputFolder out, UserInterface user, Budget whole) {
+  public BuildInspector(
+      BuildRequest request, boolean measures, OutputFolder out, UserInterface user, Budget whole) {
     this.request = request;
+    this.measures = measures;
     this.out = out;
     this.user = user;
     this.whole = whole;
@@ -157,7 +162,7 @@ public final class BuildInspector {
       Path home, List<BuildSystem> systems, List<String> options, BooleanSupplier ofHeaders) {
     List<BuildDescription> tried = new ArrayList<>();
     for (BuildSystem system : systems) {
-      boolean asked = request.namesBuild() || (request.measures() && system instanceof CMakeBuild);
+      boolean asked = request.namesBuild() || (measures && system instanceof CMakeBuild);
       BuildDescription description = run(system, home, !asked);
       tried.add(description);
       if (description.problem().isEmpty()

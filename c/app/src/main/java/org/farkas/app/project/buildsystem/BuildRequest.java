@@ -9,17 +9,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param build a build system, a shell command or {@code none}; empty leaves the choice to Farkas
  * @param preset of CMake; may be empty
- * @param measures whether the project's tests will run; CMake then configures with the same rights
  * @param allowUncontained whether a build may run on a system that cannot confine it
  */
 @NullMarked
 public record BuildRequest(
-    String build,
-    String preset,
-    List<String> cmakeArguments,
-    boolean measures,
-    boolean allowUncontained) {
-  public static final BuildRequest DEFAULT = new BuildRequest("", "", List.of(), false, false);
+    String build, String preset, List<String> cmakeArguments, boolean allowUncontained) {
 
   /**
    * Checks it.

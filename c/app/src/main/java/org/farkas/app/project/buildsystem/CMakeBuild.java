@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
+import org.farkas.app.project.existing.TestCommands;
 import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.sources.CompilationDatabase;
 import org.farkas.app.project.sources.SourceFile;
@@ -21,9 +22,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CMakeBuild extends ConfiguredBuild {
   static final String FILE_NAME = "CMakeLists.txt";
-
-  private static final Pattern OPTION =
-      Pattern.compile("(?im)^\\s*(?:cmake_dependent_)?option\\s*\\(\\s*(\\w+)");
 
   private static final Pattern PROJECT = Pattern.compile("(?im)^\\s*project\\s*\\(");
 
@@ -102,10 +100,7 @@ final class CMakeBuild extends ConfiguredBuild {
 
   @Override
   List<String> withoutOptionalParts(Path sources) {
-    return OPTION
-        .matcher(HeaderText.of(sources.resolve(FILE_NAME)).text())
-        .results()
-        .map(each -> each.group(1))
+    return TestCommands.cmakeOptions(HeaderText.of(sources.resolve(FILE_NAME)).text())
         .filter(OPTIONAL_PART.asMatchPredicate())
         .filter(name -> own().stream().noneMatch(each -> each.contains(name)))
         .distinct()

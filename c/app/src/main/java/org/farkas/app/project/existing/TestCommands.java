@@ -1,7 +1,5 @@
 package org.farkas.app.project.existing;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.project.scope.HeaderText;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * @param build what runs first; programs that it starts are no tests
  */
 @NullMarked
-record TestCommands(List<String> build, String test) {
+public record TestCommands(List<String> build, String test) {
   private static final String FOLDER = "farkas-build";
 
   /** The name of a variable of CMake that switches tests on. */
@@ -30,13 +29,12 @@ record TestCommands(List<String> build, String test) {
       "((?!\\w*(?:WITHOUT|DISABLE|SKIP|NO_|FUZZ|PERF|SYSTEM|EXTERNAL|INSTALL))"
           + "(?:\\w+_)?(?:BUILD_?|ENABLE_?)?(?:UNIT_?)?TEST(?:S|ING)?)";
 
-  private static final Pattern TEST_OPTION =
-      Pattern.compile("(?im)^\\s*(?:cmake_dependent_)?option\\s*\\(\\s*" + TEST_SWITCH + "\\s");
-
   /** {@code TEST} alone is an operator of conditions. */
   private static final Pattern TEST_VARIABLE =
       Pattern.compile("(?i)\\b(?!TEST\\b)" + TEST_SWITCH + "\\b");
 
+  private static final Pattern OPTION =
+      Pattern.compile("(?im)^\\s*(?:cmake_dependent_)?option\\s*\\(\\s*(\\w+)");
   private static final Pattern CONDITION =
       Pattern.compile("(?im)^\\s*(?:if|elseif|else|endif)\\s*\\([^)]*");
 
@@ -71,7 +69,7 @@ record TestCommands(List<String> build, String test) {
               "cmake -S . -B "
                   + FOLDER
                   + generator(environment)
-                  + testOptions(text(folder.resolve("CMakeLists.txt"))),
+                  + testOptions(HeaderText.of(folder.resolve("CMakeLists.txt")).text()),
               "cmake --build %s -j %d".formatted(FOLDER, jobs)),
           "cd %s && ctest --output-on-failure".formatted(FOLDER));
     }
@@ -85,7 +83,8 @@ record TestCommands(List<String> build, String test) {
       int first = makefile.isPresent() ? 2 : has.test("configure") ? 1 : 0;
       return new TestCommands(steps.subList(first, steps.size()), "make -k check");
     }
-    String rules = text(folder.resolve(makefile.orElseThrow(TestCommands::unknown)));
+    String rules =
+        HeaderText.of(folder.resolve(makefile.orElseThrow(TestCommands::unknown))).text();
     return new TestCommands(
         List.of(), CHECK_RULE.matcher(rules).find() ? "make -k check" : "make -k test");
   }
@@ -113,7 +112,7 @@ record TestCommands(List<String> build, String test) {
   private static boolean usesCtest(Path folder) {
     return Stream.of("/CMakeLists.txt", ".cmake")
         .flatMap(ending -> ProjectFiles.below(folder, ending).stream())
-        .anyMatch(file -> ENABLES_TESTS.matcher(text(file)).find());
+        .anyMatch(file -> ENABLES_TESTS.matcher(HeaderText.of(file).text()).find());
   }
 
   private static DiagnosticException unknown() {
@@ -123,10 +122,15 @@ record TestCommands(List<String> build, String test) {
         "give the command that builds and runs its tests with --run");
   }
 
+  /** The names that {@code option()} declares in the text of a CMakeLists.txt. */
+  public static Stream<String> cmakeOptions(String lists) {
+    return OPTION.matcher(lists).results().map(each -> each.group(1));
+  }
+
   private static String testOptions(String lists) {
     return Stream.of(
             Stream.of("BUILD_TESTING"),
-            TEST_OPTION.matcher(lists).results().map(each -> each.group(1)),
+            cmakeOptions(lists).filter(name -> name.matches("(?i)" + TEST_SWITCH)),
             undeclaredSwitches(lists))
         .flatMap(names -> names)
         .distinct()
@@ -148,13 +152,5 @@ record TestCommands(List<String> build, String test) {
 
   private static Stream<String> testVariables(String code) {
     return TEST_VARIABLE.matcher(code).results().map(each -> each.group(1));
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
-    } catch (IOException _) {
-      return ""; // the build reports it
-    }
   }
 }

@@ -2,7 +2,6 @@ package org.farkas.app.project.function;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongFunction;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
@@ -12,7 +11,6 @@ import org.farkas.criteria.Criterion;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
 import org.farkas.job.project.SearchTime;
-import org.farkas.model.Mutant;
 import org.farkas.search.StrategyResult;
 import org.farkas.strategy.strengthen.StrengtheningTime;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
@@ -21,20 +19,15 @@ import org.jspecify.annotations.NullMarked;
 /** Searches and strengthens one function, by the same rules in every kind of run. */
 @NullMarked
 public final class FunctionSteps {
+  /** How long tests may be simplified after the budget of their search has ended. */
+  public static final long SIMPLIFICATION_MILLIS = 1_500;
+
   private final UnitEngine engine;
   private final Work work;
+  private final Budget whole;
   private final ProofAdmission admission;
   private long searchedMillis;
   private long strengthenedMillis;
-
-  /**
-   * The tests of a result, by their numbers.
-   *
-   * @param chosen those of the suite; the others are only starting points
-   * @param fixed those whose inputs must stay, because the user has them already
-   * @param killed the mutants that the tests of other functions kill
-   */
-  public record Tests(Set<Integer> chosen, Set<Integer> fixed, Set<Mutant> killed) {}
 
   /**
    * Prepares the steps.
@@ -45,11 +38,23 @@ public final class FunctionSteps {
       UnitEngine engine, GenerateOptions options, boolean ownCallsOnly, Budget whole) {
     this.engine = engine;
     this.work = options.work();
+    this.whole = whole;
     this.admission = new ProofAdmission(engine, options, ownCallsOnly, whole);
   }
 
   public ProofAdmission admission() {
     return admission;
+  }
+
+  /**
+   * The budget for simplifying what a search finds.
+   *
+   * @param millis how long that may take after the search's budget, which has just started
+   */
+  public Budget simplifying(Budget search, long millis) {
+    return work.deterministic()
+        ? whole.ofWork(millis)
+        : whole.slice(search.remainingMillis() + millis);
   }
 
   /** Runs one pass, and keeps the proofs that the checker confirms. */
@@ -86,26 +91,24 @@ public final class FunctionSteps {
   public StrategyResult strengthen(
       UnitEngine.Task task,
       StrategyResult found,
-      Tests tests,
-      StrengtheningTime time,
+      SuiteStrengthener.Request request,
+      long millis,
       LongFunction<Budget> budgets) {
     List<Budget> started = new ArrayList<>();
     StrategyResult stronger =
         engine.strengthen(
             task,
             found,
-            new SuiteStrengthener.Request(
-                tests.chosen(), tests.fixed(), tests.killed(), time.triesPerMutant()),
+            request,
             () -> {
-              started.add(budgets.apply(time.millis()));
+              started.add(budgets.apply(millis));
               return started.getLast();
             });
-    strengthenedMillis =
-        started.stream().mapToLong(it -> time.millis() - it.remainingMillis()).sum();
+    strengthenedMillis += started.stream().mapToLong(it -> millis - it.remainingMillis()).sum();
     return stronger;
   }
 
-  /** The time that the last strengthening took. */
+  /** The time that strengthening has taken so far. */
   public long strengthenedMillis() {
     return strengthenedMillis;
   }

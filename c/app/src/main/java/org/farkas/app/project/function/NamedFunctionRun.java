@@ -26,9 +26,12 @@ import org.farkas.job.Work;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.schedule.OptionalStep;
+import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.strategy.strengthen.StrengtheningTime;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.NativeRunner;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class NamedFunctionRun {
-  /** How long tests may be simplified after the budget has ended. */
-  private static final long SIMPLIFICATION_MILLIS = 1_500;
 
   private final GenerateOptions options;
   private final UnitEngine engine;
@@ -53,17 +54,12 @@ final class NamedFunctionRun {
   private final Set<Integer> leftOut = new HashSet<>();
 
   private StoredSeeds seeds = new StoredSeeds(List.of(), List.of());
-  private @Nullable Searched searched;
+  private StrategyResult result = StrategyResult.NONE;
+  private Optional<Report.Paths> paths = Optional.empty();
+  private UnitEngine.@Nullable Task task;
 
   /** The suite whose tests were simplified. */
   private Optional<SuitePlan> planned = Optional.empty();
-
-  private record Searched(
-      UnitEngine.Task task, StrategyResult result, Optional<Report.Paths> paths) {
-    Searched with(StrategyResult other) {
-      return new Searched(task, other, paths);
-    }
-  }
 
   NamedFunctionRun(
       GenerateOptions options, UnitEngine engine, UserInterface user, Subject.Unit unit) {
@@ -110,21 +106,17 @@ final class NamedFunctionRun {
   private void search() {
     Work work = options.work();
     Budget budget = work.budget(unit.whole());
-    long millis = work.minimisation().exactMillis() + SIMPLIFICATION_MILLIS;
     Budget simplifying =
-        work.deterministic()
-            ? unit.whole().ofWork(millis)
-            : unit.whole().slice(work.budgetMillis() + millis);
-    UnitEngine.Task task =
-        new UnitEngine.Task(
-            unit.function(),
-            unit.ledger(),
-            options,
-            budget,
-            new UnitEngine.Simplification(this::testsToSimplify, simplifying, true),
-            user.warningOfFailures(unit.function(), user.progress(unit.function(), budget)));
+        steps.simplifying(
+            budget, work.minimisation().exactMillis() + FunctionSteps.SIMPLIFICATION_MILLIS);
+    Progress progress =
+        user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
+    task =
+        new UnitEngine.Task(unit.function(), unit.ledger(), options, budget, progress)
+            .then(new UnitEngine.Simplification(this::testsToSimplify, simplifying, true));
     UnitEngine.Outcome found = steps.search(task.with(seeds.inputs()));
-    searched = new Searched(task, found.result(), found.paths());
+    result = found.result();
+    paths = found.paths();
   }
 
   /** The tests that the suite will keep, except stored ones, which stay as they are. */
@@ -136,12 +128,12 @@ final class NamedFunctionRun {
   }
 
   private void rank() {
-    List<Finding> findings = searched().result().findings();
+    List<Finding> findings = result.findings();
     if (!findings.isEmpty()) {
       FindingRanks ranking = new FindingRanks(engine, _ -> Optional.empty());
       OptionalStep.run(
           "the ranking of the findings",
-          searched().task().progress(),
+          task().progress(),
           () -> findings.forEach(each -> ranks.put(each, ranking.of(each))));
     }
   }
@@ -151,16 +143,18 @@ final class NamedFunctionRun {
     if (!work.strengthen()) {
       return weak;
     }
-    StrategyResult before = searched().result();
+    StrategyResult before = result;
     Set<Integer> chosen = numbers(weak);
-    StrategyResult result =
+    StrengtheningTime time = steps.strengtheningTime(options.criterion(), /* fixedBudget= */ true);
+    result =
         steps.strengthen(
-            searched().task(),
+            task(),
             before,
-            new FunctionSteps.Tests(chosen, seeds.numbers(before), Set.of()),
-            steps.strengtheningTime(options.criterion(), /* fixedBudget= */ true),
+            new SuiteStrengthener.Request(
+                chosen, seeds.numbers(before), Set.of(), time.triesPerMutant()),
+            time.millis(),
             millis -> work.withBudget(millis).budget(unit.whole()));
-    searched = searched().with(result);
+
     result.candidates().forEach(it -> unit.ledger().expectedKills().add(it.number(), it.kills()));
     // The tests that were not chosen have kept their raw values.
     Set<Integer> raw =
@@ -176,8 +170,7 @@ final class NamedFunctionRun {
 
   private UnitOutcome output() {
     // A mismatch in any run withdraws the proofs of all searches of the unit.
-    StrategyResult result = searched().result().withoutDoubtfulProofs(unit.ledger());
-    searched = searched().with(result);
+    result = result.withoutDoubtfulProofs(unit.ledger());
     SuitePlan plan = planned.orElseGet(() -> plan(result, leftOut));
     return new FunctionOutput(
         options,
@@ -187,7 +180,7 @@ final class NamedFunctionRun {
         SearchResults.ranked(
             result,
             seeds.numbers(result),
-            searched().paths(),
+            paths,
             each -> ranks.getOrDefault(each, ModuleReport.Rank.FAULT)),
         TestedCalls.described(plan, unit.ledger(), engine.source(), result.candidates()),
         seeds.notKept(result),
@@ -198,21 +191,20 @@ final class NamedFunctionRun {
     if (!leftOut.addAll(tests)) {
       return Optional.empty();
     }
-    searched =
-        searched()
-            .with(ReplacementSearch.run(engine, searched().task(), searched().result(), leftOut));
+    result = ReplacementSearch.run(engine, task(), result, leftOut);
     planned = Optional.empty();
     return Optional.of(output());
   }
 
   private SuitePlan plan(StrategyResult found, Set<Integer> lastResort) {
-    return SearchResults.of(found, seeds.numbers(found), Optional.empty())
-        .plan(
-            unit.ledger(),
-            unit.decisions(),
-            lastResort,
-            SearchResults.drawbacks(found, options.work()),
-            options.work().coverBudget(unit.whole()));
+    return SearchResults.plan(
+        found,
+        seeds.numbers(found),
+        lastResort,
+        unit.ledger(),
+        unit.decisions(),
+        options.work(),
+        unit.whole());
   }
 
   private static Set<Integer> numbers(SuitePlan plan) {
@@ -221,8 +213,8 @@ final class NamedFunctionRun {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  private Searched searched() {
-    return Objects.requireNonNull(searched);
+  private UnitEngine.Task task() {
+    return Objects.requireNonNull(task);
   }
 
   private void note(String message) {

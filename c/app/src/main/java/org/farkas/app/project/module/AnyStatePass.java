@@ -2,8 +2,6 @@ package org.farkas.app.project.module;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import org.farkas.base.Budget;
 import org.farkas.job.project.SearchTime;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,17 +27,7 @@ final class AnyStatePass {
             .sorted(Comparator.comparingInt(each -> each.wantedProofs().size()))
             .toList();
     long even = Math.clamp(coreMillis / Math.max(1, wanting.size()), LEAST_MILLIS, MOST_MILLIS);
-    AtomicLong used = new AtomicLong();
-    time.forEach(
-        wanting,
-        each -> {
-          Budget budget = time.search(even);
-          long start = budget.nowMillis();
-          if (used.get() < coreMillis && !budget.exhausted()) {
-            each.proveForAnyState(budget);
-            used.addAndGet(budget.nowMillis() - start);
-          }
-        });
-    return used.get();
+    return StageTimes.inTurn(
+        wanting, time, coreMillis, _ -> even, FunctionSearch::proveForAnyState);
   }
 }

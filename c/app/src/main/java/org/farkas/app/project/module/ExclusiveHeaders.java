@@ -47,13 +47,7 @@ public final class ExclusiveHeaders {
   public static ModuleOptions add(ModuleOptions options, Collection<Path> headers) {
     Map<String, List<String>> settings = new HashMap<>(options.settings());
     settings.put(KEY, headers.stream().map(Path::toString).sorted().toList());
-    return new ModuleOptions(
-        options.general(),
-        options.sections(),
-        settings,
-        options.fixedBudgets(),
-        options.existing(),
-        options.recorded());
+    return options.withSettings(settings);
   }
 
   /** Whether the module sees all the instances that the project makes of a template. */

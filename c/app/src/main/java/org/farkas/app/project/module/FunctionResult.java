@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -19,7 +18,6 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
 import org.farkas.search.Candidate;
-import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.RequiredPrecondition;
@@ -95,9 +93,7 @@ record FunctionResult(
             .map(each -> each.without(covered))
             .filter(each -> !each.claims().isEmpty())
             .toList();
-    return covered.isEmpty()
-        ? this
-        : new FunctionResult(tests, findings, preconditions, mismatches, left, kept, progress);
+    return covered.isEmpty() ? this : with(left, kept);
   }
 
   /** Whether a target is dead in all surroundings that a test can set up. */
@@ -122,7 +118,7 @@ record FunctionResult(
     Map<Target, Verdict> now = new HashMap<>(verdicts);
     now.replaceAll(
         (target, old) -> old instanceof Verdict.Infeasible ? ledger.verdict(target) : old);
-    return new FunctionResult(tests, findings, preconditions, mismatches, admitted, now, progress);
+    return with(admitted, now);
   }
 
   /** The same with open targets in place of all infeasible ones. */
@@ -130,8 +126,7 @@ record FunctionResult(
     Verdict open = new Verdict.Open(new OpenReason.NativeMismatch(reason), SourceSpan.UNKNOWN);
     Map<Target, Verdict> left = new HashMap<>(verdicts);
     left.replaceAll((_, verdict) -> verdict instanceof Verdict.Infeasible ? open : verdict);
-    return new FunctionResult(
-        tests, findings, preconditions, mismatches, List.of(), left, progress);
+    return with(List.of(), left);
   }
 
   FunctionResult finished() {
@@ -154,21 +149,19 @@ record FunctionResult(
             stages));
   }
 
+  FunctionResult with(List<Certificate> proofs, Map<Target, Verdict> others) {
+    return new FunctionResult(tests, findings, preconditions, mismatches, proofs, others, progress);
+  }
+
   private FunctionResult with(Progress other) {
     return new FunctionResult(
         tests, findings, preconditions, mismatches, certificates, verdicts, other);
   }
 
   StrategyResult asStrategyResult() {
-    return new StrategyResult(
-        tests,
-        findings,
-        preconditions,
-        mismatches,
-        certificates,
-        Optional.empty(),
-        false,
-        new Effort(0, 0, 0, 0, 0));
+    return StrategyResult.NONE
+        .with(tests, findings, preconditions, mismatches)
+        .withCertificates(certificates);
   }
 
   /** Tests with the numbers of their places in the list. */

@@ -29,11 +29,11 @@ import org.farkas.job.Work;
 import org.farkas.job.project.GreedyPasses;
 import org.farkas.job.project.SearchTime;
 import org.farkas.model.OpenReason;
-import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.examples.RecordedInputs;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.recorded.RecordedCall;
 import org.jspecify.annotations.NullMarked;
@@ -46,8 +46,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class FunctionSearch implements GreedyPasses.Unit {
-  /** The tests of a pass may be simplified for as long as its budget, and at most so long. */
-  private static final long MAX_SIMPLIFICATION_MILLIS = 1_500;
 
   private static final int MANY_CPP_TARGETS = 60;
 
@@ -145,13 +143,14 @@ final class FunctionSearch implements GreedyPasses.Unit {
    * @param mostMillis its share of a total budget
    */
   long strengthen(long mostMillis) {
+    long before = steps.strengthenedMillis();
     guarded(
         () -> {
           adopt(strengthening.strengthened(result, mostMillis));
           ended(Stage.STRENGTHENING);
           store.write(result);
         });
-    return strengthening.usedMillis();
+    return steps.strengthenedMillis() - before;
   }
 
   @Override
@@ -197,7 +196,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
   /** Such a function of C++ is typically a parser with private helpers, which tests cannot call. */
   @Override
   public boolean isSlowToCover() {
-    return module.policy.sharedTargets() && wanted() >= MANY_CPP_TARGETS;
+    return module.has(Trait.SHARED_TARGETS) && wanted() >= MANY_CPP_TARGETS;
   }
 
   @Override
@@ -224,9 +223,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   @Override
   public void search(Budget budget) {
-    module.user.status(
-        module.paths.file().toString(),
-        module.paths.file() + ": " + name + (passes() == 0 ? "" : ", pass " + (passes() + 1)));
+    module.status(name + (passes() == 0 ? "" : ", pass " + (passes() + 1)));
     guarded(() -> pass(wantedTargets(), budget, false));
   }
 
@@ -236,13 +233,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
     refused.addAll(leftOut);
     guarded(
         () -> {
-          UnitEngine.Task task =
-              new UnitEngine.Task(
-                  name,
-                  credited(before.tests()),
-                  options.withWork(workOfPass(budget)),
-                  budget,
-                  module.user.warningOfFailures(name, Progress.NONE));
+          UnitEngine.Task task = task(credited(before.tests()), options, budget);
           StrategyResult more =
               ReplacementSearch.run(
                   module.engine, task, before.asStrategyResult(), refusedAmong(before.tests()));
@@ -261,9 +252,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   /** The targets that a {@link SequencePass} would search for. */
   List<Target> wantedSequences() {
-    return isDue(Stage.SEQUENCES)
-            && status == ExitStatus.DECIDED
-            && options.strategy().name().equals(Strategies.DEFAULT)
+    return isDue(Stage.SEQUENCES) && takesLatePasses()
         ? PreparedUnits.searched(name, module.engine.source(), options.shapes()).stream()
             .filter(each -> each.entry().automatic())
             .flatMap(entry -> SequencePass.targets(entry, result, scope, wantedTargets()).stream())
@@ -271,20 +260,20 @@ final class FunctionSearch implements GreedyPasses.Unit {
         : List.of();
   }
 
+  private boolean takesLatePasses() {
+    return status == ExitStatus.DECIDED && options.strategy().name().equals(Strategies.DEFAULT);
+  }
+
   /** Searches call sequences alone. Open targets keep their reasons. */
   void searchSequences(Budget budget) {
-    module.user.status(
-        module.paths.file().toString(), module.paths.file() + ": " + name + ", call sequences");
+    module.status(name + ", call sequences");
     guarded(() -> pass(wantedSequences(), budget, true));
   }
 
   /** The targets that an {@link AnyStatePass} would try to prove. */
   List<Target> wantedProofs() {
     boolean due = isDue(Stage.PROOFS) || !result.progress().finished();
-    return due
-            && status == ExitStatus.DECIDED
-            && options.strategy().name().equals(Strategies.DEFAULT)
-            && module.engine.hasAnyState(name)
+    return due && takesLatePasses() && module.engine.hasAnyState(name)
         ? uncoveredTargets().stream().filter(this::owns).toList()
         : List.of();
   }
@@ -295,8 +284,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
         () -> {
           Ledger ledger = scope.only(wantedProofs());
           StrategyResult found =
-              module.engine.proveForAnyState(
-                  name, ledger, budget, module.user.warningOfFailures(name, Progress.NONE));
+              module.engine.proveForAnyState(name, ledger, budget, module.progress(name));
           adopt(
               PassMerge.of(
                   result,
@@ -315,7 +303,8 @@ final class FunctionSearch implements GreedyPasses.Unit {
     if (complete) {
       result = result.finished();
     }
-    boolean skipped = module.policy.slowBuilds() && !complete && result.equals(FunctionResult.NONE);
+    boolean skipped =
+        module.has(Trait.SLOW_BUILDS) && !complete && result.equals(FunctionResult.NONE);
     if (status == ExitStatus.DECIDED && !skipped) {
       guarded(() -> store.write(result));
     }
@@ -331,31 +320,22 @@ final class FunctionSearch implements GreedyPasses.Unit {
           .filter(Candidate::clean)
           .forEach(test -> ledger.credit(-1 - test.number(), test.usable()));
     }
-    long simplifying = Math.min(MAX_SIMPLIFICATION_MILLIS, budget.remainingMillis());
+    Budget simplifying =
+        steps.simplifying(
+            budget, Math.min(FunctionSteps.SIMPLIFICATION_MILLIS, budget.remainingMillis()));
     Set<Integer> raw = new HashSet<>();
+    GenerateOptions own = options.with(sequences ? Strategies.SEQUENCES : strategy());
     UnitEngine.Task task =
-        new UnitEngine.Task(
-            name,
-            ledger,
-            options
-                .with(
-                    options.scope(),
-                    options.criterion(),
-                    sequences ? Strategies.SEQUENCES : strategy())
-                .withWork(workOfPass(budget)),
-            budget,
-            new UnitEngine.Simplification(
-                found -> chosenAmong(found.candidates(), raw),
-                options.work().deterministic()
-                    ? time.whole().ofWork(simplifying)
-                    : time.whole().slice(budget.remainingMillis() + simplifying)),
-            module.user.warningOfFailures(name, Progress.NONE));
+        task(ledger, own, budget)
+            .then(
+                new UnitEngine.Simplification(
+                    found -> chosenAmong(found.candidates(), raw), simplifying));
     // A C++ pass goes on from the objects that earlier tests build.
     List<InputVector> known =
         sequences
             ? before.asStrategyResult().inputs().toList()
             : before.tests().stream()
-                .filter(test -> module.policy.builtObjects() && test.clean())
+                .filter(test -> module.has(Trait.GENERATED_ENTRIES) && test.clean())
                 .map(Candidate::inputs)
                 .toList();
     List<RecordedCall> calls =
@@ -381,14 +361,15 @@ final class FunctionSearch implements GreedyPasses.Unit {
   }
 
   /** By default a short pass also has little time for tests that cover several targets at once. */
-  private Work workOfPass(Budget budget) {
+  private UnitEngine.Task task(Ledger ledger, GenerateOptions own, Budget budget) {
     Work work = options.work();
     Minimisation minimisation = work.minimisation();
     if (minimisation.equals(Minimisation.DEFAULT) && fixedMillis().isEmpty()) {
       minimisation =
           new Minimisation(Math.min(minimisation.exactMillis(), budget.remainingMillis() / 4));
     }
-    return work.alone(work.seed() + passes(), minimisation);
+    Work ofPass = work.alone(work.seed() + passes(), minimisation);
+    return new UnitEngine.Task(name, ledger, own.withWork(ofPass), budget, module.progress(name));
   }
 
   private List<Candidate> withOwn(List<Candidate> found) {

@@ -31,13 +31,13 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
-import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -129,7 +129,7 @@ final class FunctionStore {
   /** What is left of the stored result: all of it, only its tests, or nothing. */
   FunctionResult restore(Budget whole) {
     Path path = module.layout.resolve(folder);
-    fingerprintIsDue = module.policy.builtObjects() && !Files.exists(path);
+    fingerprintIsDue = module.has(Trait.GENERATED_ENTRIES) && !Files.exists(path);
     if (!fingerprintIsDue) {
       fingerprint = fingerprint();
     }
@@ -144,7 +144,7 @@ final class FunctionStore {
     List<InputVector> inputs = Stream.concat(stored, seeds().stream()).distinct().toList();
     StrategyResult confirmed =
         inputs.isEmpty() || !module.isCallable(function)
-            ? FunctionResult.NONE.asStrategyResult()
+            ? StrategyResult.NONE
             : confirm(inputs, whole);
     if (!held && suite.isPresent()) {
       keep(module.committed.among(suite.get(), state), state, inputs, confirmed.candidates());
@@ -227,7 +227,7 @@ final class FunctionStore {
     settings.addAll(module.paths.flags());
     scope.targets().forEach(target -> settings.add(module.key(target)));
     // In C++ they follow from the code and the settings, and take long to find.
-    if (!module.policy.builtObjects()) {
+    if (!module.has(Trait.GENERATED_ENTRIES)) {
       module
           .engine
           .assumptions(function, options.shapes(), options.precondition())
@@ -266,12 +266,12 @@ final class FunctionStore {
   private StrategyResult confirm(List<InputVector> seeds, Budget whole) {
     UnitEngine.Task task =
         new UnitEngine.Task(
-            function,
-            scope.fresh(),
-            options.with(options.scope(), options.criterion(), SEEDS_ONLY),
-            whole.ofWork(SEEDS_MILLIS),
-            new UnitEngine.Simplification(_ -> Set.of(), whole.ofWork(0)),
-            module.user.warningOfFailures(function, Progress.NONE));
+                function,
+                scope.fresh(),
+                options.with(SEEDS_ONLY),
+                whole.ofWork(SEEDS_MILLIS),
+                module.progress(function))
+            .then(UnitEngine.Simplification.ofFindings(whole.ofWork(0)));
     return module.engine.search(task.with(seeds)).result();
   }
 
@@ -376,7 +376,7 @@ final class FunctionStore {
         proofs,
         open,
         result.preconditions(),
-        module.policy.builtObjects() ? Map.of(ENTRY_PLAN, entryPlan()) : Map.of(),
+        module.has(Trait.GENERATED_ENTRIES) ? Map.of(ENTRY_PLAN, entryPlan()) : Map.of(),
         roles,
         progress.stages().stream().sorted().toList());
   }

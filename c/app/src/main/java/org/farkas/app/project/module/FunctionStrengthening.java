@@ -13,10 +13,11 @@ import org.farkas.app.project.function.FunctionSteps;
 import org.farkas.app.project.function.Stage;
 import org.farkas.criteria.Ledger;
 import org.farkas.job.project.SearchTime;
-import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.Language.Trait;
 import org.farkas.strategy.strengthen.StrengtheningTime;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,8 +36,6 @@ final class FunctionStrengthening {
 
   /** Tests that were not chosen, from which the search for stronger ones may start. */
   private final List<Candidate> spare = new ArrayList<>();
-
-  private long usedMillis;
 
   FunctionStrengthening(
       OpenModule module, String name, Ledger scope, SearchTime time, FunctionSteps steps) {
@@ -88,21 +87,16 @@ final class FunctionStrengthening {
         steps.strengtheningTime(options.criterion(), module.options.hasFixedBudget(name));
     boolean fresh = result.tests().stream().noneMatch(test -> stored.contains(test.inputs()));
     // Even without time it would run each test on the mutants, which is slow in C++.
-    if (module.policy.slowBuilds()
+    if (module.has(Trait.SLOW_BUILDS)
         && fresh
         && scope.mutants().isEmpty()
         && (mostMillis <= 0 || !time.hasLeft(1))) {
-      usedMillis = 0;
+
       return result;
     }
     return run(
         result,
         new StrengtheningTime(Math.min(wanted.millis(), mostMillis), wanted.triesPerMutant()));
-  }
-
-  /** The time that the last strengthening took. */
-  long usedMillis() {
-    return usedMillis;
   }
 
   private FunctionResult run(FunctionResult before, StrengtheningTime limits) {
@@ -116,22 +110,22 @@ final class FunctionStrengthening {
     Ledger ledger = scope.fresh();
     all.stream().filter(Candidate::clean).forEach(test -> test.creditTo(ledger));
     before.addProofsTo(ledger);
-    Progress progress = module.user.warningOfFailures(name, Progress.NONE);
 
     StrategyResult found =
         steps.strengthen(
-            new UnitEngine.Task(name, ledger, options, time.whole(), progress),
-            FunctionResult.NONE.asStrategyResult().with(all, List.of(), List.of()),
-            new FunctionSteps.Tests(
+            new UnitEngine.Task(name, ledger, options, time.whole(), module.progress(name)),
+            StrategyResult.NONE.with(all, List.of(), List.of()),
+            new SuiteStrengthener.Request(
                 IntStream.range(0, own).boxed().collect(Collectors.toSet()),
                 before.tests().stream()
                     .filter(test -> stored.contains(test.inputs()))
                     .map(Candidate::number)
                     .collect(Collectors.toSet()),
-                module.killed),
-            limits,
+                module.killed,
+                limits.triesPerMutant()),
+            limits.millis(),
             time::search);
-    usedMillis = steps.strengthenedMillis();
+
     List<Candidate> tests =
         found.candidates().stream()
             .filter(test -> test.number() < own || test.number() >= all.size())

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.job.project.SearchTime;
-import org.farkas.schedule.Progress;
+import org.farkas.source.Language.Trait;
 import org.jspecify.annotations.NullMarked;
 
 /** Decides which programs of a module are built ahead of its searches, and builds them. */
@@ -28,8 +28,8 @@ final class ModuleBuilds {
 
   /** Builds what stored tests need. Without any, the searches are due, so their builds join in. */
   void makeFirst(long weight) {
-    if (module.policy.slowBuilds()) {
-      module.user.status(file, file + ": compiling");
+    if (module.has(Trait.SLOW_BUILDS)) {
+      module.status("compiling");
       // Stored tests may be in the suite only for the mutants that they kill.
       if (!module.hasStoredResults()) {
         time.shareOf(weight).ifPresent(this::limitMutants);
@@ -42,8 +42,8 @@ final class ModuleBuilds {
   /** Builds what the searches of a C++ module will probably need. */
   void makeForSearches() {
     if (module.hasManyConditions()) {
-      Progress progress = module.user.warningOfFailures(file, Progress.NONE);
-      time.forEach(module.engine.builds(progress), Runnable::run);
+
+      time.forEach(module.engine.builds(module.progress(file)), Runnable::run);
     }
   }
 

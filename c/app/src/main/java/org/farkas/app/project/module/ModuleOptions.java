@@ -37,6 +37,10 @@ public record ModuleOptions(
     return new ModuleOptions(general, sections, settings, fixedBudgets, measurement, calls);
   }
 
+  public ModuleOptions withSettings(Map<String, List<String>> others) {
+    return new ModuleOptions(general, sections, others, fixedBudgets, existing, recorded);
+  }
+
   /** The same with entries only for some C++ functions. */
   public ModuleOptions only(Predicate<FunctionInfo> functions) {
     SourceRequest source = general.source();

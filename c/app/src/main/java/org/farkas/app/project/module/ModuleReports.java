@@ -63,7 +63,7 @@ final class ModuleReports {
               layout.portable(each.where()),
               layout.portable(each.message()),
               verdicts.rank(each),
-              report.header().shown(SuiteSelection.functionOf(each.inputs())),
+              report.header().shown(each.inputs().kind().unit()),
               suite.plan().findings().get(i)));
     }
     return new ModuleReport(
@@ -92,7 +92,7 @@ final class ModuleReports {
   private static int coveredOnlyDirectly(OpenModule module, StrategyResult found, Report report) {
     Set<Integer> direct =
         found.candidates().stream()
-            .filter(test -> module.helpers.isHelper(SuiteSelection.functionOf(test.inputs())))
+            .filter(test -> module.helpers.isHelper(test.inputs().kind().unit()))
             .map(Candidate::number)
             .collect(Collectors.toSet());
     return (int)

@@ -28,6 +28,7 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
+import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,15 +59,17 @@ public final class ModuleRun {
   /**
    * What became of a module.
    *
-   * @param files of its suite; empty if they must not be written, because behaviour has changed
+   * @param blocked whether its suite must not be written, because behaviour has changed
+   * @param build how its suite is built; empty or one
    * @param result the text of its {@code result.json}
    * @param outline the text of its {@code outline.json}
    * @param complete whether a second run would have nothing to do
    */
   public record Result(
       ModuleReport report,
-      Optional<List<OutputFile>> files,
-      Optional<SuiteBuild> build,
+      boolean blocked,
+      List<OutputFile> files,
+      List<SuiteBuild> build,
       String result,
       String outline,
       boolean complete,
@@ -184,8 +187,7 @@ public final class ModuleRun {
   }
 
   private void deliver(List<FunctionSearch> all) {
-    String file = module.paths.file().toString();
-    module.user.status(file, file + ": checking the suite");
+    module.status("checking the suite");
     delivered = Optional.of(judgedSuite());
     boolean complete = isComplete();
     Set<InputVector> chosen = inputsInSuite(delivered.get());
@@ -201,7 +203,7 @@ public final class ModuleRun {
   private long search(List<FunctionSearch> all, long coreMillis) {
     boolean limited = options.totalMillis().isPresent();
     if (limited
-        && module.policy.sharedTargets()
+        && module.has(Trait.SHARED_TARGETS)
         && all.stream().allMatch(each -> each.fixedMillis().isEmpty())) {
       return GreedyPasses.run(all, time, coreMillis, times.share(Stage.STRENGTHENING));
     }
@@ -218,15 +220,15 @@ public final class ModuleRun {
 
   /** Returns the module's time. A C++ module gets some even if compiling has used it all. */
   private long prepareSearches(List<FunctionSearch> all, ModuleBuilds builds, long weight) {
-    if (!module.policy.slowBuilds() || all.stream().noneMatch(FunctionSearch::untried)) {
+    if (!module.has(Trait.SLOW_BUILDS) || all.stream().noneMatch(FunctionSearch::untried)) {
       return time.takeForPasses(weight, functionsToSearch(all));
     }
-    String file = module.paths.file().toString();
     builds.makeForSearches();
     long taken = time.takeForPasses(weight, functionsToSearch(all));
     long millis = time.atLeastHalfOfShare(weight, taken);
     if (millis > taken) {
-      module.user.note(file + ": compiling took much of --total-budget, so the run takes longer");
+      module.user.note(
+          module.paths.file() + ": compiling took much of --total-budget, so the run takes longer");
     }
     return millis;
   }
@@ -308,7 +310,7 @@ public final class ModuleRun {
   /** After the end of a total budget, a large C++ suite is compiled only once more. */
   private boolean mayTryAgain() {
     long tests = searches.values().stream().mapToLong(each -> each.result().tests().size()).sum();
-    return !module.policy.slowBuilds()
+    return !module.has(Trait.SLOW_BUILDS)
         || tests < MANY_TESTS
         || time.hasLeft(1)
         || lateRounds++ == 0;
@@ -341,8 +343,9 @@ public final class ModuleRun {
     return new Result(
         ModuleReports.of(
             module, suite, outcome, verdicts, this::reused, blocked ? changes : List.of()),
-        blocked ? Optional.empty() : Optional.of(suite.delivered().files()),
-        outcome.build(),
+        blocked,
+        blocked ? List.of() : suite.delivered().files(),
+        outcome.build().stream().toList(),
         module.layout.portableJson(ResultJson.write(suite.report())),
         module.layout.portableJson(RecordJson.write(outline())),
         complete && status == ExitStatus.DECIDED,

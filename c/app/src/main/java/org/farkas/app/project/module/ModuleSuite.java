@@ -68,7 +68,7 @@ final class ModuleSuite implements UnitOutcome {
     this.replace = replace;
     this.mayTryAgain = mayTryAgain;
     this.result = verdicts.found();
-    this.found = SearchResults.of(result, Set.of(), Optional.empty());
+    this.found = SearchResults.of(result);
     Ledger ledger = verdicts.ledger(result.candidates());
     this.unit =
         new Subject.Unit(

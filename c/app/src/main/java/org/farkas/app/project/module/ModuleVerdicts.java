@@ -21,7 +21,6 @@ import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
 import org.farkas.search.Candidate;
-import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
@@ -241,15 +240,13 @@ final class ModuleVerdicts {
               .certificates()
               .forEach(each -> certificates.add(each.withId(function + "/" + each.id())));
         });
-    return new StrategyResult(
-        FunctionResult.numbered(all.stream().flatMap(each -> each.tests().stream()).toList()),
-        FunctionResult.union(findings, List.of(), Finding::place),
-        preconditions,
-        all.stream().flatMap(each -> each.mismatches().stream()).toList(),
-        certificates,
-        Optional.empty(),
-        false,
-        new Effort(0, 0, 0, 0, 0));
+    return StrategyResult.NONE
+        .with(
+            FunctionResult.numbered(all.stream().flatMap(each -> each.tests().stream()).toList()),
+            FunctionResult.union(findings, List.of(), Finding::place),
+            preconditions,
+            all.stream().flatMap(each -> each.mismatches().stream()).toList())
+        .withCertificates(certificates);
   }
 
   /** An entry faults where it reads an invalid result, so the fault belongs to its function. */
@@ -258,12 +255,7 @@ final class ModuleVerdicts {
       return finding;
     }
     SourceSpan unit =
-        module
-            .engine
-            .source()
-            .function(SuiteSelection.functionOf(finding.inputs()))
-            .orElseThrow()
-            .where();
+        module.engine.source().function(finding.inputs().kind().unit()).orElseThrow().where();
     return new Finding(finding.kind(), unit, finding.message(), finding.inputs(), finding.run());
   }
 

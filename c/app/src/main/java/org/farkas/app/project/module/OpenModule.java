@@ -24,7 +24,9 @@ import org.farkas.job.UserInterface;
 import org.farkas.model.Mutant;
 import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
+import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
+import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.ExistingCoverage;
 import org.farkas.trace.Trace;
@@ -42,7 +44,7 @@ public final class OpenModule {
   final String name;
   final String suite;
   final ClangEngine engine;
-  final SearchPolicy policy;
+
   final ModuleCallees callees;
   final ModuleOptions options;
   final ProjectLayout layout;
@@ -92,7 +94,7 @@ public final class OpenModule {
     this.name = source.name();
     this.suite = source.suite();
     this.engine = engine;
-    this.policy = SearchPolicy.of(engine.source().language());
+
     this.callees = callees;
     this.options = options;
     this.functions = List.copyOf(functions);
@@ -104,11 +106,25 @@ public final class OpenModule {
     this.sharedLedger =
         ledger(
             functions.stream()
-                .filter(each -> policy.sharedTargets() || helpers.isSearchedThroughCallers(each))
+                .filter(each -> has(Trait.SHARED_TARGETS) || helpers.isSearchedThroughCallers(each))
                 .collect(Collectors.toSet()));
     this.keys = new TargetKeys(engine.source());
     Path root = layout.resolve(ProjectLayout.function(name, "f")).relativize(layout.root());
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
+  }
+
+  boolean has(Trait trait) {
+    return engine.source().language().has(trait);
+  }
+
+  /** Shows nothing but the steps that have failed for a function or the file. */
+  Progress progress(String subject) {
+    return user.warningOfFailures(subject, Progress.NONE);
+  }
+
+  /** Tells the user what is being done for the file. */
+  void status(String text) {
+    user.status(paths.file().toString(), paths.file() + ": " + text);
   }
 
   /** Whether an earlier run has left results of its functions. */
@@ -134,7 +150,7 @@ public final class OpenModule {
 
   /** Whether a second native build pays for the module as a whole. In C++ it takes too long. */
   boolean isLarge() {
-    return !policy.slowBuilds() && engine.source().conditions().size() >= MANY_CONDITIONS;
+    return !has(Trait.SLOW_BUILDS) && engine.source().conditions().size() >= MANY_CONDITIONS;
   }
 
   /** Whether its own functions will probably need the fuzzer and the sanitizers. */

@@ -103,32 +103,28 @@ final class PassMerge {
     found.certificates().stream()
         .filter(each -> used.contains(each.id()))
         .forEach(each -> certificates.add(each.withId(prefix + each.id())));
-    if (!found.mismatches().isEmpty() || !before.mismatches().isEmpty()) {
-      certificates.clear();
-      OpenReason doubt =
-          new OpenReason.NativeMismatch(
-              "its proof was discarded, because a native run differed from the predicted run");
-      verdicts.replaceAll(
-          (_, verdict) ->
-              verdict instanceof Verdict.Infeasible
-                  ? new Verdict.Open(doubt, SourceSpan.UNKNOWN)
-                  : verdict);
-    }
-    return new FunctionResult(
-        FunctionResult.numbered(tests),
-        Finding.distinct(
-            Stream.concat(before.findings().stream(), found.findings().stream()).toList()),
-        FunctionResult.union(
-            before.preconditions(), found.requiredPreconditions(), RequiredPrecondition::subject),
-        FunctionResult.union(before.mismatches(), found.mismatches(), ReplayMismatch::message),
-        certificates,
-        verdicts,
-        new FunctionResult.Progress(
-            progress.passes() + (interrupted ? 0 : 1),
-            interrupted ? progress.progressed() : progressed,
-            interrupted ? progress.finished() : found.complete(),
-            progress.foundWithZ3() || found.effort().refutedByFallback(),
-            progress.stages()));
+    FunctionResult merged =
+        new FunctionResult(
+            FunctionResult.numbered(tests),
+            Finding.distinct(
+                Stream.concat(before.findings().stream(), found.findings().stream()).toList()),
+            FunctionResult.union(
+                before.preconditions(),
+                found.requiredPreconditions(),
+                RequiredPrecondition::subject),
+            FunctionResult.union(before.mismatches(), found.mismatches(), ReplayMismatch::message),
+            certificates,
+            verdicts,
+            new FunctionResult.Progress(
+                progress.passes() + (interrupted ? 0 : 1),
+                interrupted ? progress.progressed() : progressed,
+                interrupted ? progress.finished() : found.complete(),
+                progress.foundWithZ3() || found.effort().refutedByFallback(),
+                progress.stages()));
+    return merged.mismatches().isEmpty()
+        ? merged
+        : merged.withoutProofs(
+            "its proof was discarded, because a native run differed from the predicted run");
   }
 
   /**
@@ -158,14 +154,6 @@ final class PassMerge {
   static FunctionResult givenUp(FunctionResult before, List<Target> open, OpenReason reason) {
     Map<Target, Verdict> verdicts = new HashMap<>(before.verdicts());
     open.forEach(target -> verdicts.put(target, new Verdict.Open(reason, SourceSpan.UNKNOWN)));
-    return new FunctionResult(
-            before.tests(),
-            before.findings(),
-            before.preconditions(),
-            before.mismatches(),
-            before.certificates(),
-            verdicts,
-            before.progress())
-        .finished();
+    return before.with(before.certificates(), verdicts).finished();
   }
 }

@@ -51,7 +51,7 @@ final class RealCalleeCheck {
     if (Collections.disjoint(AssumedStubs.calledStubs(finding), module.callees.defined())) {
       return Optional.empty();
     }
-    String function = SuiteSelection.functionOf(finding.inputs());
+    String function = finding.inputs().kind().unit();
     if (!places.containsKey(function) && places.size() < MAX_FUNCTIONS) {
       places.put(
           function,
@@ -74,12 +74,12 @@ final class RealCalleeCheck {
     GenerateOptions options = module.options.of(function);
     try {
       linked.prepare();
-      Budget budget = options.work().deterministic() ? whole.ofWork(MILLIS) : whole.slice(MILLIS);
+      Budget budget = options.work().withBudget(MILLIS).budget(whole);
       Ledger ledger = Ledger.of(linked.source(), options.criterion(), module.scopeOf(function));
-      UnitEngine.Simplification ofFindings =
-          new UnitEngine.Simplification(_ -> Set.of(), whole.ofWork(MILLIS));
+
       UnitEngine.Task task =
-          new UnitEngine.Task(function, ledger, options, budget, ofFindings, Progress.NONE);
+          new UnitEngine.Task(function, ledger, options, budget, Progress.NONE)
+              .then(UnitEngine.Simplification.ofFindings(whole.ofWork(MILLIS)));
       FindingRanks ranks = new FindingRanks(linked, _ -> Optional.empty());
       return linked
           .search(task.with(withoutStubs(known.inputs(), linked)))

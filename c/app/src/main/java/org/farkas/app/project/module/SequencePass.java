@@ -4,8 +4,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
-import org.farkas.base.Budget;
+import java.util.function.ToLongFunction;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.job.project.SearchTime;
@@ -13,7 +12,6 @@ import org.farkas.search.Candidate;
 import org.farkas.search.confirm.Faults;
 import org.farkas.source.EntryKind;
 import org.farkas.source.Preparation;
-import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -51,19 +49,13 @@ final class SequencePass {
                     .thenComparingInt(each -> -each.wanted()))
             .toList();
     long even = coreMillis / Math.max(1, wanting.size());
-    AtomicLong used = new AtomicLong();
-    time.forEach(
-        wanting,
-        each -> {
-          long millis = Math.min(even, MILLIS_PER_TARGET * each.wantedSequences().size());
-          Budget budget = time.search(Math.clamp(millis, LEAST_MILLIS, MOST_MILLIS));
-          long start = budget.nowMillis();
-          if (used.get() < coreMillis && !budget.exhausted()) {
-            each.searchSequences(budget);
-            used.addAndGet(budget.nowMillis() - start);
-          }
-        });
-    return used.get();
+    ToLongFunction<FunctionSearch> millis =
+        each ->
+            Math.clamp(
+                Math.min(even, MILLIS_PER_TARGET * each.wantedSequences().size()),
+                LEAST_MILLIS,
+                MOST_MILLIS);
+    return StageTimes.inTurn(wanting, time, coreMillis, millis, FunctionSearch::searchSequences);
   }
 
   /**
@@ -84,19 +76,17 @@ final class SequencePass {
   private static boolean hasAssignedFault(FunctionResult result) {
     return result.findings().stream()
         .anyMatch(
-            each -> !isSequence(each.inputs()) && !each.kind().equals(Faults.FAILING_ASSERTION));
+            each ->
+                !each.inputs().kind().isPrepared()
+                    && !each.kind().equals(Faults.FAILING_ASSERTION));
   }
 
   private static Set<Target> coveredBy(FunctionResult result, boolean sequences, Ledger scope) {
     Set<Target> covered = new HashSet<>();
     result.tests().stream()
         .filter(Candidate::clean)
-        .filter(test -> isSequence(test.inputs()) == sequences)
+        .filter(test -> test.inputs().kind().isPrepared() == sequences)
         .forEach(test -> covered.addAll(scope.preview(test.usable()).newlyCovered()));
     return covered;
-  }
-
-  private static boolean isSequence(InputVector inputs) {
-    return inputs.kind().isPrepared();
   }
 }

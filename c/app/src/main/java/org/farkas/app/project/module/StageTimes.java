@@ -1,8 +1,14 @@
 package org.farkas.app.project.module;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import org.farkas.app.project.function.Stage;
+import org.farkas.base.Budget;
+import org.farkas.job.project.SearchTime;
 import org.jspecify.annotations.NullMarked;
 
 /** Divides the time of a module among its stages, in core milliseconds. */
@@ -52,5 +58,26 @@ final class StageTimes {
   /** What later modules get. */
   long unused() {
     return limited ? unused : 0;
+  }
+
+  /** Gives each function one budget, until the time of the stage is used. Returns what was used. */
+  static long inTurn(
+      List<FunctionSearch> searches,
+      SearchTime time,
+      long coreMillis,
+      ToLongFunction<FunctionSearch> millis,
+      BiConsumer<FunctionSearch, Budget> work) {
+    AtomicLong used = new AtomicLong();
+    time.forEach(
+        searches,
+        each -> {
+          Budget budget = time.search(millis.applyAsLong(each));
+          long start = budget.nowMillis();
+          if (used.get() < coreMillis && !budget.exhausted()) {
+            work.accept(each, budget);
+            used.addAndGet(budget.nowMillis() - start);
+          }
+        });
+    return used.get();
   }
 }

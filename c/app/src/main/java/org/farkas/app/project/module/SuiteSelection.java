@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.TestedCalls;
@@ -18,7 +17,6 @@ import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.report.ReportBuilder;
 import org.farkas.search.Candidate;
-import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.confirm.BoundaryMutants;
@@ -47,29 +45,14 @@ final class SuiteSelection {
     boolean wrap = module.options.general().source().wrap();
     new BoundaryMutants(module.engine.program().module(), module.engine.source(), wrap, whole)
         .prefer(ledger, tests);
-    StrategyResult result =
-        new StrategyResult(
-            tests,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            Optional.empty(),
-            false,
-            new Effort(0, 0, 0, 0, 0));
+    StrategyResult result = StrategyResult.NONE.with(tests, List.of(), List.of());
     // A later search may find the inputs of a kept test again.
     Map<InputVector, Integer> first =
         tests.stream()
             .filter(test -> test.clean() && module.kept.contains(test.inputs()))
             .collect(Collectors.toMap(Candidate::inputs, Candidate::number, Math::min));
     Set<Integer> kept = new HashSet<>(first.values());
-    return SearchResults.of(result, kept, Optional.empty())
-        .plan(
-            ledger,
-            decisions(ledger),
-            leftOut,
-            SearchResults.drawbacks(result, work),
-            work.coverBudget(whole));
+    return SearchResults.plan(result, kept, leftOut, ledger, decisions(ledger), work, whole);
   }
 
   /** The decisions of the functions that a ledger is about. */
@@ -99,19 +82,16 @@ final class SuiteSelection {
                     .thenComparingInt(Candidate::number))
             .toList()) {
       List<Target> reasons = ledger.coveredBy(test.number()).stream().filter(done::add).toList();
-      String name = (test.clean() ? "test_" : "fault_") + functionOf(test.inputs());
+      String name = (test.clean() ? "test_" : "fault_") + test.inputs().kind().unit();
       planned.add(new SuitePlan.PlannedTest(test.number(), name, reasons, test.clean()));
     }
     List<String> findingNames =
         findings.stream()
             .map(
-                each -> "finding_" + functionOf(each.inputs()) + "_" + SuitePlan.words(each.kind()))
+                each ->
+                    "finding_" + each.inputs().kind().unit() + "_" + SuitePlan.words(each.kind()))
             .toList();
     return TestedCalls.described(
         new SuitePlan(planned, findingNames, false), ledger, source, tests);
-  }
-
-  static String functionOf(InputVector inputs) {
-    return inputs.kind().unit();
   }
 }

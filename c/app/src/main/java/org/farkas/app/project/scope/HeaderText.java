@@ -1,12 +1,11 @@
 package org.farkas.app.project.scope;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.CLexer;
 import org.farkas.base.text.Include;
 import org.jspecify.annotations.NullMarked;
@@ -38,11 +37,7 @@ public record HeaderText(String text) {
 
   /** A file that cannot be read is empty. */
   public static HeaderText of(Path file) {
-    try {
-      return new HeaderText(Files.readString(file, StandardCharsets.ISO_8859_1));
-    } catch (IOException _) {
-      return new HeaderText("");
-    }
+    return new HeaderText(ProjectFiles.text(file, StandardCharsets.ISO_8859_1));
   }
 
   /** The names in its {@code #include} lines, whatever conditions stand around them. */

@@ -1,6 +1,5 @@
 package org.farkas.app.project.scope;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.Manifest;
 import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
@@ -39,12 +39,8 @@ public final class UnreachedHeaders {
   }
 
   private void list(Path folder, boolean parentIsBuilt) {
-    List<Path> entries;
-    try (Stream<Path> all = Files.list(folder)) {
-      entries = all.filter(each -> !name(each).startsWith(".")).sorted().toList();
-    } catch (IOException _) {
-      return; // no compiler can read it either
-    }
+    List<Path> entries =
+        ProjectFiles.entries(folder).stream().filter(each -> !name(each).startsWith(".")).toList();
     List<Path> sources = files(entries, FileKind.SOURCE::has);
     boolean built =
         sources.isEmpty() ? parentIsBuilt : sources.stream().anyMatch(modules::contains);

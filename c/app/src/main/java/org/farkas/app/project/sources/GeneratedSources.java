@@ -1,11 +1,11 @@
 package org.farkas.app.project.sources;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.Include;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,11 +39,6 @@ final class GeneratedSources {
 
   /** The names in a file's {@code #include} lines; none if it cannot be read. */
   static List<String> includes(Path file) {
-    try {
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      return Include.namesIn(text);
-    } catch (IOException _) {
-      return List.of(); // it is reported when it is compiled
-    }
+    return Include.namesIn(ProjectFiles.text(file, StandardCharsets.UTF_8));
   }
 }

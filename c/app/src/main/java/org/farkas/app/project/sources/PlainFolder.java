@@ -1,6 +1,5 @@
 package org.farkas.app.project.sources;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.base.DebugLog;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.Include;
 import org.farkas.job.output.Manifest;
 import org.farkas.source.FileKind;
@@ -60,22 +59,17 @@ public final class PlainFolder {
   }
 
   private static void list(Path folder, Path out, List<Path> files) {
-    try (Stream<Path> entries = Files.list(folder)) {
-      for (Path entry :
-          entries
-              .filter(each -> !each.getFileName().toString().startsWith("."))
-              .sorted()
-              .toList()) {
-        if (Files.isRegularFile(entry)) {
-          files.add(entry);
-        } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
-            && !entry.equals(out)
-            && !isOutput(entry)) {
-          list(entry, out, files);
-        }
+    for (Path entry : ProjectFiles.entries(folder)) {
+      if (String.valueOf(entry.getFileName()).startsWith(".")) {
+        continue;
       }
-    } catch (IOException e) {
-      DebugLog.failure("cannot list " + folder, e); // no compiler can read it either
+      if (Files.isRegularFile(entry)) {
+        files.add(entry);
+      } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+          && !entry.equals(out)
+          && !isOutput(entry)) {
+        list(entry, out, files);
+      }
     }
   }
 
@@ -134,12 +128,8 @@ public final class PlainFolder {
   }
 
   private static List<Include> scan(Path file) {
-    try {
-      return Include.in(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
-          .filter(each -> each.isPortable() && !each.name().startsWith("/"))
-          .toList();
-    } catch (IOException _) {
-      return List.of(); // the compiler reports it
-    }
+    return Include.in(ProjectFiles.text(file, StandardCharsets.ISO_8859_1)).stream()
+        .filter(each -> each.isPortable() && !each.name().startsWith("/"))
+        .toList();
   }
 }

@@ -1,11 +1,7 @@
 package org.farkas.app.project.sources;
 
-import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +14,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.delivery.ModuleState;
-import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.Manifest;
 import org.farkas.job.output.ResultFolders;
@@ -52,11 +47,7 @@ public final class SuiteNames {
   public SuiteNames(Path root, Path out) {
     this.top = top(root);
     this.out = ProjectFiles.real(out);
-    try {
-      Files.walkFileTree(top, new Listing());
-    } catch (IOException e) {
-      DebugLog.failure("listing the project's files", e);
-    }
+    ProjectFiles.walk(top, this::isEntered, this::take);
   }
 
   /** The user may name only the folder of the sources, with the tests beside it. */
@@ -120,30 +111,19 @@ public final class SuiteNames {
         .findFirst();
   }
 
-  private final class Listing extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-      boolean generated =
-          folder.equals(out)
-              || BUILD_FOLDER.matcher(String.valueOf(folder.getFileName())).matches()
-              || Files.exists(folder.resolve(Manifest.FILE_NAME));
-      boolean skipped = folder.equals(out.resolve("tests")) || (generated && !folder.equals(top));
-      return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-    }
+  private boolean isEntered(Path folder) {
+    boolean generated =
+        folder.equals(out)
+            || BUILD_FOLDER.matcher(String.valueOf(folder.getFileName())).matches()
+            || Files.exists(folder.resolve(Manifest.FILE_NAME));
+    return !folder.equals(out.resolve("tests")) && (!generated || folder.equals(top));
+  }
 
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-      String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-      if (SOURCE.matcher(name).matches()) {
-        String base = name.substring(0, name.lastIndexOf('.'));
-        taken.merge(base, file, (one, other) -> one.compareTo(other) <= 0 ? one : other);
-      }
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult visitFileFailed(Path file, IOException failure) {
-      return FileVisitResult.CONTINUE;
+  private void take(Path file) {
+    String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+    if (SOURCE.matcher(name).matches()) {
+      String base = name.substring(0, name.lastIndexOf('.'));
+      taken.merge(base, file, (one, other) -> one.compareTo(other) <= 0 ? one : other);
     }
   }
 }
