@@ -22,10 +22,12 @@ import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.search.Effort;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
+import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.SideQuestions;
 import org.farkas.search.portfolio.Strategy;
@@ -442,9 +444,13 @@ public final class AllPathsSearch {
   }
 
   private Result result(long engineNanos) {
+    List<Assumption> assumptions = new ArrayList<>(VerdictAssumptions.of(task));
+    if (options.sharing() == AllPathsOptions.Sharing.FORBIDDEN) {
+      assumptions.add(AssumptionTemplate.NO_ALIASES.of());
+    }
     PathsFound found =
         account.result(
-            PathAssumptions.of(task, options),
+            assumptions,
             engineNanos / 1_000_000,
             ends.nanos() / 1_000_000,
             late.map(LateAliases::statistics));

@@ -5,6 +5,7 @@ import org.farkas.cfg.CountedValues;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
 import org.farkas.ir.Terminator;
 
@@ -40,7 +41,7 @@ final class CountedOutcomes {
       }
       for (Instruction instruction : block.instructions()) {
         if (instruction instanceof Instruction.Call call) {
-          NextOutcome.number(call, "__farkas_switch")
+          NextOutcome.number(call, MarkCall.Kind.SWITCH)
               .ifPresent(
                   number -> {
                     boolean fixed = values.contains(call.arguments().get(1), block.index());

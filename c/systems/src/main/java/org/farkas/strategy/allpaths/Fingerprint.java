@@ -1,5 +1,7 @@
 package org.farkas.strategy.allpaths;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -10,25 +12,14 @@ public record Fingerprint(long high, long low) {
   static Fingerprint of(int[] numbers) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      byte[] bytes = new byte[4 * numbers.length];
-      for (int i = 0; i < numbers.length; i++) {
-        for (int k = 0; k < 4; k++) {
-          bytes[4 * i + k] = (byte) (numbers[i] >>> 8 * k);
-        }
-      }
-      byte[] sum = digest.digest(bytes);
-      return new Fingerprint(word(sum, 0), word(sum, 8));
+      ByteBuffer bytes =
+          ByteBuffer.allocate(Integer.BYTES * numbers.length).order(ByteOrder.LITTLE_ENDIAN);
+      bytes.asIntBuffer().put(numbers);
+      ByteBuffer sum = ByteBuffer.wrap(digest.digest(bytes.array()));
+      return new Fingerprint(sum.getLong(0), sum.getLong(Long.BYTES));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e); // every Java platform has it
     }
-  }
-
-  private static long word(byte[] bytes, int from) {
-    long word = 0;
-    for (int i = 0; i < 8; i++) {
-      word = word << 8 | bytes[from + i] & 0xff;
-    }
-    return word;
   }
 
   /** From its text. */

@@ -15,6 +15,7 @@ import org.farkas.cfg.Loops;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
@@ -214,22 +215,20 @@ final class LoopIterations {
 
   /** The decision whose outcome an instruction marks as true. */
   private Optional<Decision> outcomeTrue(Instruction instruction) {
-    if (!(instruction instanceof Instruction.Call call)
-        || !(call.callee() instanceof Value.FunctionAddress callee)
-        || call.arguments().isEmpty()
-        || !(call.arguments().getFirst() instanceof Value.IntConstant number)) {
+    MarkCall mark = MarkCall.of(instruction).orElse(null);
+    if (mark == null) {
       return Optional.empty();
     }
-    int id = (int) number.bits() >>> 1;
-    boolean outcome = (number.bits() & 1) != 0;
-    return switch (callee.name()) {
-      case "__farkas_end" -> outcome ? Optional.of(source.decisions().get(id)) : Optional.empty();
-      case "__farkas_condition" -> {
+    int id = mark.number() >>> 1;
+    boolean outcome = (mark.number() & 1) != 0;
+    return switch (mark.kind()) {
+      case END -> outcome ? Optional.of(source.decisions().get(id)) : Optional.empty();
+      case CONDITION -> {
         Decision decision = source.decisions().get(source.conditions().get(id).decision());
         boolean whole = decision.conditions().size() == 1;
         yield whole && outcome == !negated(decision) ? Optional.of(decision) : Optional.empty();
       }
-      default -> Optional.empty();
+      case BEGIN, SWITCH -> Optional.empty();
     };
   }
 

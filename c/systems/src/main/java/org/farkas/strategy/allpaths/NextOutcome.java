@@ -8,6 +8,7 @@ import org.farkas.exec.machine.Alternative;
 import org.farkas.ir.Block;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Type;
@@ -82,7 +83,7 @@ final class NextOutcome {
       return Optional.empty();
     }
     return firstCall(block.instructions().reversed())
-        .flatMap(call -> number(call, "__farkas_switch"))
+        .flatMap(call -> number(call, MarkCall.Kind.SWITCH))
         .filter(id -> source.switches().get(id).widthBits() == operand.bits());
   }
 
@@ -95,7 +96,7 @@ final class NextOutcome {
   /** The number of the condition's mark, if the first call in a block from there on is one. */
   static Optional<Integer> firstMark(Block block, int from) {
     return firstCall(block.instructions().subList(from, block.instructions().size()))
-        .flatMap(call -> number(call, "__farkas_condition"));
+        .flatMap(call -> number(call, MarkCall.Kind.CONDITION));
   }
 
   /** The first call but those that count iterations. */
@@ -110,12 +111,8 @@ final class NextOutcome {
         .findFirst();
   }
 
-  /** The number that a mark is called with, if this call is one. */
-  static Optional<Integer> number(Instruction.Call call, String mark) {
-    return call.callee() instanceof Value.FunctionAddress callee
-            && callee.name().equals(mark)
-            && call.arguments().getFirst() instanceof Value.IntConstant number
-        ? Optional.of((int) number.bits())
-        : Optional.empty();
+  /** The number of a mark of one kind, if the instruction is one. */
+  static Optional<Integer> number(Instruction instruction, MarkCall.Kind kind) {
+    return MarkCall.of(instruction).filter(mark -> mark.kind() == kind).map(MarkCall::number);
   }
 }

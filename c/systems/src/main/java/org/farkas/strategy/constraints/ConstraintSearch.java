@@ -21,7 +21,6 @@ import org.farkas.search.spi.Search;
 import org.farkas.search.unrolled.DecisionGraphs;
 import org.farkas.search.unrolled.UnrolledUnit;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +91,9 @@ public final class ConstraintSearch implements Search {
   public boolean advance(Budget budget) {
     while (!finished && !budget.exhausted() && !task.ledger().undecided().isEmpty()) {
       if (unit == null) {
-        unit = new UnrolledUnit(task, layout(), guess.sharing(), iterations, openLoops, statistics);
+        unit =
+            new UnrolledUnit(
+                task, task.layout(guess), guess.sharing(), iterations, openLoops, statistics);
       } else if (round == null) {
         boolean built = unit.build(budget);
         tooLarge =
@@ -115,17 +116,13 @@ public final class ConstraintSearch implements Search {
     return !finished || (!released && budget.exhausted());
   }
 
-  private InputLayout layout() {
-    return task.layout(guess);
-  }
-
   private void grow(UnrolledUnit ended) {
     boolean deeper = openLoops || (ended.cutByUnrolling() && iterations < MAX_ITERATIONS);
     openLoops = deeper && !openLoops && iterations == FIRST_ITERATIONS;
     List<Assumption> blocking = new ArrayList<>(ended.blockingGuesses());
     blocking.addAll(ended.entryGuesses());
     blocking.removeIf(Assumption::fixedByUser);
-    Optional<ShapeGuess> larger = GuessGrowth.grown(guess, layout(), blocking);
+    Optional<ShapeGuess> larger = GuessGrowth.grown(guess, task.layout(guess), blocking);
     guess = larger.orElse(guess);
     iterations *= deeper && !openLoops ? 2 : 1;
     close();

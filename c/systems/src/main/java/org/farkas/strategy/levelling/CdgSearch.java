@@ -10,7 +10,6 @@ import org.farkas.search.entry.GuessGrowth;
 import org.farkas.search.spi.Search;
 import org.farkas.search.unrolled.UnrolledUnit;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ public final class CdgSearch implements Search {
       if (retries.usedUp() || OpenLabels.of(task.ledger()).isEmpty()) {
         finished = true;
       } else if (unit == null) {
-        unit = new UnrolledUnit(task, layout(), guess.sharing(), iterations, statistics);
+        unit = new UnrolledUnit(task, task.layout(guess), guess.sharing(), iterations, statistics);
       } else if (round == null) {
         round = unit.build(budget) ? new CdgRound(task, confirmer, unit) : null;
       } else {
@@ -67,12 +66,9 @@ public final class CdgSearch implements Search {
     return !finished;
   }
 
-  private InputLayout layout() {
-    return task.layout(guess);
-  }
-
   private void grow(UnrolledUnit ended) {
-    Optional<ShapeGuess> larger = GuessGrowth.grown(guess, layout(), ended.blockingGuesses());
+    Optional<ShapeGuess> larger =
+        GuessGrowth.grown(guess, task.layout(guess), ended.blockingGuesses());
     boolean deeper = ended.cutByUnrolling() && iterations < MAX_ITERATIONS;
     guess = larger.orElse(guess);
     iterations *= deeper ? 2 : 1;

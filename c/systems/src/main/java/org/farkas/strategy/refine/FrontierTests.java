@@ -13,7 +13,6 @@ import java.util.Set;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.InputModels;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.machine.State;
@@ -79,9 +78,7 @@ final class FrontierTests {
     this.terms = unit.words().terms();
     this.solver = solver;
     this.model = model;
-    this.machine =
-        new Machine(
-            task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    this.machine = task.machine(terms);
     this.runs = new Runs(machine, unit);
     use(FirstGuess.of(task).withFaithfulStubs(false));
   }
