@@ -69,10 +69,6 @@ public final class Dominators {
     return left;
   }
 
-  public int root() {
-    return root;
-  }
-
   /** Whether the root reaches the node; dominance says nothing about others. */
   public boolean reached(int node) {
     return depth[node] != NONE;

@@ -35,9 +35,7 @@ final class ConstantChoices extends Rule {
       case NOT -> {
         Term choice = application.first();
         yield Shapes.isConstantChoice(choice)
-            ? Optional.of(
-                terms.ite(
-                    choice.operand(0), terms.not(choice.operand(1)), terms.not(choice.operand(2))))
+            ? Optional.of(Shapes.onSides(terms, choice, terms::not))
             : Optional.empty();
       }
       case ZERO_EXTEND, SIGN_EXTEND -> {
@@ -46,13 +44,10 @@ final class ConstantChoices extends Rule {
         Operator operator = application.operator();
         yield Shapes.isConstantChoice(choice)
             ? Optional.of(
-                terms.ite(
-                    choice.operand(0),
-                    terms.convert(operator, choice.operand(1), width),
-                    terms.convert(operator, choice.operand(2), width)))
+                Shapes.onSides(terms, choice, side -> terms.convert(operator, side, width)))
             : Optional.empty();
       }
-      default -> binary(terms, application);
+      default -> Shapes.intoChoices(terms, application, Shapes::isConstantChoice);
     };
   }
 
@@ -83,34 +78,5 @@ final class ConstantChoices extends Rule {
     Term ones = Shapes.signExtend(terms, condition, length);
     Term placed = low == 0 ? ones : Shapes.concat(terms, ones, Shapes.zero(terms, low));
     return Optional.of(Shapes.zeroExtend(terms, placed, constant.widthBits()));
-  }
-
-  private static Optional<Term> binary(TermContext terms, Application application) {
-    Term first = application.first();
-    Term second = application.second();
-    if (Shapes.isConstantChoice(first) && second.isConstant()) {
-      return Optional.of(
-          terms.ite(
-              first.operand(0),
-              terms.make(application.operator(), first.operand(1), second),
-              terms.make(application.operator(), first.operand(2), second)));
-    }
-    if (Shapes.isConstantChoice(second) && first.isConstant()) {
-      return Optional.of(
-          terms.ite(
-              second.operand(0),
-              terms.make(application.operator(), first, second.operand(1)),
-              terms.make(application.operator(), first, second.operand(2))));
-    }
-    if (Shapes.isConstantChoice(first)
-        && Shapes.isConstantChoice(second)
-        && first.operand(0) == second.operand(0)) {
-      return Optional.of(
-          terms.ite(
-              first.operand(0),
-              terms.make(application.operator(), first.operand(1), second.operand(1)),
-              terms.make(application.operator(), first.operand(2), second.operand(2))));
-    }
-    return Optional.empty();
   }
 }

@@ -1,6 +1,10 @@
 package org.farkas.expr.simplify;
 
 import java.math.BigInteger;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.farkas.expr.Application;
 import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -111,5 +115,38 @@ final class Shapes {
   /** Whether it is one of two constants. */
   static boolean isConstantChoice(Term term) {
     return is(term, Operator.ITE) && term.operand(1).isConstant() && term.operand(2).isConstant();
+  }
+
+  /** The choice with something done to both of its sides. */
+  static Term onSides(TermContext terms, Term choice, UnaryOperator<Term> change) {
+    return terms.ite(
+        choice.operand(0), change.apply(choice.operand(1)), change.apply(choice.operand(2)));
+  }
+
+  /**
+   * A binary operator moved into the sides of a choice between constants, if the other operand is a
+   * constant, or into those of two choices with one condition.
+   *
+   * @param paired which choices may be taken together
+   */
+  static Optional<Term> intoChoices(
+      TermContext terms, Application application, Predicate<Term> paired) {
+    Term first = application.first();
+    Term second = application.second();
+    Operator operator = application.operator();
+    if (isConstantChoice(first) && second.isConstant()) {
+      return Optional.of(onSides(terms, first, side -> terms.make(operator, side, second)));
+    }
+    if (isConstantChoice(second) && first.isConstant()) {
+      return Optional.of(onSides(terms, second, side -> terms.make(operator, first, side)));
+    }
+    if (paired.test(first) && paired.test(second) && first.operand(0).equals(second.operand(0))) {
+      return Optional.of(
+          terms.ite(
+              first.operand(0),
+              terms.make(operator, first.operand(1), second.operand(1)),
+              terms.make(operator, first.operand(2), second.operand(2))));
+    }
+    return Optional.empty();
   }
 }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.farkas.app.certify.CertificateSolver;
 import org.farkas.app.certify.CertifyResult;
 import org.farkas.base.SourceSpan;
@@ -22,7 +20,6 @@ import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.classes.TypeHierarchy;
 import org.farkas.jvm.proof.MethodFormula;
 import org.farkas.model.Assumption;
-import org.farkas.model.SourceFunction;
 import org.jspecify.annotations.NullMarked;
 
 /** Proves the claims of certificates again, from the class files of a unit. */
@@ -85,10 +82,9 @@ record ClaimsOfClass(ClassUnit unit, CertificateSolver solver) {
   /** The branches of the certificate's method, by the claims that would name them. */
   private Map<JavaCertificate.Claim, Goal> branches(JavaCertificate certificate) {
     ClassModel model = new ClassModel(unit, Path.of(certificate.file()));
-    Set<String> functions =
-        model.functions().stream().map(SourceFunction::name).collect(Collectors.toSet());
+
     Map<JavaCertificate.Claim, Goal> branches = new LinkedHashMap<>();
-    for (Target target : new BranchCriterion().targets(model, functions)) {
+    for (Target target : new BranchCriterion().targets(model, model.functionNames())) {
       Goal goal = unit.goals().get(model.goalOf(target));
       if (goal.isBranch()
           && !goal.edges().isEmpty()

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
@@ -19,7 +18,6 @@ import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.suite.JunitTrial;
 import org.farkas.jvm.suite.Suite;
-import org.farkas.model.SourceFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -82,7 +80,7 @@ record OpenClass(
 
   /** The names of the unit and of its methods. */
   Set<String> functions() {
-    return model.functions().stream().map(SourceFunction::name).collect(Collectors.toSet());
+    return model.functionNames();
   }
 
   Map<Integer, MutantRun> runMutants(Suite suite, Budget budget) {

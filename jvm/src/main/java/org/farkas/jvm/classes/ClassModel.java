@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Label;
@@ -205,5 +207,10 @@ public final class ClassModel implements DecisionModel {
   @Override
   public Optional<ControlFlow> controlFlow(String function) {
     return unit.flow(function).map(flow -> flow.graph(branches));
+  }
+
+  /** The names of the unit and of its methods. */
+  public Set<String> functionNames() {
+    return functions().stream().map(SourceFunction::name).collect(Collectors.toSet());
   }
 }

@@ -159,7 +159,7 @@ public final class ClassUnit {
         edges += ProbeFlow.successors(each).size();
         sites.add(each instanceof JumpInsnNode ? first << 8 | each.getOpcode() : switches.size());
         if (!(each instanceof JumpInsnNode)) {
-          Map<Integer, Integer> keys = GoalFinder.keys(each);
+          Map<Integer, Integer> keys = MethodCode.keys(each);
           switches.add(
               new Messages.SwitchKeys(
                   first,

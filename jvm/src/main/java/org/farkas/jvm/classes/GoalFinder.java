@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.ControlDependence;
 import org.farkas.cfg.DirectedGraph;
@@ -19,10 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /** Finds the goals of one method. */
 @NullMarked
@@ -80,7 +76,7 @@ final class GoalFinder {
         add(
             raises ? Goal.Kind.THROW : Goal.Kind.RETURN,
             each,
-            line(each),
+            MethodCode.line(each),
             raises ? "throw" : "return",
             "",
             flow.copies(each, 0).toList());
@@ -107,7 +103,8 @@ final class GoalFinder {
           .forEach(
               (fault, edge) ->
                   edges
-                      .computeIfAbsent(new Failure(fault, line(site), text), _ -> new ArrayList<>())
+                      .computeIfAbsent(
+                          new Failure(fault, MethodCode.line(site), text), _ -> new ArrayList<>())
                       .add(edge));
     }
     AbstractInsnNode first = sites.getFirst();
@@ -126,7 +123,7 @@ final class GoalFinder {
       add(
           Goal.Kind.ESCAPE,
           first,
-          line(first),
+          MethodCode.line(first),
           texts.stream().limit(MAX_NAMED).collect(Collectors.joining("; "))
               + (texts.size() > MAX_NAMED ? "; ..." : ""),
           "",
@@ -158,14 +155,15 @@ final class GoalFinder {
         add(
             Goal.Kind.JUMP,
             node,
-            line(node),
+            MethodCode.line(node),
             expressions.condition(node),
             Boolean.toString(i == 0),
             edges);
       } else {
         ProbeFlow.Edge edge = edges.getFirst();
         int line =
-            line(ProbeFlow.instructionAt(ProbeFlow.successors(edge.from()).get(edge.position())));
+            MethodCode.line(
+                ProbeFlow.instructionAt(ProbeFlow.successors(edge.from()).get(edge.position())));
         add(Goal.Kind.CASE, node, line, expressions.selector(node), label(edge, line), edges);
       }
     }
@@ -176,7 +174,7 @@ final class GoalFinder {
       return "default";
     }
     List<String> keys = new ArrayList<>();
-    keys(edge.from())
+    MethodCode.keys(edge.from())
         .forEach(
             (key, position) -> {
               if (position == edge.position()) {
@@ -184,20 +182,6 @@ final class GoalFinder {
               }
             });
     return keys.isEmpty() ? "case at line " + line : "case " + String.join(", ", keys);
-  }
-
-  /** For each key of a switch, the position of its edge. */
-  static SequencedMap<Integer, Integer> keys(AbstractInsnNode node) {
-    List<AbstractInsnNode> targets = ProbeFlow.successors(node);
-    SequencedMap<Integer, Integer> keys = new LinkedHashMap<>();
-    if (node instanceof TableSwitchInsnNode table) {
-      IntStream.range(0, table.labels.size())
-          .forEach(i -> keys.put(table.min + i, targets.indexOf(table.labels.get(i))));
-    } else if (node instanceof LookupSwitchInsnNode lookup) {
-      IntStream.range(0, lookup.labels.size())
-          .forEach(i -> keys.put(lookup.keys.get(i), targets.indexOf(lookup.labels.get(i))));
-    }
-    return keys;
   }
 
   private void add(
@@ -254,14 +238,5 @@ final class GoalFinder {
     return Stream.ofNullable(firstEdges.get(node))
         .filter(_ -> position < ProbeFlow.successors(node).size())
         .map(first -> first + position);
-  }
-
-  static int line(AbstractInsnNode node) {
-    for (AbstractInsnNode each = node; each != null; each = each.getPrevious()) {
-      if (each instanceof LineNumberNode number) {
-        return number.line;
-      }
-    }
-    return 0;
   }
 }

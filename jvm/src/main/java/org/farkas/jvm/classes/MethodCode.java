@@ -1,16 +1,21 @@
 package org.farkas.jvm.classes;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.DirectedGraph;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /**
  * The instructions of a method, with the edge numbers that goals and runs use.
@@ -45,13 +50,27 @@ public record MethodCode(MethodNode node, Map<AbstractInsnNode, Integer> firstEd
   }
 
   /** For each key of a switch, the position of its successor. */
-  public static SequencedMap<Integer, Integer> keys(AbstractInsnNode choice) {
-    return GoalFinder.keys(choice);
+  public static SequencedMap<Integer, Integer> keys(AbstractInsnNode node) {
+    List<AbstractInsnNode> targets = ProbeFlow.successors(node);
+    SequencedMap<Integer, Integer> keys = new LinkedHashMap<>();
+    if (node instanceof TableSwitchInsnNode table) {
+      IntStream.range(0, table.labels.size())
+          .forEach(i -> keys.put(table.min + i, targets.indexOf(table.labels.get(i))));
+    } else if (node instanceof LookupSwitchInsnNode lookup) {
+      IntStream.range(0, lookup.labels.size())
+          .forEach(i -> keys.put(lookup.keys.get(i), targets.indexOf(lookup.labels.get(i))));
+    }
+    return keys;
   }
 
   /** The source line of an instruction; 0 without debug information. */
-  public static int line(AbstractInsnNode instruction) {
-    return GoalFinder.line(instruction);
+  public static int line(AbstractInsnNode node) {
+    for (AbstractInsnNode each = node; each != null; each = each.getPrevious()) {
+      if (each instanceof LineNumberNode number) {
+        return number.line;
+      }
+    }
+    return 0;
   }
 
   /** The value that an instruction pushes, if it is a constant. */

@@ -2,13 +2,12 @@ package org.farkas.jvm.generate;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.fakes.PartKind;
+import org.farkas.jvm.sequence.ArgumentPlace;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
-import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
@@ -24,9 +23,6 @@ final class ArgumentMutator {
   private final GuidedChoices choices;
   private final RandomGenerator random;
 
-  /** An argument of a step. */
-  private record Place(int step, int position) {}
-
   ArgumentMutator(Catalog catalog, GuidedChoices choices) {
     this.catalog = catalog;
     this.choices = choices;
@@ -37,54 +33,26 @@ final class ArgumentMutator {
     return new SequenceBuilder(catalog, choices, test, position);
   }
 
-  private static List<Place> places(Sequence test, boolean literalsOnly) {
-    List<Place> places = new ArrayList<>();
-    for (int i = 0; i < test.size(); i++) {
-      Step step = test.steps().get(i);
-      boolean fixed = !JdkTypes.texts(step.operation().owner()).isEmpty();
-      for (int position = 0; position < step.arguments().size(); position++) {
-        if (!literalsOnly
-            || (!fixed
-                && step.arguments().get(position) instanceof Value.Literal(Object value)
-                && value != null)) {
-          places.add(new Place(i, position));
-        }
-      }
-    }
-    return places;
-  }
-
   /** The last call is the one that is closest to the goal. */
-  private Place choose(Sequence test, List<Place> places) {
+  private ArgumentPlace choose(Sequence test, List<ArgumentPlace> places) {
     return choices.weighted(
         places, each -> each.step() == test.size() - 1 ? 3 : isWiring(test, each) ? 0.2 : 1);
   }
 
   /** A new collaborator would lose all the answers of the old one. */
-  private boolean isWiring(Sequence test, Place place) {
+  private boolean isWiring(Sequence test, ArgumentPlace place) {
     return catalog
         .collaborators()
         .includes(test.steps().get(place.step()).parameters().get(place.position()).raw());
   }
 
-  private static Object literal(Sequence test, Place place) {
-    return Objects.requireNonNull(
-        ((Value.Literal) test.steps().get(place.step()).arguments().get(place.position())).value());
-  }
-
-  private static Sequence with(Sequence test, Place place, Object literal) {
-    return test.with(
-        place.step(),
-        test.steps().get(place.step()).with(place.position(), new Value.Literal(literal)));
-  }
-
   Sequence varyLiteral(Sequence test) {
-    List<Place> places = places(test, true);
+    List<ArgumentPlace> places = ArgumentPlace.ofLiterals(test);
     if (places.isEmpty()) {
       return test;
     }
-    Place place = choose(test, places);
-    return with(test, place, choices.literals().vary(literal(test, place)));
+    ArgumentPlace place = choose(test, places);
+    return place.with(test, choices.literals().vary(place.literal(test)));
   }
 
   Sequence towards(Sequence test, Messages.Comparison hint) {
@@ -102,7 +70,7 @@ final class ArgumentMutator {
   }
 
   private Sequence follow(Sequence test, Messages.Comparison hint) {
-    List<Place> places = places(test, true);
+    List<ArgumentPlace> places = ArgumentPlace.ofLiterals(test);
     if (hint.left() == null || hint.right() == null || places.isEmpty()) {
       return test;
     }
@@ -111,25 +79,25 @@ final class ArgumentMutator {
     Object to = swap ? hint.left() : hint.right();
     int offset = choices.chance(0.5) ? 0 : random.nextBoolean() ? 1 : -1;
     List<Sequence> matches = new ArrayList<>();
-    for (Place place : choices.chance(0.75) ? places : List.<Place>of()) {
-      OperandHints.matching(literal(test, place), from, to, offset, choices)
-          .ifPresent(value -> matches.add(with(test, place, value)));
+    for (ArgumentPlace place : choices.chance(0.75) ? places : List.<ArgumentPlace>of()) {
+      OperandHints.matching(place.literal(test), from, to, offset, choices)
+          .ifPresent(value -> matches.add(place.with(test, value)));
     }
     if (!matches.isEmpty()) {
       return choices.any(matches);
     }
-    Place place = choose(test, places);
-    return OperandHints.shifted(literal(test, place), from, to, offset)
-        .map(value -> with(test, place, value))
+    ArgumentPlace place = choose(test, places);
+    return OperandHints.shifted(place.literal(test), from, to, offset)
+        .map(value -> place.with(test, value))
         .orElse(test);
   }
 
   Sequence replaceArgument(Sequence test, boolean byNull) {
-    List<Place> places = places(test, false);
+    List<ArgumentPlace> places = ArgumentPlace.all(test);
     if (places.isEmpty()) {
       return test;
     }
-    Place place = choose(test, places);
+    ArgumentPlace place = choose(test, places);
     Step step = test.steps().get(place.step());
     SequenceBuilder builder = builder(test, place.step());
     JavaType type = step.parameters().get(place.position());

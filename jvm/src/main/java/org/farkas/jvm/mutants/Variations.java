@@ -1,6 +1,5 @@
 package org.farkas.jvm.mutants;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -17,9 +16,9 @@ import org.farkas.jvm.generate.GuidedChoices;
 import org.farkas.jvm.generate.Mutator;
 import org.farkas.jvm.generate.Numbers;
 import org.farkas.jvm.generate.SequenceBuilder;
+import org.farkas.jvm.sequence.ArgumentPlace;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.EntryPoints;
-import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
@@ -37,9 +36,6 @@ final class Variations {
   private final Mutator mutator;
   private final Map<MethodFacts, List<Operation>> readers = new HashMap<>();
 
-  /** A literal that is not null. */
-  private record Place(int step, int position, Object value) {}
-
   Variations(Catalog catalog, GuidedChoices choices) {
     this.catalog = catalog;
     this.choices = choices;
@@ -53,21 +49,24 @@ final class Variations {
    * @param closest how near the test comes to infecting the mutant
    */
   Sequence ofValues(Sequence test, Messages.Comparison closest) {
-    List<Place> places = places(test);
+    List<ArgumentPlace> places = ArgumentPlace.ofLiterals(test);
     if (places.isEmpty()) {
       return test;
     }
-    Place place =
+    ArgumentPlace place =
         choices.weighted(
             places,
-            each -> isOperand(each.value(), closest) ? 6 : each.step() == test.size() - 1 ? 2 : 1);
+            each ->
+                isOperand(each.literal(test), closest)
+                    ? 6
+                    : each.step() == test.size() - 1 ? 2 : 1);
     Object value =
         closest.left() instanceof Number left
                 && closest.right() instanceof Number right
                 && choices.chance(0.8)
-            ? towards(place.value(), left, right)
-            : other(place.value());
-    return with(test, place, value);
+            ? towards(place.literal(test), left, right)
+            : other(place.literal(test));
+    return place.with(test, value);
   }
 
   /** Any change: of values, of arguments, or of the calls. */
@@ -122,27 +121,6 @@ final class Variations {
     Value twin = Objects.requireNonNull(copies.get(receiver.step())).result();
     builder.insert(last.operation(), last.type(), last.parameters(), List.of(receiver, twin));
     return Optional.of(builder.sequence());
-  }
-
-  private static List<Place> places(Sequence test) {
-    List<Place> places = new ArrayList<>();
-    for (int i = 0; i < test.size(); i++) {
-      Step step = test.steps().get(i);
-      for (int position = 0; position < step.arguments().size(); position++) {
-        if (step.arguments().get(position) instanceof Value.Literal(Object value)
-            && value != null
-            && JdkTypes.texts(step.operation().owner()).isEmpty()) {
-          places.add(new Place(i, position, value));
-        }
-      }
-    }
-    return places;
-  }
-
-  private static Sequence with(Sequence test, Place place, Object value) {
-    return test.with(
-        place.step(),
-        test.steps().get(place.step()).with(place.position(), new Value.Literal(value)));
   }
 
   private static boolean isOperand(Object value, Messages.Comparison comparison) {
@@ -218,13 +196,14 @@ final class Variations {
       return test;
     }
     Sequence longer = builder.sequence();
-    for (Place place : places(longer)) {
-      List<Place> alike =
-          places(test).stream()
-              .filter(each -> each.value().getClass() == place.value().getClass())
+    for (ArgumentPlace place : ArgumentPlace.ofLiterals(longer)) {
+      Class<?> type = place.literal(longer).getClass();
+      List<ArgumentPlace> alike =
+          ArgumentPlace.ofLiterals(test).stream()
+              .filter(each -> each.literal(test).getClass() == type)
               .toList();
       if (place.step() >= test.size() && !alike.isEmpty() && choices.chance(0.6)) {
-        longer = with(longer, place, choices.any(alike).value());
+        longer = place.with(longer, choices.any(alike).literal(test));
       }
     }
     return longer;

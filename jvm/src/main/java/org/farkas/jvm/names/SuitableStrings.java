@@ -112,10 +112,7 @@ public final class SuitableStrings {
             unused(suitable.stream(), test).limit(MAX_ATTEMPTS), unused(sameLength(text), test));
     for (Value other : candidates.toList()) {
       Sequence changed =
-          repeated
-              ? test.with(index, step.with(position, other))
-              : new Sequence(
-                  test.steps().stream().map(each -> each.replacing(old, other)).toList());
+          repeated ? test.with(index, step.with(position, other)) : test.replacing(old, other);
       if (works.test(changed)) {
         return changed;
       }

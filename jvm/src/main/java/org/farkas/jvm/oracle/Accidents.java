@@ -16,7 +16,6 @@ import org.farkas.jvm.oracle.Expected.Literal;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
@@ -82,7 +81,8 @@ public final class Accidents {
   boolean isAccident(Step step, Expected value, Sequence test) {
     String name = step.operation().name();
     if (value instanceof Literal(Object literal, double _) && literal != null) {
-      if (literals(test).anyMatch(literal::equals) && !value.isDefault()) {
+      if (test.steps().stream().flatMap(Step::literals).anyMatch(literal::equals)
+          && !value.isDefault()) {
         return HASH.matcher(name).matches() && literal instanceof Number;
       }
       if (literal instanceof String text && name.matches("get(Localized)?Message")) {
@@ -129,7 +129,7 @@ public final class Accidents {
         Stream.concat(
                 Stream.concat(catalog.unit().classNames().stream(), Stream.of(exceptionClass))
                     .flatMap(each -> textsOf(each).stream()),
-                literals(test).map(String::valueOf))
+                test.steps().stream().flatMap(Step::literals).map(String::valueOf))
             .filter(each -> each.length() > 1)
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
@@ -158,16 +158,6 @@ public final class Accidents {
                 .flatMap(each -> PLACEHOLDER.splitAsStream((String) each))
                 .map(String::strip)
                 .toList());
-  }
-
-  private static Stream<Object> literals(Sequence test) {
-    return test.steps().stream()
-        .flatMap(each -> each.arguments().stream())
-        .flatMap(
-            each ->
-                each instanceof Value.Literal(Object value)
-                    ? Stream.ofNullable(value)
-                    : Stream.empty());
   }
 
   /**

@@ -16,7 +16,6 @@ import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -105,7 +104,7 @@ public final class FaultNeeds {
       return isOffByOne(thrown, test);
     }
     if (IllegalFormatException.class.isAssignableFrom(type)) {
-      return literals(steps(test)).noneMatch(each -> each.toString().contains("%"));
+      return steps(test).flatMap(Step::literals).noneMatch(each -> each.toString().contains("%"));
     }
     return switch (type.getSimpleName()) {
       case "ClassCastException" -> last.operation().name().equals("equals");
@@ -142,7 +141,8 @@ public final class FaultNeeds {
                         .filter(each -> each.lines().contains(frame.line())))
             .map(MethodFacts::constants)
             .flatMap(each -> each.stream());
-    Stream<Object> passed = literals(steps(test).filter(each -> !each.operation().hasElements()));
+    Stream<Object> passed =
+        steps(test).filter(each -> !each.operation().hasElements()).flatMap(Step::literals);
     return Stream.concat(constants, passed).noneMatch(Integer.valueOf(index.group(1))::equals);
   }
 
@@ -150,18 +150,9 @@ public final class FaultNeeds {
     return test.sequence().steps().stream();
   }
 
-  private static Stream<Object> literals(Stream<Step> steps) {
-    return steps
-        .flatMap(each -> each.arguments().stream())
-        .flatMap(
-            each ->
-                each instanceof Value.Literal(Object value)
-                    ? Stream.ofNullable(value)
-                    : Stream.empty());
-  }
-
   private static Stream<Double> numbers(Stream<Step> steps) {
-    return literals(steps)
+    return steps
+        .flatMap(Step::literals)
         .filter(Number.class::isInstance)
         .map(each -> ((Number) each).doubleValue());
   }

@@ -108,4 +108,9 @@ public record Sequence(List<Step> steps) {
     }
     return calls;
   }
+
+  /** The sequence with another value wherever an argument is the old one. */
+  public Sequence replacing(Value old, Value other) {
+    return new Sequence(steps.stream().map(each -> each.replacing(old, other)).toList());
+  }
 }

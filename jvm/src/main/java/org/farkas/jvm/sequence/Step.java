@@ -175,4 +175,14 @@ public record Step(
                         && (operation.isMock() || !each.kind().isAnswer()))
             .flatMap(each -> Stream.of(each.method().getExceptionTypes())));
   }
+
+  /** The values of its literal arguments, without null. */
+  public Stream<Object> literals() {
+    return arguments.stream()
+        .flatMap(
+            each ->
+                each instanceof Value.Literal(Object value)
+                    ? Stream.ofNullable(value)
+                    : Stream.empty());
+  }
 }

@@ -156,8 +156,6 @@ final class LibraryObjects {
   /** The test with another value for an object, and without the steps that only made that. */
   private static Sequence replaced(Sequence test, Step object, Value other) {
     List<Step> making = test.retaining(object::equals).steps();
-    return new Sequence(
-            test.steps().stream().map(each -> each.replacing(object.result(), other)).toList())
-        .retaining(each -> !making.contains(each));
+    return test.replacing(object.result(), other).retaining(each -> !making.contains(each));
   }
 }

@@ -155,11 +155,7 @@ final class Shrinker {
             .filter(each -> each.type().fits(step.type()))
             .limit(3)
             .toList()) {
-      Sequence rewired =
-          new Sequence(
-              before.steps().stream()
-                  .map(each -> each.replacing(step.result(), earlier.result()))
-                  .toList());
+      Sequence rewired = before.replacing(step.result(), earlier.result());
       boolean fluent =
           step.operation().hasReceiver() && step.arguments().getFirst().equals(earlier.result());
       if (attempt(rewired.without(index)) || (fluent && attempt(rewired))) {
@@ -176,8 +172,7 @@ final class Shrinker {
     Sequence before = current();
     int index = before.indexOf(getter.id());
     if (!Objects.requireNonNull(best.test().result()).present().get(index)) {
-      List<Step> steps =
-          before.steps().stream().map(each -> each.replacing(getter.result(), Value.NULL)).toList();
+      List<Step> steps = before.replacing(getter.result(), Value.NULL).steps();
       if (steps.stream()
           .noneMatch(
               each ->

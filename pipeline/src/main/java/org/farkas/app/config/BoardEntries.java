@@ -39,14 +39,7 @@ final class BoardEntries {
           "'%s' cannot be the name of a board".formatted(name),
           "use letters, digits, '-', '_' and '.'; 'host' is this machine");
     }
-    for (String key : entry.members().keySet()) {
-      if (!KEYS.contains(key)) {
-        throw ConfigurationFile.wrong(
-            entry.placeOf(key),
-            "a board has no '%s'".formatted(key),
-            "the valid keys are " + String.join(", ", KEYS));
-      }
-    }
+    entry.requireKeysAmong(KEYS, "a board");
     String build = command(entry, "build", where);
     for (String placeholder : List.of("flags", "sources", "image")) {
       if (!new CommandTemplate(build).has(placeholder)) {
@@ -62,7 +55,8 @@ final class BoardEntries {
         build,
         command(entry, "run", where),
         folder,
-        text(entry, "compiler")
+        entry
+            .text("compiler")
             .or(() -> words.stream().filter(COMPILER.asMatchPredicate()).findFirst())
             .orElse(""),
         words.stream().filter(word -> word.matches("-m\\w[\\w=.+-]*|--target=\\S+")).toList(),
@@ -73,7 +67,8 @@ final class BoardEntries {
   }
 
   private static String command(YamlNode.Mapping entry, String key, SourceSpan where) {
-    return text(entry, key)
+    return entry
+        .text(key)
         .orElseThrow(
             () ->
                 ConfigurationFile.wrong(
@@ -84,7 +79,7 @@ final class BoardEntries {
   }
 
   private static long bytes(YamlNode.Mapping entry, String key) {
-    Optional<String> text = text(entry, key);
+    Optional<String> text = entry.text(key);
     if (text.isEmpty()) {
       return 0;
     }
@@ -101,13 +96,9 @@ final class BoardEntries {
 
   private static long timeoutMillis(YamlNode.Mapping entry) {
     try {
-      return text(entry, "timeout").map(Values::millis).orElse(DEFAULT_TIMEOUT_MILLIS);
+      return entry.text("timeout").map(Values::millis).orElse(DEFAULT_TIMEOUT_MILLIS);
     } catch (IllegalArgumentException e) {
       throw ConfigurationFile.wrong(entry.placeOf("timeout"), String.valueOf(e.getMessage()), "");
     }
-  }
-
-  private static Optional<String> text(YamlNode.Mapping entry, String key) {
-    return Optional.ofNullable(entry.members().get(key)).map(YamlNode::asText);
   }
 }

@@ -18,31 +18,20 @@ final class Justifications {
   }
 
   private static Justification one(YamlNode.Mapping entry) {
-    for (String key : entry.members().keySet()) {
-      if (!KEYS.contains(key)) {
-        throw ConfigurationFile.wrong(
-            entry.placeOf(key),
-            "a justification has no '%s'".formatted(key),
-            "the valid keys are " + String.join(", ", KEYS));
-      }
-    }
-    if (text(entry, "function").isEmpty() && text(entry, "file").isEmpty()) {
+    entry.requireKeysAmong(KEYS, "a justification");
+    if (entry.text("function").isEmpty() && entry.text("file").isEmpty()) {
       throw lacks(entry, "function");
     }
     return new Justification(
-        text(entry, "function"),
-        text(entry, "file"),
+        entry.text("function"),
+        entry.text("file"),
         Optional.empty(),
         Optional.empty(),
-        text(entry, "text"),
-        text(entry, "outcome"),
-        text(entry, "reason").orElseThrow(() -> lacks(entry, "reason")).strip(),
-        text(entry, "reviewed"),
+        entry.text("text"),
+        entry.text("outcome"),
+        entry.text("reason").orElseThrow(() -> lacks(entry, "reason")).strip(),
+        entry.text("reviewed"),
         entry.where());
-  }
-
-  private static Optional<String> text(YamlNode.Mapping entry, String key) {
-    return Optional.ofNullable(entry.members().get(key)).map(YamlNode::asText);
   }
 
   private static DiagnosticException lacks(YamlNode.Mapping entry, String key) {

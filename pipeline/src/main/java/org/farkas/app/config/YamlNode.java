@@ -32,6 +32,23 @@ sealed interface YamlNode {
     Optional<Mapping> mapping(String key) {
       return Optional.ofNullable(members.get(key)).map(YamlNode::asMapping);
     }
+
+    /** The text behind a key, if there is one. */
+    Optional<String> text(String key) {
+      return Optional.ofNullable(members.get(key)).map(YamlNode::asText);
+    }
+
+    /** Rejects other keys than these; {@code what} is the subject of the message. */
+    void requireKeysAmong(List<String> valid, String what) {
+      for (String key : members.keySet()) {
+        if (!valid.contains(key)) {
+          throw ConfigurationFile.wrong(
+              placeOf(key),
+              "%s has no '%s'".formatted(what, key),
+              "the valid keys are " + String.join(", ", valid));
+        }
+      }
+    }
   }
 
   /** The text of a scalar. */

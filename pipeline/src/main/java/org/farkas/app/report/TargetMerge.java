@@ -191,7 +191,7 @@ final class TargetMerge {
     RunFault.Kind fault = test.map(TestCase::fault).orElse(RunFault.Kind.FAULT);
     String advice = entries.getFirst().unit().language().advice(fault);
     return new Explanation(
-        reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of());
+        reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of(), false);
   }
 
   private Optional<BoardVerdict> contradictingBoard() {
@@ -205,7 +205,7 @@ final class TargetMerge {
     if (board.isPresent()) {
       String reason =
           "the board %s reaches it, so its proof does not count".formatted(board.get().board());
-      return new Explanation(reason, "", justification, List.of(), List.of());
+      return new Explanation(reason, "", justification, List.of(), List.of(), false);
     }
     Entry open = entries.stream().filter(each -> !each.is("infeasible")).findFirst().orElseThrow();
     return new Explanation(
@@ -213,6 +213,7 @@ final class TargetMerge {
         justification.isEmpty() ? open.advice() : "",
         justification,
         List.of(),
-        List.of());
+        List.of(),
+        false);
   }
 }

@@ -21,17 +21,8 @@ public record Explanation(
     List<Proof> proofs,
     List<String> assumptions,
     boolean assumed) {
-  /** Without an accepted assumption. */
-  public Explanation(
-      String reason,
-      String advice,
-      String justification,
-      List<Proof> proofs,
-      List<String> assumptions) {
-    this(reason, advice, justification, proofs, assumptions, false);
-  }
 
-  public static final Explanation NONE = new Explanation("", "", "", List.of(), List.of());
+  public static final Explanation NONE = new Explanation("", "", "", List.of(), List.of(), false);
 
   /** One line, for tables and messages. */
   public String summary() {

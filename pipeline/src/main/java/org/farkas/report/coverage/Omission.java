@@ -52,7 +52,8 @@ public record Omission(Untested code, List<String> criteria, String justificatio
         own,
         status(),
         new TestList(List.of()),
-        new Explanation("not tested: " + code.reason(), "", justification, List.of(), List.of()),
+        new Explanation(
+            "not tested: " + code.reason(), "", justification, List.of(), List.of(), false),
         Optional.empty(),
         false,
         List.of());

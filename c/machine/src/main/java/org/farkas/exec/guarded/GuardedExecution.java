@@ -42,7 +42,7 @@ import org.farkas.trace.Trace;
  */
 public final class GuardedExecution {
   private final Machine machine;
-  private final Module module;
+
   private final Standing.Orders orders;
   private final Limits limits;
   private final Predicate<State> possible;
@@ -125,7 +125,7 @@ public final class GuardedExecution {
       RangeMemo ranges,
       BiFunction<State, List<Term>, Set<Term>> holding) {
     this.machine = machine;
-    this.module = module;
+
     this.orders = new Standing.Orders(module);
     this.limits = limits;
     this.possible = possible;

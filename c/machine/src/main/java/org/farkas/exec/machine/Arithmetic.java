@@ -10,7 +10,6 @@ import org.farkas.exec.semantics.FloatSemantics;
 import org.farkas.exec.semantics.IntegerSemantics;
 import org.farkas.exec.semantics.Meaning;
 import org.farkas.exec.semantics.Requirement;
-import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.ir.Instruction.Conversion;
@@ -144,11 +143,6 @@ final class Arithmetic {
         }
       }
     }
-  }
-
-  /** A concrete operation that is undefined. */
-  Interruption undefined(UndefinedKind kind) {
-    return x.undefined(kind);
   }
 
   void select(Op.Select op) {

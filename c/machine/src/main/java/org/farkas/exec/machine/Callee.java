@@ -23,10 +23,6 @@ sealed interface Callee {
       return function.name();
     }
 
-    Function function() {
-      return function;
-    }
-
     /** Decoded on first use. */
     Code code() {
       if (code == null) {

@@ -140,8 +140,7 @@ final class Decoder {
         return new Op.Undefined(UndefinedKind.FOLDED_OPERATION);
       }
       return switch (block.terminator()) {
-        case Terminator.Return r ->
-            new Op.Return(r.value().map(this::of).orElse(-1), function.result());
+        case Terminator.Return r -> new Op.Return(r.value().map(this::of).orElse(-1));
         case Terminator.Jump j -> new Op.Jump(edge(block, j.target()));
         case Terminator.Branch b ->
             new Op.Branch(of(b.condition()), edge(block, b.whenTrue()), edge(block, b.whenFalse()));

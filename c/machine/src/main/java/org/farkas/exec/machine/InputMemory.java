@@ -246,13 +246,7 @@ final class InputMemory {
       state.extend(
           x.terms.make(Operator.ULT, selector, x.terms.constant(8, count)), Optional.empty());
     }
-    x.access.store(
-        state.memory(),
-        memory,
-        Math.toIntExact(slot.offsetBytes()),
-        x.program.pointerBits(),
-        value.bits,
-        value.reference);
+    storePointer(state, memory, slot, value);
   }
 
   /** The number that a union holds where a pointer may stand: what lies there in memory so far. */
@@ -388,13 +382,7 @@ final class InputMemory {
         continue; // its bytes stand there
       }
       place(state, slot, target, value);
-      x.access.store(
-          state.memory(),
-          memory,
-          Math.toIntExact(slot.offsetBytes()),
-          x.program.pointerBits(),
-          value.bits,
-          value.reference);
+      storePointer(state, memory, slot, value);
     }
   }
 
@@ -409,5 +397,11 @@ final class InputMemory {
     return slot.choices().size() == 1
         ? terms.bool(true)
         : terms.eq(selector(terms, owner.id(), slot), terms.constant(8, choice));
+  }
+
+  private void storePointer(State state, MemoryObject object, PointerSlot slot, ValueSlot value) {
+    int offset = Math.toIntExact(slot.offsetBytes());
+    x.access.store(
+        state.memory(), object, offset, x.program.pointerBits(), value.bits, value.reference);
   }
 }

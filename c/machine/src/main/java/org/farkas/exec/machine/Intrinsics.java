@@ -42,7 +42,7 @@ final class Intrinsics {
       bitFunction(bits.get(), op);
     } else if (OverflowIntrinsics.handles(name)) {
       overflow.call(name, op);
-    } else if (!memory(base, op) && !control(base, name, op) && !floats.intrinsic(base, op)) {
+    } else if (!memory(base, op) && !control(base, op) && !floats.intrinsic(base, op)) {
       if (!UNPREDICTABLE.matcher(name).matches()) {
         throw x.unsupported("compiler intrinsic " + fullName);
       }
@@ -133,7 +133,7 @@ final class Intrinsics {
     return true;
   }
 
-  private boolean control(String base, String name, Op.Call op) {
+  private boolean control(String base, Op.Call op) {
     switch (base) {
       case "expect", "annotation", "ptr", "launder", "strip", "ssa" ->
           x.set(op.result(), x.bits(op.arguments()[0]), x.reference(op.arguments()[0]));

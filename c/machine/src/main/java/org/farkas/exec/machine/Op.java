@@ -144,7 +144,7 @@ sealed interface Op {
   /** The values that lead to one label; the default group's values are exceptions to it. */
   record Group(Edge edge, long[] values) {}
 
-  record Return(int operand, Type type) implements Op {}
+  record Return(int operand) implements Op {}
 
   /** Always undefined. */
   record Undefined(UndefinedKind kind) implements Op {}

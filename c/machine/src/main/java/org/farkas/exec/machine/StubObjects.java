@@ -238,12 +238,8 @@ public final class StubObjects {
     return with(
         object,
         s ->
-            new PointerSlot(
-                s.offsetBytes(),
-                s.path(),
-                s.type(),
-                s.choices().stream().filter(c -> !(c instanceof PointerTarget.Null)).toList(),
-                s.nullGuessed()));
+            s.withChoices(
+                s.choices().stream().filter(c -> !(c instanceof PointerTarget.Null)).toList()));
   }
 
   private static InputObject with(InputObject object, UnaryOperator<PointerSlot> change) {

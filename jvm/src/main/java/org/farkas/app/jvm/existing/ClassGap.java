@@ -1,14 +1,11 @@
 package org.farkas.app.jvm.existing;
 
 import java.util.BitSet;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.generate.TestSeeds;
-import org.farkas.model.SourceFunction;
 import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,10 +24,9 @@ public record ClassGap(
       ExistingCoverage coverage,
       Supplier<TestSeeds> fromTests,
       boolean onlyMeasured) {
-    Set<String> functions =
-        model.functions().stream().map(SourceFunction::name).collect(Collectors.toSet());
+
     BitSet goals = new BitSet();
-    Ledger.of(model, new BranchCriterion(), functions)
+    Ledger.of(model, new BranchCriterion(), model.functionNames())
         .without(coverage)
         .targets()
         .forEach(target -> goals.set(model.goalOf(target)));
