@@ -26,14 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** {@code farkas generate} for C and C++: runs a project or single functions. */
 @NullMarked
-final class ProjectCommand {
-  private final Session session;
-  private final CRunOptions options;
-
-  ProjectCommand(Session session, CRunOptions options) {
-    this.session = session;
-    this.options = options;
-  }
+record ProjectCommand(Session session, CRunOptions options) {
 
   ExitStatus call() {
     String callees = options.configuration().given().get(Options.CALLEES);

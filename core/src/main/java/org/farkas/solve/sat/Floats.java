@@ -7,14 +7,7 @@ import java.util.Arrays;
  * conversions between formats and to and from integers, rounded to nearest even. A NaN that is made
  * is the canonical one. What is computed with floats has no circuit.
  */
-final class Floats {
-  private final Circuit circuit;
-  private final Words words;
-
-  Floats(Circuit circuit, Words words) {
-    this.circuit = circuit;
-    this.words = words;
-  }
+record Floats(Circuit circuit, Words words) {
 
   /**
    * A format.

@@ -11,12 +11,7 @@ import java.util.Arrays;
  * copies of one literal, the sign: then only the bits below, and one copy, are
  * <em>significant</em>, and no gates are made for more of a result than its operands can matter to.
  */
-final class Words {
-  private final Circuit circuit;
-
-  Words(Circuit circuit) {
-    this.circuit = circuit;
-  }
+record Words(Circuit circuit) {
 
   /** A quotient and a remainder. */
   record Division(int[] quotient, int[] remainder) {}

@@ -19,14 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds, removes and replaces the answers of fakes and the properties of objects. */
 @NullMarked
-final class PartMutator {
-  private final Catalog catalog;
-  private final GuidedChoices choices;
-
-  PartMutator(Catalog catalog, GuidedChoices choices) {
-    this.catalog = catalog;
-    this.choices = choices;
-  }
+record PartMutator(Catalog catalog, GuidedChoices choices) {
 
   /** Mostly the same test; the more of its steps can have parts, the more often one changes. */
   Sequence change(Sequence test) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives a test the values that chance does not find: matching keys, and well-formed texts. */
 @NullMarked
-final class ValueMutator {
+record ValueMutator(Catalog catalog, GuidedChoices choices) {
   /** By the type and message of a parser's exception, texts that it may accept. */
   private static final List<Map.Entry<Pattern, List<String>>> FORMATS =
       List.of(
@@ -44,19 +44,11 @@ final class ValueMutator {
           Map.entry(Pattern.compile("URISyntax|MalformedURL"), List.of("https://example.com/a")),
           Map.entry(Pattern.compile("base64"), List.of("YWxpY2U6c2VjcmV0")));
 
-  private final Catalog catalog;
-  private final GuidedChoices choices;
-
   /** An argument of a step. */
   private record Place(Step step, int position) {
     Value value() {
       return step.arguments().get(position);
     }
-  }
-
-  ValueMutator(Catalog catalog, GuidedChoices choices) {
-    this.catalog = catalog;
-    this.choices = choices;
   }
 
   private static List<Place> places(Sequence test) {

@@ -21,16 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Says what the last call of a test does, such as {@code ReturnsEmptyList} or {@code SetsName}. */
 @NullMarked
-final class BehaviourNames {
+record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
   private static final List<String> COUNTS = List.of("One", "Two", "Three", "Four");
-
-  private final ParameterNames parameters;
-  private final NamedConstants constants;
-
-  BehaviourNames(ParameterNames parameters, NamedConstants constants) {
-    this.parameters = parameters;
-    this.constants = constants;
-  }
 
   String of(TestCase test) {
     if (test.run().crashes()) {

@@ -15,20 +15,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** Describes the input of a test for its name, such as {@code ForEmptyText} or {@code AfterAdd}. */
 @NullMarked
-final class InputFacts {
+record InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants constants) {
   static final String FOR = "For";
   static final String WITH = "With";
   private static final String SET_TO = "SetTo";
-
-  private final Catalog catalog;
-  private final ParameterNames parameters;
-  private final NamedConstants constants;
-
-  InputFacts(Catalog catalog, ParameterNames parameters, NamedConstants constants) {
-    this.catalog = catalog;
-    this.parameters = parameters;
-    this.constants = constants;
-  }
 
   /** Unusual arguments, the call before the last one, the other arguments, and the overload. */
   List<String> of(TestCase test) {

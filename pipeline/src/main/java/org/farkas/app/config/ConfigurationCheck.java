@@ -23,12 +23,7 @@ import org.jspecify.annotations.NullMarked;
  * Checks that a {@code farkas.yaml} has only known keys, each in its place, and names real files.
  */
 @NullMarked
-final class ConfigurationCheck {
-  private final ConfigurationFile configuration;
-
-  ConfigurationCheck(ConfigurationFile configuration) {
-    this.configuration = configuration;
-  }
+record ConfigurationCheck(ConfigurationFile configuration) {
 
   void check(YamlNode.Mapping top) {
     check(top, Level.PROJECT);

@@ -6,17 +6,9 @@ import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 
 /** Asks a second solver, in the last third of the time, what the first one did not decide. */
-final class Fallback implements Solver {
+record Fallback(Solver first, Solver second) implements Solver {
   /** With less, the second solver would hardly be loaded before its time is over. */
   private static final long LEAST_MILLIS = 200;
-
-  private final Solver first;
-  private final Solver second;
-
-  Fallback(Solver first, Solver second) {
-    this.first = first;
-    this.second = second;
-  }
 
   @Override
   public Answer check(Query query) {

@@ -10,16 +10,7 @@ import org.farkas.solve.Solver;
  * decided by then is often easy for one that knows more than bits. If it isn't, the quick one goes
  * on where it stopped.
  */
-final class QuickFirst implements Solver {
-  private final Solver quick;
-  private final long millis;
-  private final Solver thorough;
-
-  QuickFirst(Solver quick, long millis, Solver thorough) {
-    this.quick = quick;
-    this.millis = millis;
-    this.thorough = thorough;
-  }
+record QuickFirst(Solver quick, long millis, Solver thorough) implements Solver {
 
   @Override
   public Answer check(Query query) {

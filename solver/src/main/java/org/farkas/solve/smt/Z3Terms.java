@@ -13,12 +13,7 @@ import java.math.BigInteger;
 import org.farkas.expr.Operator;
 
 /** Makes Z3's terms; they live as long as the context. */
-final class Z3Terms implements NativeTerms<Expr<?>> {
-  private final Context context;
-
-  Z3Terms(Context context) {
-    this.context = context;
-  }
+record Z3Terms(Context context) implements NativeTerms<Expr<?>> {
 
   @Override
   public Expr<?> bool(boolean value) {

@@ -10,12 +10,7 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.State;
 
 /** Makes as few strands as possible of those that stand at the same place. */
-final class Joining {
-  private final Machine machine;
-
-  Joining(Machine machine) {
-    this.machine = machine;
-  }
+record Joining(Machine machine) {
 
   /** As few strands as possible for those that stand at the same place. */
   List<Strand> joined(List<Strand> met, BooleanSupplier stop) {

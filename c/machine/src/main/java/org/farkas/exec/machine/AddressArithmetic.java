@@ -23,17 +23,9 @@ import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 
 /** Arithmetic on integers that are addresses, and comparison of pointers. */
-final class AddressArithmetic {
+record AddressArithmetic(Execution x, Pointers pointers) {
   /** At either end of the address space; also said by {@code Assumption.Kind#POINTER_VALUES}. */
   private static final long UNUSED_BYTES = 4_096;
-
-  private final Execution x;
-  private final Pointers pointers;
-
-  AddressArithmetic(Execution x, Pointers pointers) {
-    this.x = x;
-    this.pointers = pointers;
-  }
 
   /**
    * Integer arithmetic with an address among the operands.

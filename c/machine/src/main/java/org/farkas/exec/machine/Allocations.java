@@ -16,19 +16,9 @@ import org.farkas.testcase.InputObject;
  * The malloc family (C11 7.22.3). Every call may fail, as an input; sizes beyond what a process can
  * have always fail, as in glibc.
  */
-final class Allocations {
+record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
   /** The heap of a run may hold so many objects of the largest size. */
   private static final int LARGEST_OBJECTS = 3;
-
-  private final Execution x;
-  private final Pointers pointers;
-  private final MemoryBlocks blocks;
-
-  Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
-    this.x = x;
-    this.pointers = pointers;
-    this.blocks = blocks;
-  }
 
   void call(String name, Op.Call op) {
     int[] arguments = op.arguments();

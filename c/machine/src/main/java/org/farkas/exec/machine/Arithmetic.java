@@ -16,14 +16,7 @@ import org.farkas.ir.Instruction.Conversion;
 import org.farkas.ir.Type;
 
 /** Scalar instructions with an operand that is no plain bits. */
-final class Arithmetic {
-  private final Execution x;
-  private final AddressArithmetic addresses;
-
-  Arithmetic(Execution x, AddressArithmetic addresses) {
-    this.x = x;
-    this.addresses = addresses;
-  }
+record Arithmetic(Execution x, AddressArithmetic addresses) {
 
   void binary(Op.Binary op) {
     if (Addresses.isPointer(x.reference(op.left()))

@@ -19,12 +19,7 @@ import org.farkas.testcase.StubNames;
  * is run again, the path knows the answer. So no instruction may change anything before its last
  * question.
  */
-final class Decisions {
-  private final Execution x;
-
-  Decisions(Execution x) {
-    this.x = x;
-  }
+record Decisions(Execution x) {
 
   /** Which way a branch of the program goes. */
   boolean branch(Term condition, CodePoint whenTrue, CodePoint whenFalse) {

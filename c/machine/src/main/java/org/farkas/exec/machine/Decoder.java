@@ -18,12 +18,7 @@ import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
 /** Turns functions of the module into {@link Code}. */
-final class Decoder {
-  private final ProgramImage program;
-
-  Decoder(ProgramImage program) {
-    this.program = program;
-  }
+record Decoder(ProgramImage program) {
 
   Code decode(Function function) {
     return new OneFunction(function).decode();

@@ -31,19 +31,9 @@ import org.jspecify.annotations.NullMarked;
  * member that points into its own structure. The offset is an input.
  */
 @NullMarked
-final class DerivedPointers {
+record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
   /** A pointer stays within so many characters of a string's start. */
   private static final int MAX_CHARACTERS = 64;
-
-  private final Execution x;
-  private final Pointers pointers;
-  private final StubRules rules;
-
-  DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
-    this.x = x;
-    this.pointers = pointers;
-    this.rules = rules;
-  }
 
   /** Those for which a call has a place, by their {@link StubCall#offsetKey}. */
   SortedMap<Integer, DerivedPointer> of(StubSite site, List<Optional<StubBuffers.Extent>> targets) {

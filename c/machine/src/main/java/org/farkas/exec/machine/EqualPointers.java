@@ -24,20 +24,12 @@ import org.farkas.testcase.ShapeOptions;
  * {@code p->next}, it is the {@code next} of whatever object {@code p} leads to, and so on down the
  * two paths.
  */
-final class EqualPointers {
+record EqualPointers(TermContext terms, InputLayout layout) {
   /** Beyond, what is left out is left to the check on concrete inputs. */
   private static final int MAX_PAIRS = 2_000;
 
   /** The same for the ways along which one of them is looked for. */
   private static final int MAX_WAYS = 20_000;
-
-  private final TermContext terms;
-  private final InputLayout layout;
-
-  EqualPointers(TermContext terms, InputLayout layout) {
-    this.terms = terms;
-    this.layout = layout;
-  }
 
   /**
    * A pointer that a path names.

@@ -21,12 +21,7 @@ import org.farkas.testcase.ScalarCell;
  * arguments, so no test may let the two differ. What only inputs with different results reach is
  * never tried, and stays open.
  */
-final class EqualResults {
-  private final Execution x;
-
-  EqualResults(Execution x) {
-    this.x = x;
-  }
+record EqualResults(Execution x) {
 
   /**
    * A call with its result.

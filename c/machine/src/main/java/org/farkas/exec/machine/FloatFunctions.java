@@ -9,12 +9,7 @@ import org.farkas.ir.Instruction.FloatOperator;
 import org.farkas.ir.Type;
 
 /** Exact functions of floats: compiler intrinsics and math.h. */
-final class FloatFunctions {
-  private final Execution x;
-
-  FloatFunctions(Execution x) {
-    this.x = x;
-  }
+record FloatFunctions(Execution x) {
 
   /** Calls an intrinsic by its name without type; false if it is none of these. */
   boolean intrinsic(String base, Op.Call op) {

@@ -17,12 +17,7 @@ import org.farkas.testcase.StubNames;
  * (*generic)(void)}, C11 6.3.2.3p8), or keep data there. No test does that, so it is neither a
  * fault nor impossible, but not supported.
  */
-final class FunctionsOfInputs {
-  private final Execution x;
-
-  FunctionsOfInputs(Execution x) {
-    this.x = x;
-  }
+record FunctionsOfInputs(Execution x) {
 
   /** Refuses to use as data what is a function only since the pointer has such a type. */
   void usedAsData(String function) {

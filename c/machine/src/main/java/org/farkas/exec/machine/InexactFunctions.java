@@ -16,12 +16,7 @@ import org.farkas.ir.Type;
  * Functions of math.h that no standard fixes to the last bit: the result is any value, and what it
  * decides is approximate; the value that Java computes for the model's arguments is the likely one.
  */
-final class InexactFunctions {
-  private final Execution x;
-
-  InexactFunctions(Execution x) {
-    this.x = x;
-  }
+record InexactFunctions(Execution x) {
 
   /** Calls a function; false if it is none of these. */
   boolean call(String name, Op.Call op) {

@@ -7,16 +7,7 @@ import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
 /** Decodes single instructions; operands become frame indices. */
-final class InstructionDecoder {
-  private final ProgramImage program;
-  private final Decoder.OperandIndex operands;
-  private final UseOfPointers uses;
-
-  InstructionDecoder(ProgramImage program, Decoder.OperandIndex operands, UseOfPointers uses) {
-    this.program = program;
-    this.operands = operands;
-    this.uses = uses;
-  }
+record InstructionDecoder(ProgramImage program, Decoder.OperandIndex operands, UseOfPointers uses) {
 
   Op decode(Instruction instruction) {
     if (instruction instanceof Instruction.Unsupported u) {

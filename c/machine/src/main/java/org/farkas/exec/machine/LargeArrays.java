@@ -18,20 +18,12 @@ import org.jspecify.annotations.NullMarked;
  * through the object's {@link AccessLog}, after a blocker that keeps proofs from resting on it.
  */
 @NullMarked
-final class LargeArrays {
+record LargeArrays(Execution x, SymbolicAccess symbolic) {
   /** A table with many different values is read in windows of so many elements, one per path. */
   private static final int WINDOW_BITS = 11;
 
   /** The longest copy of a symbolic length; each length is a path. */
   private static final int MAX_COPY_BYTES = 512;
-
-  private final Execution x;
-  private final SymbolicAccess symbolic;
-
-  LargeArrays(Execution x, SymbolicAccess symbolic) {
-    this.x = x;
-    this.symbolic = symbolic;
-  }
 
   /** Loads a scalar at a checked offset of any object; false if that is not possible. */
   boolean load(MemoryObject object, Term offset, int widthBits, boolean pointer, ValueSlot result) {

@@ -20,16 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What C guarantees of the library's functions that are stubs. Proofs may rely on it. */
 @NullMarked
-final class LibraryStubs {
-  private final Execution x;
-  private final Pointers pointers;
-  private final UnknownEffects effects;
-
-  LibraryStubs(Execution x, Pointers pointers, UnknownEffects effects) {
-    this.x = x;
-    this.pointers = pointers;
-    this.effects = effects;
-  }
+record LibraryStubs(Execution x, Pointers pointers, UnknownEffects effects) {
 
   /** Gives the value of an environment variable that is an input; whether it is one. */
   boolean environment(Op.Call op) {

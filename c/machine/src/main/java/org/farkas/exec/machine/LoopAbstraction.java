@@ -21,14 +21,8 @@ import org.farkas.ir.Value;
  * of a loop, or for an access to memory behind what was guessed. What holds for it holds for all of
  * them; what it reaches, the program may not.
  */
-final class LoopAbstraction {
+record LoopAbstraction(Execution x) {
   private static final int ADDRESS_BITS = 47;
-
-  private final Execution x;
-
-  LoopAbstraction(Execution x) {
-    this.x = x;
-  }
 
   /**
    * At a loop's header: forgets what the loop may have changed, except which way.

@@ -11,7 +11,7 @@ import org.farkas.expr.Term;
  * number that is known is exact. Of any other one, the number of characters is the one for the
  * model's number, by an assumption, and the characters are approximate; likely are the model's.
  */
-final class NumberTexts {
+record NumberTexts(Execution x) {
   private static final int CHARACTER_BITS = 32;
   private static final int NUMBER_BITS = 64;
 
@@ -20,12 +20,6 @@ final class NumberTexts {
 
   private static final String ANY_LENGTH =
       "a formatted number has the same length as the one that was tried";
-
-  private final Execution x;
-
-  NumberTexts(Execution x) {
-    this.x = x;
-  }
 
   /** Calls a function; false if it is none of these. */
   boolean call(String name, Op.Call op) {

@@ -16,15 +16,9 @@ import org.farkas.expr.Term;
  * Follows pointers that are numbers to the input objects that have these addresses: device
  * registers. Everywhere else such a pointer stays a number, so that it compares like one.
  */
-final class NumberedMemory {
+record NumberedMemory(Execution x) {
   /** How far behind its start a number still belongs to a piece of memory. */
   private static final long REACH_BYTES = 64L << 10;
-
-  private final Execution x;
-
-  NumberedMemory(Execution x) {
-    this.x = x;
-  }
 
   /** Makes an operand that is about to be followed a pointer into such an object, if it is one. */
   void place(int operand) {

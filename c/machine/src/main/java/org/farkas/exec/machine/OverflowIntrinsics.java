@@ -10,12 +10,7 @@ import org.farkas.expr.Term;
 import org.farkas.ir.Instruction.BinaryOperator;
 
 /** Arithmetic that reports overflow, or saturates. */
-final class OverflowIntrinsics {
-  private final Execution x;
-
-  OverflowIntrinsics(Execution x) {
-    this.x = x;
-  }
+record OverflowIntrinsics(Execution x) {
 
   static boolean handles(String name) {
     return name.matches("[su](add|sub|mul)\\.with\\.overflow\\..*");

@@ -20,7 +20,7 @@ import org.farkas.testcase.InputObject;
  * Other streams have a state, too, since none of them may be used after it was closed (C11
  * 7.21.3p4); standard input's is the library models' own, where they are linked.
  */
-final class StreamStates {
+record StreamStates(Execution x, Pointers pointers) {
   /** The library models' {@code STREAM_STATE_BYTES}. */
   static final int STATE_BYTES = 64;
 
@@ -42,14 +42,6 @@ final class StreamStates {
 
   /** Where a stream's state is. */
   private record Place(MemoryObject object, int offsetBytes) {}
-
-  private final Execution x;
-  private final Pointers pointers;
-
-  StreamStates(Execution x, Pointers pointers) {
-    this.x = x;
-    this.pointers = pointers;
-  }
 
   /** Whether an input is a stream, one to be written to among them. */
   static boolean hasState(InputObject object) {

@@ -11,14 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Stubs that allocate, free or abort. They use the models of the C library's functions. */
 @NullMarked
-final class StubActions {
-  private final Execution x;
-  private final Allocations allocations;
-
-  StubActions(Execution x, Allocations allocations) {
-    this.x = x;
-    this.allocations = allocations;
-  }
+record StubActions(Execution x, Allocations allocations) {
 
   /** Makes a call that no test plans. */
   void perform(StubSite site) {

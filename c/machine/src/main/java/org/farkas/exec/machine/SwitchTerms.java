@@ -6,12 +6,7 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 
 /** When a switch goes to a group of its cases. */
-final class SwitchTerms {
-  private final TermContext terms;
-
-  SwitchTerms(TermContext terms) {
-    this.terms = terms;
-  }
+record SwitchTerms(TermContext terms) {
 
   Term guard(Op.Switch op, int group, Term operand) {
     Term listed = among(op.groups().get(group).values(), operand, op.width());

@@ -12,12 +12,7 @@ import org.farkas.testcase.ScalarCell;
  * Lays variables over an object's bytes. A scalar of whole bytes becomes one value; bit-fields that
  * share bytes become one value together, with zeros where no field lies.
  */
-final class SymbolicCells {
-  private final Execution x;
-
-  SymbolicCells(Execution x) {
-    this.x = x;
-  }
+record SymbolicCells(Execution x) {
 
   /**
    * @param cells in order of offset, not overlapping

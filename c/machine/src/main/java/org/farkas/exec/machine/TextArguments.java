@@ -27,21 +27,11 @@ import org.farkas.testcase.InputObject;
  * nothing otherwise. Where a run on given inputs knows where a text is, a search may not: then it
  * goes on as if nothing were wrong, and the run tells.
  */
-final class TextArguments {
+record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
   /** Searches don't ask of more characters that inputs decide. */
   private static final int MAX_SYMBOLIC = 4_096;
 
   private static final int WIDE_BYTES = 4;
-
-  private final Execution x;
-  private final Pointers pointers;
-  private final AccessChecks checks;
-
-  TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
-    this.x = x;
-    this.pointers = pointers;
-    this.checks = checks;
-  }
 
   /**
    * Requires what a call of a function of the C library reads, but for what belongs to a format.

@@ -18,12 +18,7 @@ import org.farkas.testcase.InputObject;
  * copy, or none (an empty struct). What a variadic unit gets behind its parameters waits for {@code
  * va_start}.
  */
-final class UnitEntry {
-  private final Execution x;
-
-  UnitEntry(Execution x) {
-    this.x = x;
-  }
+record UnitEntry(Execution x) {
 
   void enter(State state, Code code) {
     Function function = code.function();

@@ -5,7 +5,7 @@ import org.farkas.exec.memory.MemoryObject;
 import org.farkas.expr.Term;
 
 /** Gives bytes of memory values of which nothing is known, and which no input chooses. */
-final class UnknownContents {
+record UnknownContents(Execution x) {
   private static final int BYTE_BITS = 8;
 
   /**
@@ -18,12 +18,6 @@ final class UnknownContents {
    * values before it is cut.
    */
   private static final long COST_OF_A_BYTE = 20;
-
-  private final Execution x;
-
-  UnknownContents(Execution x) {
-    this.x = x;
-  }
 
   /**
    * Changes bytes of an object of the execution's state.

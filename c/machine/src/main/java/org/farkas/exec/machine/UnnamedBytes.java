@@ -14,17 +14,11 @@ import org.farkas.testcase.SparseInputs;
  * can't form. Tests leave them zero, but other callers need not, so nothing may be proved from
  * that: they are approximate.
  */
-final class UnnamedBytes {
+record UnnamedBytes(Execution x) {
   /** How names of their variables begin. */
   static final String PREFIX = "unnamed";
 
   private static final int BYTE_BITS = 8;
-
-  private final Execution x;
-
-  UnnamedBytes(Execution x) {
-    this.x = x;
-  }
 
   void write(State state, InputObject object, MemoryObject memory, List<ScalarCell> cells) {
     BitSet covered = object.sparse() ? SparseInputs.largeBytes(object) : new BitSet();

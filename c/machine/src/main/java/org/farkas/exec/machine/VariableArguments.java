@@ -19,7 +19,7 @@ import org.farkas.source.Language.Trait;
  * overflow_arg_area, reg_save_area) that says that the registers are used up; what the compiler
  * made of {@code va_arg} then finds them all in memory.
  */
-final class VariableArguments {
+record VariableArguments(Execution x, Pointers pointers, AccessChecks checks, MemoryBlocks blocks) {
   private static final int LIST_BYTES = 24;
   private static final int AREA_OFFSET = 8;
   private static final int REGISTERS_USED_UP = 48;
@@ -32,18 +32,6 @@ final class VariableArguments {
       return new Values(
           new long[count], new Object[count], new Type[count], new long[count], ofUnit);
     }
-  }
-
-  private final Execution x;
-  private final Pointers pointers;
-  private final AccessChecks checks;
-  private final MemoryBlocks blocks;
-
-  VariableArguments(Execution x, Pointers pointers, AccessChecks checks, MemoryBlocks blocks) {
-    this.x = x;
-    this.pointers = pointers;
-    this.checks = checks;
-    this.blocks = blocks;
   }
 
   /**
