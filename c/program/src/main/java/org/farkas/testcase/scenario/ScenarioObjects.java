@@ -56,7 +56,6 @@ final class ScenarioObjects {
   private final Map<String, InputObject> knownObjects = new HashMap<>();
 
   private final Map<String, PointerSlot> knownSlots = new HashMap<>();
-  private final Map<String, CType> types = new HashMap<>();
 
   ScenarioObjects(Map<String, ScenarioValue> pointees, InputLayout layout, SourceModel source) {
     this.pointees = pointees;
@@ -94,22 +93,19 @@ final class ScenarioObjects {
     boolean ended =
         element.equals(CType.Int.INPUT) || value.map(each -> endsInZero(each, count)).orElse(true);
     boolean text =
-        element.equals(CType.Int.INPUT) || (pointee && ended && value.orElse(null) instanceof Text);
+        element.equals(CType.Int.INPUT) || (pointee && value.orElse(null) instanceof Text);
     InputObject object =
-        known == null
-            ? new InputObject(
-                drafts.size(), origin, name, element, count, pointee, text, text, List.of())
-            : new InputObject(
-                drafts.size(),
-                origin,
-                name,
-                element,
-                count,
-                known.guessedCount(),
-                ended && known.terminated(),
-                ended && known.terminatorGuessed(),
-                List.of(),
-                known.sparse());
+        new InputObject(
+            drafts.size(),
+            origin,
+            name,
+            element,
+            count,
+            known == null ? pointee : known.guessedCount(),
+            ended && (known == null ? text : known.terminated()),
+            ended && (known == null ? text : known.terminatorGuessed()),
+            List.of(),
+            known != null && known.sparse());
     drafts.add(new Draft(object, value, new byte[(int) object.sizeBytes()], new TreeMap<>()));
     return object.id();
   }
@@ -261,13 +257,8 @@ final class ScenarioObjects {
           CType.Field field = ObjectPaths.member(type, each.getKey());
           String member = ScalarCell.memberName(path, field.name());
           if (field.bitField() && each.getValue() instanceof Scalar scalar) {
-            scalar(
-                draft,
-                field.type(),
-                offset * Byte.SIZE + field.offsetBits(),
-                field.bitWidth(),
-                member,
-                scalar);
+            long bitOffset = offset * Byte.SIZE + field.offsetBits();
+            scalar(draft, field.type(), bitOffset, field.bitWidth(), member, scalar);
           } else if (field.bitField()) {
             throw otherType(member);
           } else {
@@ -378,13 +369,11 @@ final class ScenarioObjects {
       throws Misfit {
     Integer id = ids.get(address.name());
     if (id == null) {
-      if (types.isEmpty() && !address.type().isEmpty()) {
-        types.putAll(ElementTypes.in(source));
-      }
+
       CType element =
           address.type().isEmpty()
               ? ElementTypes.elementFor(pointer.pointee())
-              : types.get(address.type());
+              : ElementTypes.in(source).get(address.type());
       ScenarioValue value = pointees.get(address.name());
       if (element == null || value == null) {
         throw otherType(path);
