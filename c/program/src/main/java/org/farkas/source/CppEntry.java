@@ -63,10 +63,6 @@ public record CppEntry(
       this(member, pattern, guard, index, pattern);
     }
 
-    public String of(String value) {
-      return pattern.replace(WHOLE, value);
-    }
-
     public String readOf(String value) {
       return read.replace(WHOLE, value);
     }

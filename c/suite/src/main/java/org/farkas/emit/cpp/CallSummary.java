@@ -42,12 +42,12 @@ public final class CallSummary {
     List<Statement> last =
         unit.form() == CppCall.Form.VALUE
             ? List.of()
-            : List.of(new Evaluation(calls.expression(unit), false));
-    if (calls.lines().isEmpty()) {
+            : List.of(new Evaluation(calls.expressions.expression(unit), false));
+    if (calls.lines.isEmpty()) {
       return Optional.empty();
     }
     String text =
-        Stream.concat(calls.lines().stream(), last.stream())
+        Stream.concat(calls.lines.stream(), last.stream())
             .flatMap(it -> brief(it).lines())
             .map(String::strip)
             .collect(Collectors.joining(" "));

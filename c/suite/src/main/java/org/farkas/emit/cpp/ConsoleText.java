@@ -49,7 +49,7 @@ final class ConsoleText {
   static String definitions(List<CppTestBody> tests) {
     boolean streams =
         tests.stream()
-            .anyMatch(each -> !extractions(each.test()).isEmpty() || hasStream(each.function()));
+            .anyMatch(each -> !extractions(each.test()).isEmpty() || hasStream(each.function));
     boolean clock = tests.stream().anyMatch(each -> clock(each.test()).isPresent());
     return (streams ? "#include <sstream>\n" : "")
         + (clock ? "\n" + Resources.text(ConsoleText.class, "clock.cpp") : "");

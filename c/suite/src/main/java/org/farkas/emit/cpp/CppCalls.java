@@ -3,7 +3,6 @@ package org.farkas.emit.cpp;
 import static org.farkas.emit.cpp.tree.Expression.form;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,19 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Index;
 import org.farkas.emit.cpp.tree.Expression.Member;
 import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
 import org.farkas.emit.cpp.tree.Expression.Text;
 import org.farkas.emit.cpp.tree.PathNotation;
 import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Assignment;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
 import org.farkas.emit.cpp.tree.Statement.Evaluation;
 import org.farkas.emit.cpp.tree.Statement.Loop;
 import org.farkas.emit.cpp.values.CppObjects;
@@ -37,8 +29,6 @@ import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
-import org.farkas.source.HiddenAccess;
-import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.HistoryInputs.Made;
 
@@ -48,9 +38,9 @@ final class CppCalls {
   private static final int LEAST_LOOP = 3;
 
   private final CppEntry entry;
-  private final String unit;
+
   private final CppObjects objects;
-  private final CppExpressions expressions;
+  final CppExpressions expressions;
   private final long lastCall;
 
   /** The position and the repetition of that call, if it belongs to a history. */
@@ -59,16 +49,16 @@ final class CppCalls {
   private final int lastRound;
   private final int thrown;
   private final BiFunction<CppCall, Expression, Statement> statement;
-  private final List<Statement> lines;
-  private final Map<Integer, String> classes = new HashMap<>();
+  final List<Statement> lines;
 
   /** The id of an instance and the name of a member, for each assignment that is left out. */
   private final Set<String> unset = new HashSet<>();
 
   /** By the index of its line, each single call whose number the entry does not return. */
-  private final Map<Integer, Expression> unchecked = new HashMap<>();
+  final Map<Integer, Expression> unchecked = new HashMap<>();
 
-  private Optional<Expression> throwing = Optional.empty();
+  /** The call that throws. Nothing follows it. */
+  Optional<Expression> throwing = Optional.empty();
 
   /** The variable of all loops; empty before the first one. */
   private String counter = "";
@@ -88,33 +78,15 @@ final class CppCalls {
       BiFunction<CppCall, Expression, Statement> statement) {
     this.statement = statement;
     this.entry = function.entry().orElseThrow();
-    this.unit = function.qualifiedName();
+
     this.objects = objects;
     this.lastCall = lastCall % (1 << CallHistory.POSITION_SHIFT);
     this.lastPosition =
         (int) (lastCall % (1 << CallHistory.ROUND_SHIFT)) >> CallHistory.POSITION_SHIFT;
     this.lastRound = (int) (lastCall >> CallHistory.ROUND_SHIFT);
     this.thrown = thrown;
-    this.expressions = new CppExpressions(objects);
+    this.expressions = new CppExpressions(function, objects);
     this.lines = expressions.lines;
-  }
-
-  List<Statement> lines() {
-    return lines;
-  }
-
-  Map<Integer, Expression> unchecked() {
-    return unchecked;
-  }
-
-  /** The fakes and callbacks that the statements name. */
-  Set<String> doubles() {
-    return expressions.doubles;
-  }
-
-  /** The call that throws. Nothing follows it. */
-  Optional<Expression> throwing() {
-    return throwing;
   }
 
   /** The type of its exception, if the file throws that type. */
@@ -163,7 +135,7 @@ final class CppCalls {
   }
 
   private void build(CppArgument argument) {
-    expressions.parts(argument).forEach(this::build);
+    argument.parts(objects.selector(argument.selector())).forEach(this::build);
     if (argument instanceof Instance object && !ended()) {
       expressions.recipe(object).ifPresent(recipe -> build(object, recipe));
     }
@@ -191,7 +163,7 @@ final class CppCalls {
         preparation.add(call);
       }
     }
-    classes.put(object.id(), recipe.fake() ? object.type() : recipe.type());
+    expressions.classes.put(object.id(), recipe.fake() ? object.type() : recipe.type());
     buildArguments(construction);
     preparation.forEach(this::buildArguments);
     List<Made> sequence =
@@ -202,16 +174,16 @@ final class CppCalls {
     if (recipe.fake()) {
       expressions.doubles.add(recipe.type());
     }
-    if (ended() || throwsIn(construction, expression(construction))) {
+    if (ended() || throwsIn(construction, expressions.expression(construction))) {
       return;
     }
-    declare(object, recipe, construction);
+    expressions.declare(object, recipe, construction);
     for (CppCall call : preparation) {
-      if (!ended() && !throwsIn(call, expression(call))) {
+      if (!ended() && !throwsIn(call, expressions.expression(call))) {
         lines.add(
-            assigns(call)
-                ? new Assignment(target(call, values(call)), values(call).getLast())
-                : statement.apply(call, expression(call)));
+            expressions
+                .assignment(call)
+                .orElseGet(() -> statement.apply(call, expressions.expression(call))));
       }
     }
     if (history.isPresent() && !ended()) {
@@ -279,7 +251,7 @@ final class CppCalls {
     for (CppArgument each : call.arguments()) {
       CType type = history.rows().get(each.parameter());
       if (type == null || !(each instanceof CppArgument.Value value)) {
-        values.add(value(call, values.size()));
+        values.add(expressions.value(call, values.size()));
         continue;
       }
       boolean counts =
@@ -290,7 +262,8 @@ final class CppCalls {
               ? round
               : objects.literal(
                   value.parameter(),
-                  CppValues.leaves(CppValues.UNNAMED, type, offset, slot(call, values.size()))
+                  CppValues.leaves(
+                          CppValues.UNNAMED, type, offset, expressions.slot(call, values.size()))
                       .getFirst());
       boolean typed =
           type instanceof CType.Enumeration
@@ -301,137 +274,6 @@ final class CppCalls {
               ? CppValues.cast(value.type(), new Text(text))
               : new Text(text));
     }
-    return expression(call, values);
-  }
-
-  private void declare(Instance object, Recipe recipe, CppCall call) {
-    Name name = new Name(objects.fresh(object.name()));
-    String owner = object.passing().owner();
-    Text type = new Text(recipe.type());
-    List<Expression> values = values(call);
-    Expression source = expression(call);
-    CppCall.Yield yields = call.form().yields();
-    expressions.variables.put(object.id(), name);
-    expressions.selves.put(object.id(), name);
-    if (!owner.isEmpty()) {
-      Expression rest =
-          yields == CppCall.Yield.OWNER
-              ? form(" = %s", source)
-              : form("(new %s%s)", type, filled(call::initialiser, values));
-      lines.add(new Declaration(new Text(owner), name.name(), rest));
-      expressions.selves.put(
-          object.id(),
-          new Pointee(
-              recipe.type().equals(object.type())
-                  ? name
-                  : form("static_cast<%s *>(%s.get())", type, name)));
-      return;
-    }
-    if (yields == CppCall.Yield.OWNER) {
-      String holder = objects.fresh(name.name() + "_ptr");
-      lines.add(new Declaration(new Text("auto"), holder, form(" = %s", source)));
-      source = new Name(holder);
-    }
-    lines.add(
-        switch (call.form()) {
-          case CONSTRUCTOR ->
-              new Declaration(type, name.name(), filled(call::initialiser, unambiguous(values)));
-          case BRACES -> new Declaration(type, name.name(), filled(call::initialiser, values));
-          case VALUE ->
-              expressions.declaration(recipe.type(), name.name(), call.arguments().getFirst());
-          default ->
-              new Declaration(
-                  yields == CppCall.Yield.OBJECT ? new Text("auto") : form("%s &", type),
-                  name.name(),
-                  form(
-                      yields == CppCall.Yield.OBJECT || yields == CppCall.Yield.REFERENCE
-                          ? " = %s"
-                          : " = *%s",
-                      source));
-        });
-  }
-
-  /** Without further parentheses, {@code Name object(std::string());} declares a function. */
-  private static List<Expression> unambiguous(List<Expression> values) {
-    List<Expression> safe = new ArrayList<>(values);
-    if (!values.isEmpty()
-        && values.stream()
-            .allMatch(
-                it ->
-                    it instanceof Text(String code)
-                        && code.endsWith(code.contains(">") ? ">()" : "()"))) {
-      safe.set(0, form("(%s)", values.getFirst()));
-    }
-    return safe;
-  }
-
-  Expression expression(CppCall call) {
-    if (HiddenAccess.isGenerated(call.callee())) {
-      expressions.doubles.add(call.callee());
-    }
-    return expression(call, values(call));
-  }
-
-  private static Expression expression(CppCall call, List<Expression> values) {
-    return call.hasReceiver() && call.form() != CppCall.Form.HIDDEN && !assigns(call)
-        ? new Call(target(call, values), values.subList(1, values.size()))
-        : filled(call::text, values);
-  }
-
-  private static boolean assigns(CppCall call) {
-    return call.form() == CppCall.Form.ASSIGNMENT || call.form() == CppCall.Form.UNION_ASSIGNMENT;
-  }
-
-  /** The method that a call names, or the member or element to which it assigns. */
-  private static Expression target(CppCall call, List<Expression> values) {
-    String callee = call.callee();
-    Expression object =
-        call.receiver().isEmpty()
-            ? values.getFirst()
-            : CppValues.cast(call.receiver() + " &", values.getFirst());
-    return callee.startsWith("[")
-        ? new Index(object, callee.substring(1, callee.length() - 1))
-        : new Member(object, callee);
-  }
-
-  /** The text that the front end gives a call, as a form over its arguments. */
-  private static Expression filled(Function<List<String>, String> text, List<Expression> values) {
-    return form(
-        text.apply(Collections.nCopies(values.size(), CppExpressions.HOLE)),
-        CppExpressions.HOLE,
-        values);
-  }
-
-  private List<Expression> values(CppCall call) {
-    return IntStream.range(0, call.arguments().size()).mapToObj(i -> value(call, i)).toList();
-  }
-
-  private Expression value(CppCall call, int index) {
-    boolean receiver = index == 0 && call.hasReceiver();
-    boolean exact = call.overloaded() || call.form() == CppCall.Form.VALUE;
-    return expressions.expression(
-        call.arguments().get(index), exact && !receiver, slot(call, index));
-  }
-
-  private ValueSlot slot(CppCall call, int index) {
-    return ValueSlot.parameter(callee(call), index - (call.hasReceiver() ? 1 : 0));
-  }
-
-  /** Its qualified name. An inherited method that prepares an object gets a wrong one. */
-  private String callee(CppCall call) {
-    if (call.id() == entry.unit().id()) {
-      return unit;
-    }
-    return switch (call.form()) {
-      case METHOD ->
-          call.arguments().getFirst() instanceof CppArgument.Self(int id)
-              ? classes.get(id) + "::" + call.callee()
-              : "";
-      case CONSTRUCTOR ->
-          call.callee() + "::" + call.callee().substring(call.callee().lastIndexOf(':') + 1);
-      case FUNCTION, ACCESSOR, POINTER_FUNCTION, OWNER_FUNCTION ->
-          call.callee().substring(call.callee().startsWith("::") ? 2 : 0);
-      default -> "";
-    };
+    return CppExpressions.expression(call, values);
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Shell;
 import org.farkas.emit.request.Workarounds;
 
 /** The parts of a {@link CppSuite} that say how to build it, and that include the source. */
@@ -12,7 +13,7 @@ record CppPreface(CppSuite.Subject subject, CppSuite.Build build, Workarounds wo
   String usage(String name, String libraries) {
     String flags =
         Stream.concat(build.flags().stream(), build.linkFlags().stream())
-            .map(CppPreface::quoted)
+            .map(Shell::word)
             .collect(Collectors.joining(" "));
     String compiler = build.gccRefusal().isPresent() ? "clang++" : "g++";
     StringBuilder steps = new StringBuilder();
@@ -20,7 +21,7 @@ record CppPreface(CppSuite.Subject subject, CppSuite.Build build, Workarounds wo
     for (int i = 0; i < build.others().size(); i++) {
       String object = "test_%s-%d.o".formatted(subject.unit(), i + 1);
       String arguments =
-          build.others().get(i).stream().map(CppPreface::quoted).collect(Collectors.joining(" "));
+          build.others().get(i).stream().map(Shell::word).collect(Collectors.joining(" "));
       steps.append(comment("  %s -c -o %s %s".formatted(compiler, object, arguments)));
       files.append(' ').append(object);
     }
@@ -73,10 +74,6 @@ record CppPreface(CppSuite.Subject subject, CppSuite.Build build, Workarounds wo
     extern "C" int farkas_user_main%1$s;
     """
         .formatted(parameters);
-  }
-
-  private static String quoted(String flag) {
-    return flag.matches("[\\w=+./:,-]+") ? flag : "'" + flag.replace("'", "'\\''") + "'";
   }
 
   /** No text may end the comment, or continue it on the next line. */

@@ -41,6 +41,7 @@ final class CppScenario {
   /** Precedes the plans of stubs, and outlives the test's objects. */
   static final Statement STUBS = Statement.line("farkas_stubs farkas_plans;");
 
+  final EmissionTest emitted;
   final CppTestBody.Context context;
   final CppEntry entry;
   final CppObjects objects;
@@ -64,6 +65,7 @@ final class CppScenario {
       CppObjects objects,
       CppRecording recording) {
     CppFunction unit = function.cpp().orElseThrow();
+    this.emitted = test;
     this.context = context;
     this.entry = unit.entry().orElseThrow();
     this.objects = objects;
@@ -88,7 +90,7 @@ final class CppScenario {
             this::preparing);
     calls.buildArguments(entry.unit());
     boolean built = !calls.ended();
-    call = built ? calls.expression(entry.unit()) : new Text("");
+    call = built ? calls.expressions.expression(entry.unit()) : new Text("");
     boolean returns = built && !calls.throwsIn(entry.unit(), call);
     destroys = returns && unit.qualifiedName().contains("~");
     constructs = returns && !destroys && entry.unit().form() == CppCall.Form.VALUE;
@@ -121,29 +123,23 @@ final class CppScenario {
     List<ObjectChecks.Root> roots = new ArrayList<>();
     for (CppArgument.Instance each : entry.instances()) {
       boolean own = entry.unit().arguments().contains(each);
-      calls
-          .variable(each)
-          .filter(_ -> each.passing().use() != CppArgument.Use.MOVED)
-          .map(
-              name ->
-                  new ObjectChecks.Root(
-                      name,
-                      returns ? views.of(calls.views(each), new Name(name)) : List.of(),
-                      own && !each.passing().parameterType().startsWith("const "),
-                      own && constructs))
-          .ifPresent(roots::add);
+      String name = calls.variable(each).orElse("");
+      if (!name.isEmpty() && each.passing().use() != CppArgument.Use.MOVED) {
+        List<CppCheck> known = returns ? views.of(calls.views(each), new Name(name)) : List.of();
+        boolean changeable = own && !each.passing().parameterType().startsWith("const ");
+        roots.add(new ObjectChecks.Root(name, known, changeable, own && constructs));
+      }
     }
-    entry
-        .effects()
-        .observers()
-        .variables()
-        .forEach(name -> roots.add(new ObjectChecks.Root(name, List.of(), false, false)));
+    for (String name : entry.effects().observers().variables()) {
+      roots.add(new ObjectChecks.Root(name, List.of(), false, false));
+    }
     return roots;
   }
 
   /** The fakes and callbacks that it needs. */
   Stream<String> doubles() {
-    return Stream.concat(calls.doubles().stream(), plans.called().stream().map(CppStub::owner));
+    return Stream.concat(
+        calls.expressions.doubles.stream(), plans.called().stream().map(CppStub::owner));
   }
 
   /** What the unit changes and calls; the other tests of the function then watch it, too. */
@@ -169,14 +165,19 @@ final class CppScenario {
    */
   List<Statement> setUp(
       List<Statement> beforeUnit, BiFunction<String, Expression, Optional<Statement>> observed) {
-    List<Statement> lines = new ArrayList<>(calls.lines());
-    calls
-        .unchecked()
-        .forEach(
-            (line, text) ->
-                observed.apply("earlier_" + line, text).ifPresent(it -> lines.set(line, it)));
+    List<Statement> lines = new ArrayList<>(calls.lines);
+    calls.unchecked.forEach(
+        (line, call) ->
+            observed.apply("earlier_" + line, call).ifPresent(it -> lines.set(line, it)));
     lines.addAll(lines.size() - (constructs ? 1 : 0), beforeUnit);
     return lines;
+  }
+
+  /** The statements that give the test its plain inputs. Its calls and checks may declare some. */
+  List<Statement> inputs() {
+    return Stream.concat(
+            Statement.lines(ConsoleText.setUp(emitted)).stream(), objects.setUp().stream())
+        .toList();
   }
 
   /** The variable with the object of a method. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,6 +23,7 @@ import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.source.CppDoubles;
+import org.farkas.source.CppEntry;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 
@@ -104,8 +105,7 @@ public record CppSuite(
   /** The program without a framework. */
   public EmittedFile plain() {
     Map<String, String> parts = new HashMap<>();
-    Bodies bodies =
-        bodies(test -> "static void %s() {".formatted(name(test)), _ -> "}", Map.of(), parts);
+    Bodies bodies = bodies(CppSuite::function, Map.of(), parts);
     StringBuilder out =
         head("", WAIT, resource("plain.cpp") + helpersOf(bodies.text()), bodies.doubles(), parts);
     out.append(bodies.text()).append(startOfMain());
@@ -139,19 +139,15 @@ public record CppSuite(
    * @param mocks whether fakes are mocks of gMock where that is possible
    */
   public EmittedFile googleTest(boolean mocks) {
-    Predicate<CppTestBody> alone = test -> subject.stateful().contains(test.function().name());
+    Predicate<CppTestBody> alone = test -> subject.stateful().contains(test.function.name());
     Map<String, String> parts = new HashMap<>();
-    Bodies bodies =
-        bodies(
-            test ->
-                "TEST(%s, %s) {%s"
-                    .formatted(
-                        test.function().name(),
-                        behaviour(test),
-                        alone.test(test) ? " farkas_alone([] {" : ""),
-            test -> alone.test(test) ? "}); }" : "}",
-            mocks ? availableMocks() : Map.of(),
-            parts);
+    BiFunction<CppTestBody, String, String> frame =
+        (test, body) ->
+            (alone.test(test)
+                    ? "TEST(%s, %s) { farkas_alone([] {\n%s}); }\n"
+                    : "TEST(%s, %s) {\n%s}\n")
+                .formatted(test.function.name(), behaviour(test), body);
+    Bodies bodies = bodies(frame, mocks ? availableMocks() : Map.of(), parts);
     String helpers =
         (tests.stream().anyMatch(alone) ? resource("googletest.cpp") : "")
             + helpersOf(bodies.text());
@@ -197,7 +193,7 @@ public record CppSuite(
     tests.forEach(each -> used.addAll(each.doubles()));
     StringBuilder out = head("", WAIT, helpers, used, parts);
     if (withClasses) {
-      out.append(RecorderText.members(tests.getFirst().observers(), refused, parts));
+      out.append(RecorderText.members(observers(), refused, parts));
     }
     out.append(
         "#pragma clang attribute push(__attribute__((uninitialized)), apply_to ="
@@ -206,10 +202,8 @@ public record CppSuite(
     for (int i = 0; i < tests.size(); i++) {
       CppTestBody test = tests.get(i);
       if (!refused.contains(SuiteParts.test(test.test()))) {
-        String text =
-            "static void %s() {\n%s}\n"
-                .formatted(name(test), Printer.EXACT.body(test.forRecording()));
-        add(SuiteParts.test(test.test()), text, out, parts);
+        String body = Printer.EXACT.body(new RecordingStatements(test.scenario()).lines());
+        add(SuiteParts.test(test.test()), function(test, body), out, parts);
         runs.append("  farkas_recorder::record(%d, %s);\n".formatted(i + 1, name(test)));
       }
     }
@@ -225,25 +219,25 @@ public record CppSuite(
   private record Bodies(String text, Set<String> doubles, List<CppMock> mocks) {}
 
   private Bodies bodies(
-      Function<CppTestBody, String> start,
-      Function<CppTestBody, String> end,
+      BiFunction<CppTestBody, String, String> frame,
       Map<String, CppMock> mocks,
       Map<String, String> parts) {
-    Map<String, Set<String>> watched =
-        tests.stream()
-            .collect(
-                Collectors.groupingBy(
-                    each -> each.function().name(),
-                    Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
+    Map<String, Set<String>> watched = new HashMap<>();
+    for (CppTestBody each : tests) {
+      each.scenario()
+          .effects()
+          .forEach(watched.computeIfAbsent(each.function.name(), _ -> new HashSet<>())::add);
+    }
     List<SuiteStatements.Text> texts = new ArrayList<>();
     Map<String, Integer> counts = new HashMap<>();
     SharedAssignments shared = new SharedAssignments();
     for (CppTestBody each : tests) {
-      String function = each.function().name();
+      String function = each.function.name();
       boolean early = counts.merge(function, 1, Integer::sum) <= EARLY_TESTS;
-      texts.add(each.forSuite(watched.getOrDefault(function, Set.of()), early, mocks));
-      if (!each.assignsToUnion()) {
-        shared.add(texts.getLast().lines(), each.locals());
+      Set<String> effects = watched.getOrDefault(function, Set.of());
+      texts.add(new SuiteStatements(each.scenario()).text(effects, early, mocks));
+      if (!each.entry.assignsToUnion()) {
+        shared.add(texts.getLast().lines(), each.scenario().objects.locals());
       }
     }
     List<Statement> all =
@@ -261,12 +255,8 @@ public record CppSuite(
           Statement.expand(texts.get(i).lines(), it -> shared.applied(aliases.applied(it)));
       String comments =
           texts.get(i).comments().stream().map(CppPreface::comment).collect(Collectors.joining());
-      String body = PlainSpelling.printer(test.locals()).body(lines);
-      add(
-          SuiteParts.test(test.test()),
-          comments + start.apply(test) + "\n" + body + end.apply(test) + "\n",
-          out,
-          parts);
+      String body = PlainSpelling.printer(test.scenario().objects.locals()).body(lines);
+      add(SuiteParts.test(test.test()), comments + frame.apply(test, body), out, parts);
       Set<String> own = texts.get(i).mocked();
       test.doubles().stream().filter(each -> !own.contains(each)).forEach(used::add);
       mocked.addAll(own);
@@ -281,12 +271,12 @@ public record CppSuite(
             .flatMap(Statement::expressions)
             .flatMap(Expression::words)
             .collect(Collectors.toSet());
-    return tests.stream()
-        .limit(1)
-        .flatMap(test -> PrivateAccess.all(test.observers()).stream())
-        .filter(each -> words.contains(PrivateAccess.accessor(each)))
-        .map(PrivateAccess::definition)
-        .collect(Collectors.joining());
+    return tests.isEmpty()
+        ? ""
+        : PrivateAccess.all(observers()).stream()
+            .filter(each -> words.contains(PrivateAccess.accessor(each)))
+            .map(PrivateAccess::definition)
+            .collect(Collectors.joining());
   }
 
   private static String helpersOf(String bodies) {
@@ -314,6 +304,14 @@ public record CppSuite(
     }
   }
 
+  private CppEntry.Observers observers() {
+    return tests.getFirst().entry.effects().observers();
+  }
+
+  private static String function(CppTestBody test, String body) {
+    return "static void %s() {\n%s}\n".formatted(name(test), body);
+  }
+
   private static String name(CppTestBody test) {
     return "test_" + test.test().id().replaceAll("\\W", "_");
   }
@@ -321,7 +319,7 @@ public record CppSuite(
   /** Its name without that of its function, which GoogleTest shows already. */
   private static String behaviour(CppTestBody test) {
     return name(test)
-        .replaceFirst("^test_%s_(?=[a-z])".formatted(Pattern.quote(test.function().name())), "");
+        .replaceFirst("^test_%s_(?=[a-z])".formatted(Pattern.quote(test.function.name())), "");
   }
 
   /** The helpers precede the source, so that its macros cannot change them. */
@@ -362,13 +360,9 @@ public record CppSuite(
       out.append(
           "#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n");
     }
-    stubs.forEach(
-        it ->
-            add(
-                SuiteParts.stub(it.symbol()),
-                CppPlans.definition(it, variables.of(it)),
-                out,
-                parts));
+    for (CppStub it : stubs) {
+      add(SuiteParts.stub(it.symbol()), CppPlans.definition(it, variables.of(it)), out, parts);
+    }
     return out;
   }
 

@@ -2,12 +2,9 @@ package org.farkas.emit.cpp;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Statement;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
@@ -17,12 +14,10 @@ import org.farkas.plan.TestPlanner;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
-import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.CppObstacles;
-import org.farkas.testcase.PrivateInputs;
 
 /** The statements of one test: the calls that its inputs select, and what they yielded. */
 public final class CppTestBody {
@@ -42,15 +37,12 @@ public final class CppTestBody {
       TestPlanner planner,
       boolean allCalls) {}
 
-  private static final String PRIVATE_ACCESS =
-      "Private access: public calls may never lead to this state.";
-
   private final EmissionTest test;
-  private final FunctionInfo function;
-  private final CppEntry entry;
+  final FunctionInfo function;
+  final CppEntry entry;
   private final CppObjects objects;
   private final boolean openEnd;
-  private final boolean privateAccess;
+
   private final Optional<CppScenario> scenario;
 
   public CppTestBody(EmissionTest test, Context context, CppRecording recording) {
@@ -59,8 +51,12 @@ public final class CppTestBody {
     this.function = source.function(test.inputs().layout().function()).orElseThrow();
     this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
     this.objects =
-        new CppObjects(test.inputs(), source, context.values(), observers().withInitialisers());
-    this.privateAccess = PrivateInputs.usedBy(test.inputs(), source);
+        new CppObjects(
+            test.inputs(),
+            source,
+            context.values(),
+            entry.effects().observers().withInitialisers());
+
     this.openEnd = source.compilerChoices().openEnds().contains(function.name());
     this.scenario =
         test.run().returned().isPresent() && test.finding().isEmpty()
@@ -68,31 +64,24 @@ public final class CppTestBody {
             : Optional.empty();
   }
 
-  CppEntry.Observers observers() {
-    return entry.effects().observers();
-  }
-
-  boolean assignsToUnion() {
-    return entry.assignsToUnion();
+  /** Only a test without an {@link #obstacle} has one. */
+  CppScenario scenario() {
+    return scenario.orElseThrow();
   }
 
   public EmissionTest test() {
     return test;
   }
 
-  FunctionInfo function() {
-    return function;
-  }
-
   /** The parameter list of the unit, if that is a {@code main} that may return 0 implicitly. */
   Optional<String> parametersOfOpenMain() {
-    return Optional.of(entry.unit())
-        .filter(_ -> openEnd)
-        .map(
-            main ->
-                main.arguments().stream()
-                    .map(each -> ((CppArgument.Value) each).type())
-                    .collect(Collectors.joining(", ", "(", ")")));
+    if (!openEnd) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        entry.unit().arguments().stream()
+            .map(each -> ((CppArgument.Value) each).type())
+            .collect(Collectors.joining(", ", "(", ")")));
   }
 
   /** The fakes and callbacks that it needs. */
@@ -120,40 +109,5 @@ public final class CppTestBody {
                 objects.complete()
                     ? Optional.empty()
                     : Optional.of("it needs a pointer that a test cannot spell"));
-  }
-
-  /** What the unit changes and calls. */
-  Stream<String> effects() {
-    return scenario.orElseThrow().effects();
-  }
-
-  /** The names of its variables. */
-  Set<String> locals() {
-    return objects.locals();
-  }
-
-  List<Statement> forRecording() {
-    return withInputs(new RecordingStatements(scenario.orElseThrow()).lines());
-  }
-
-  /** Its text in a suite; see {@link SuiteStatements#text}. */
-  SuiteStatements.Text forSuite(Set<String> watched, boolean early, Map<String, CppMock> mocks) {
-    SuiteStatements.Text text =
-        new SuiteStatements(scenario.orElseThrow()).text(watched, early, mocks);
-    return new SuiteStatements.Text(
-        InlinedStrings.of(withInputs(text.lines()), objects.constantStrings()),
-        Stream.of(
-                test.comments(),
-                privateAccess ? List.of(PRIVATE_ACCESS) : List.<String>of(),
-                text.comments())
-            .flatMap(List::stream)
-            .toList(),
-        text.mocked());
-  }
-
-  private List<Statement> withInputs(List<Statement> lines) {
-    return Stream.of(Statement.lines(ConsoleText.setUp(test)), objects.setUp(), lines)
-        .flatMap(List::stream)
-        .toList();
   }
 }

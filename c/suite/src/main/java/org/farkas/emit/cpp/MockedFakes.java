@@ -34,8 +34,8 @@ final class MockedFakes {
    * @param checked the stubs whose calls the test checks
    */
   MockedFakes(CppScenario test, Map<String, CppMock> mocks, Set<CppStub> checked) {
-    List<Statement> lines = test.calls.lines();
-    for (String fake : test.calls.doubles()) {
+    List<Statement> lines = test.calls.lines;
+    for (String fake : test.calls.expressions.doubles) {
       CppMock mock = mocks.get(fake);
       Text type = new Text(fake);
       List<Statement> places =
@@ -48,7 +48,7 @@ final class MockedFakes {
       if (mock != null
           && places.size() == 1
           && !(test.constructs && places.getFirst().equals(lines.getLast()))
-          && test.calls.throwing().stream().noneMatch(it -> it.startsWith(fake))) {
+          && test.calls.throwing.stream().noneMatch(it -> it.startsWith(fake))) {
         replace(test, type, mock, (Declaration) places.getFirst(), checked);
       }
     }

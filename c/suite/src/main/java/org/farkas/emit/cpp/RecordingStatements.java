@@ -48,6 +48,7 @@ record RecordingStatements(CppScenario test) {
     lines.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? stubs : List.of()));
     lines.addAll(each("FARKAS_SEE", outputs));
     owned.stream().filter(outputs::contains).forEach(it -> lines.add(own(it, owned)));
+    lines.addAll(0, test.inputs());
     return lines;
   }
 
@@ -74,7 +75,7 @@ record RecordingStatements(CppScenario test) {
 
   private Statement call() {
     return test.calls
-        .throwing()
+        .throwing
         .map(it -> Statement.line("FARKAS_THROWING((void)%s)", it))
         .orElse(
             Statement.line(

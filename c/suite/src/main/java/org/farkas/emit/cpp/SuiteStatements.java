@@ -25,6 +25,7 @@ import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.testcase.PrivateInputs;
 
 /** A test as it stands in a suite. */
 record SuiteStatements(CppScenario test) {
@@ -40,7 +41,7 @@ record SuiteStatements(CppScenario test) {
   /**
    * The statements for a suite.
    *
-   * @param comments about what the test asserts
+   * @param comments precede the test
    * @param mocked the fakes that mocks replace
    */
   record Text(List<Statement> lines, List<String> comments, Set<String> mocked) {}
@@ -76,21 +77,22 @@ record SuiteStatements(CppScenario test) {
     stubs
         .keySet()
         .removeIf(it -> !it.owner().isEmpty() && test.doubles().noneMatch(it.owner()::equals));
-    if (result.isEmpty()
-        && state.isEmpty()
-        && after.isEmpty()
-        && !test.calls.ended()
-        && test.checkedStubs.commands().isEmpty()) {
-      state = test.objectChecks.lastResort();
-      stubs = stubs.isEmpty() ? test.checkedStubs.ofQueries() : stubs;
-    }
     boolean compares =
         !result.isEmpty()
-            || !state.isEmpty()
             || !after.isEmpty()
             || test.calls.ended()
             || !test.checkedStubs.commands().isEmpty();
-    boolean checksCalls = !stubs.isEmpty();
+    if (!compares && state.isEmpty()) {
+      state = test.objectChecks.lastResort();
+      stubs = stubs.isEmpty() ? test.checkedStubs.ofQueries() : stubs;
+    }
+    List<String> comments = new ArrayList<>(test.emitted.comments());
+    if (PrivateInputs.usedBy(test.emitted.inputs(), test.context.source())) {
+      comments.add("Private access: public calls may never lead to this state.");
+    }
+    if (!compares && state.isEmpty()) {
+      comments.add(excuse(!stubs.isEmpty()));
+    }
     MockedFakes mocks = new MockedFakes(test, available, stubs.keySet());
     stubs.keySet().removeIf(mocks::replaces);
     List<Statement> ofCalls = Statement.lines(test.checkedStubs.statements(stubs));
@@ -132,8 +134,9 @@ record SuiteStatements(CppScenario test) {
     // The destructors have run when the run's values are taken.
     lines.addAll(after.isEmpty() || alone ? scope : List.of(new Block(scope)));
     lines.addAll(after);
+    lines.addAll(0, test.inputs());
     return new Text(
-        lines, compares ? List.of() : List.of(excuse(checksCalls)), mocks.types.keySet());
+        InlinedStrings.of(lines, test.objects.constantStrings()), comments, mocks.types.keySet());
   }
 
   private Optional<Statement> checked(String name, Expression call) {
@@ -164,9 +167,9 @@ record SuiteStatements(CppScenario test) {
 
   /** The call of the unit, and the checks of its result. */
   private List<Statement> call(List<CppCheck> result, boolean releases, boolean usesObject) {
-    if (test.calls.throwing().isPresent()) {
+    if (test.calls.throwing.isPresent()) {
       return List.of(
-          expectedException(form("(void)%s", CppCheck.macroArgument(test.calls.throwing().get()))));
+          expectedException(form("(void)%s", CppCheck.macroArgument(test.calls.throwing.get()))));
     }
     if (!releases && result.isEmpty()) {
       boolean unused = test.hasResult() || test.entry.unit().form() == CppCall.Form.VALUE;

@@ -80,14 +80,11 @@ public final class CppObjects {
   private void registers(InputObject object, long address) {
     String name = fresh("registers_%x".formatted(address));
     names.put(object.id(), name);
-    declarations.add(
-        Statement.line(
-            "auto &%s = farkas_registers<%s>(0x%x);"
-                .formatted(name, CppValues.declaration(type(object), ""), address)));
-    ObjectValue value = value(object);
+    String call =
+        "farkas_registers<%s>(0x%x)".formatted(CppValues.declaration(type(object), ""), address);
+    declarations.add(new Declaration(new Text("auto &"), name, new Text(" = " + call)));
     assignments.addAll(
-        new CppInitialisers(leaf -> initialiser(leaf, value), value, Set.of())
-            .assignments(type(object), leaves(object), true));
+        initialisers(object, Set.of()).assignments(type(object), leaves(object), true));
   }
 
   /** The statements that build the objects that have been used. */
@@ -100,7 +97,7 @@ public final class CppObjects {
     return complete;
   }
 
-  private InputObject parameter(int index) {
+  public InputObject parameter(int index) {
     return inputs.layout().objects().stream()
         .filter(each -> each.origin().equals(new InputObject.Parameter(index)))
         .findFirst()
@@ -119,28 +116,6 @@ public final class CppObjects {
   /** The value of a selector. */
   public long selector(int index) {
     return index < 0 ? 0 : value(parameter(index)).bits(0, Byte.SIZE);
-  }
-
-  /**
-   * The expression for a plain argument.
-   *
-   * @param exact whether it must have exactly the parameter's type
-   */
-  public Expression value(CppArgument.Value argument, boolean exact, ValueSlot slot) {
-    InputObject object = parameter(argument.parameter());
-    passedAs(object.id(), slot);
-    Expression value = expression(object.id());
-    boolean typed =
-        object.elementType() instanceof CType.Enumeration
-            || object.elementType() instanceof CType.Record
-            || (object.elementType() instanceof CType.Pointer pointer
-                && !value.equals(NULL)
-                && !pointer.pointeeConst()
-                && !argument.type().matches("(const|volatile|void) .*"));
-    if (value instanceof Text(String literal)) {
-      return new Text(CppValues.exactly(argument.type(), literal, exact && !typed));
-    }
-    return exact && !typed ? CppValues.cast(argument.type(), value) : value;
   }
 
   public Expression reference(CppArgument.Reference argument, boolean exact) {
@@ -227,9 +202,7 @@ public final class CppObjects {
             ? "::" + global(it)
             : fresh(suggested.getOrDefault(object.id(), nameOf(object)));
     names.put(object.id(), name);
-    ObjectValue value = value(object);
-    CppInitialisers initialisers =
-        new CppInitialisers(leaf -> initialiser(leaf, value), value, withInitialisers);
+    CppInitialisers initialisers = initialisers(object, withInitialisers);
     List<CppValues.Leaf> leaves = leaves(object);
     Optional<String> whole =
         global || !object.slots().isEmpty()
@@ -245,6 +218,11 @@ public final class CppObjects {
       assignments.addAll(initialisers.assignments(type(object), leaves, !global));
     }
     return name;
+  }
+
+  private CppInitialisers initialisers(InputObject object, Set<String> initialised) {
+    return new CppInitialisers(
+        leaf -> initialiser(leaf, value(object)), value(object), initialised);
   }
 
   /** The scalars and pointers of an object that has a variable. */
@@ -271,7 +249,7 @@ public final class CppObjects {
   public boolean isEmptyStructure(int id) {
     InputObject object = inputs.object(id);
     return object.elementType() instanceof CType.Record
-        && new CppInitialisers(_ -> NULL, value(object), withInitialisers)
+        && initialisers(object, withInitialisers)
             .isEmpty(
                 type(object), CppValues.leaves(CppValues.UNNAMED, type(object), 0, ValueSlot.NONE));
   }
@@ -310,13 +288,12 @@ public final class CppObjects {
 
   /** Stands for an object of an incomplete type, of which only the address matters. */
   private String handle(InputObject object) {
-    return handles.computeIfAbsent(
-        object.id(),
-        _ -> {
-          String name = fresh(nameOf(object));
-          declarations.add(new Declaration(new Text("long double"), name, new Text(" = 0")));
-          return name;
-        });
+    if (!handles.containsKey(object.id())) {
+      String name = fresh(nameOf(object));
+      handles.put(object.id(), name);
+      declarations.add(new Declaration(new Text("long double"), name, new Text(" = 0")));
+    }
+    return Objects.requireNonNull(handles.get(object.id()));
   }
 
   /** The last part of a long name, such as that of a constructor's argument, is enough. */
