@@ -19,6 +19,45 @@ public sealed interface CType {
   /** Alignment in bytes, at least 1. */
   int alignBytes();
 
+  /** Whether it is an integer type or an enumeration. */
+  default boolean isInteger() {
+    return this instanceof Int || this instanceof Enumeration;
+  }
+
+  /** Whether it is an integer type, an enumeration or a floating type. */
+  default boolean isNumber() {
+    return isInteger() || this instanceof Floating;
+  }
+
+  /** Whether it is a number or a pointer. */
+  default boolean isScalar() {
+    return isNumber() || this instanceof Pointer;
+  }
+
+  default boolean isBool() {
+    return this instanceof Int integer && integer.kind() == IntKind.BOOL;
+  }
+
+  /** Whether it is the type of the characters of a string. */
+  default boolean isChar() {
+    return this instanceof Int integer && integer.kind() == IntKind.CHAR;
+  }
+
+  /** Whether it is an integer type of one byte other than {@code _Bool}. */
+  default boolean isByte() {
+    return this instanceof Int && sizeBytes() == 1 && !isBool();
+  }
+
+  /** Whether it is a structure that ends in a flexible array. */
+  default boolean flexible() {
+    return false;
+  }
+
+  /** The type of the memory that a pointer to this type points to: bytes for {@code void}. */
+  default CType voidAsBytes() {
+    return this instanceof Void ? Int.OCTET : this;
+  }
+
   /** Whether a pointer is a part of it. */
   default boolean containsPointer() {
     return switch (this) {
@@ -52,6 +91,13 @@ public sealed interface CType {
       implements CType {
     /** See {@link IntKind#INPUT}. */
     public static final Int INPUT = new Int("unsigned short", 16, false, IntKind.INPUT, 2);
+
+    /** A byte that is a number rather than a character. */
+    public static final Int OCTET = new Int("unsigned char", 8, false, IntKind.OTHER, 1);
+
+    public static final Int CHAR = new Int("char", 8, true, IntKind.CHAR, 1);
+    public static final Int INT = new Int("int", 32, true, IntKind.OTHER, 4);
+    public static final Int UNSIGNED = new Int("unsigned int", 32, false, IntKind.OTHER, 4);
 
     @Override
     public long sizeBytes() {
@@ -252,6 +298,7 @@ public sealed interface CType {
      * Whether the last member is a flexible array (C11 6.7.2.1p18), or one of no elements, which
      * GNU C had before, or a structure that ends in one, which GNU C allows.
      */
+    @Override
     public boolean flexible() {
       return flexibleElement().isPresent();
     }

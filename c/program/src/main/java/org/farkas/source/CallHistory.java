@@ -82,7 +82,7 @@ public record CallHistory(Step step, int length, NavigableMap<Integer, CType> ro
   public static CType.Record calls(List<CppCall> choices, int length) {
     List<CType.EnumConstant> names = new ArrayList<>(List.of(new CType.EnumConstant("none", 0)));
     choices.forEach(each -> names.add(new CType.EnumConstant(each.callee(), names.size())));
-    CType.Int code = new CType.Int("unsigned char", Byte.SIZE, false, CType.IntKind.OTHER, 1);
+    CType.Int code = CType.Int.OCTET;
     return row(new CType.Enumeration(CALLS, code, List.copyOf(names)), length);
   }
 

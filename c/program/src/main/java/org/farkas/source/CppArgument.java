@@ -20,7 +20,7 @@ public sealed interface CppArgument {
   String OTHER_POSITION = "an iterator or handle that the container does not return by itself";
 
   /** The type of the selectors of entries and stubs. */
-  CType.Int SELECTOR = new CType.Int("unsigned char", Byte.SIZE, false, CType.IntKind.OTHER, 1);
+  CType.Int SELECTOR = CType.Int.OCTET;
 
   /** The form of a pointer that its owner gives away. */
   String RELEASED = "$0.release()";

@@ -173,10 +173,6 @@ public record FunctionInfo(
   }
 
   private static boolean fitsRegister(CType type) {
-    return (type instanceof CType.Int
-            || type instanceof CType.Enumeration
-            || type instanceof CType.Pointer
-            || type instanceof CType.Floating)
-        && type.sizeBytes() <= Long.BYTES;
+    return type.isScalar() && type.sizeBytes() <= Long.BYTES;
   }
 }

@@ -68,10 +68,7 @@ public record PointeeGuesses(
 
   /** Whether a pointer to this type says nothing about the objects that it points to. */
   public static boolean isUntyped(CType pointee) {
-    return pointee instanceof CType.Void
-        || (pointee instanceof CType.Int integer
-            && integer.widthBits() == Byte.SIZE
-            && integer.kind() != CType.IntKind.BOOL);
+    return pointee instanceof CType.Void || pointee.isByte();
   }
 
   /** The objects for one pointer, nearest cast first. A file-scope variable has its own name. */

@@ -211,12 +211,6 @@ public final class Aliases {
     return slot.choices.getFirst() instanceof PointerTarget.Null;
   }
 
-  /** Whether memory of one type can be a part of memory of the other. */
-  public static boolean canShare(CType one, CType other) {
-    return !SharedChoices.places(one, other, 1).isEmpty()
-        || !SharedChoices.places(other, one, 1).isEmpty();
-  }
-
   /** Whether two pointers can be one. */
   public static boolean alike(CType.Pointer one, CType.Pointer other) {
     return one.pointee() instanceof CType.Void && other.pointee() instanceof CType.Void

@@ -23,8 +23,7 @@ public final class BaseAddresses {
   private static final long FIRST_ADDRESS = 0x4000_0000L;
   private static final long STEP_BYTES = 0x1_0000;
 
-  private static final CType.Int REGISTER =
-      new CType.Int("unsigned int", 32, false, CType.IntKind.OTHER, 4);
+  private static final CType.Int REGISTER = CType.Int.UNSIGNED;
 
   private BaseAddresses() {}
 

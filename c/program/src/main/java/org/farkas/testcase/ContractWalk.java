@@ -83,9 +83,7 @@ public final class ContractWalk {
   }
 
   private static int valueBits(CType type) {
-    return type instanceof CType.Int integer && integer.kind() == CType.IntKind.BOOL
-        ? 1
-        : bits(type);
+    return type.isBool() ? 1 : bits(type);
   }
 
   private boolean members(
@@ -176,7 +174,7 @@ public final class ContractWalk {
 
   /** Whether a NUL stands where a string must end. */
   private boolean string(String path, int object, long offset, CType element, long count) {
-    boolean character = element instanceof CType.Int type && type.kind() == CType.IntKind.CHAR;
+    boolean character = element.isChar();
     Optional<Long> length = character ? options.stringAt(path) : Optional.empty();
     if (length.isEmpty()) {
       return true;

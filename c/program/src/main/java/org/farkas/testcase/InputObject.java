@@ -142,6 +142,21 @@ public record InputObject(
         sparse);
   }
 
+  /** The same object under another number, where its owner and its pointees may have others too. */
+  public InputObject renumbered(int number, Origin from, List<PointerSlot> pointers) {
+    return new InputObject(
+        number,
+        from,
+        name,
+        elementType,
+        count,
+        guessedCount,
+        terminated,
+        terminatorGuessed,
+        pointers,
+        sparse);
+  }
+
   /** The same object, of which fewer elements may do as well. */
   public InputObject withGuessedCount() {
     return new InputObject(

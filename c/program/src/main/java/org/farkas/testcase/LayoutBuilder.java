@@ -32,11 +32,6 @@ public final class LayoutBuilder {
   /** Larger variables that keep their initialisers are not watched cell by cell. */
   public static final long MAX_WATCHED_BYTES = 2L << 10;
 
-  public static final CType.Int OCTET =
-      new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
-
-  private static final CType.Int CHARACTER = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
-
   private final SourceModel source;
   private final ShapeOptions options;
   private final ShapeGuess guess;
@@ -246,7 +241,7 @@ public final class LayoutBuilder {
     drafts.add(
         new InputObject.EnvironmentVariable(name),
         "getenv(\"" + name + "\")",
-        new CType.Pointer(CHARACTER, false, source.pointerBytes()),
+        new CType.Pointer(CType.Int.CHAR, false, source.pointerBytes()),
         1,
         ObjectDraft.Sizing.FIXED,
         0);

@@ -50,8 +50,7 @@ public record MainArguments(InputObject count, InputObject vector, InputObject s
   static boolean isVector(CType type) {
     return type instanceof CType.Pointer pointer
         && pointer.pointee() instanceof CType.Pointer string
-        && string.pointee() instanceof CType.Int character
-        && character.kind() == CType.IntKind.CHAR;
+        && string.pointee().isChar();
   }
 
   /** Whether inputs are such as the start of a program gives; true for other functions. */

@@ -86,10 +86,10 @@ final class ObjectDrafts {
       int depth) {
     boolean text =
         sizing == ObjectDraft.Sizing.STRING || sizing == ObjectDraft.Sizing.GUESSED_STRING;
-    boolean flexible = element instanceof CType.Record record && record.flexible();
+
     boolean sparse =
         !text
-            && !flexible
+            && !element.flexible()
             && count <= MAX_SPARSE_BYTES
             && isSparse(origin, name, new CType.Array(element, count));
     return add(origin, name, element, count, sizing, depth, sparse);

@@ -8,7 +8,6 @@ import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.VariableInfo;
 
 /**
  * A C function that judges runs of a unit, and what its parameters mean. That goes by their names:
@@ -106,19 +105,13 @@ public record OracleBinding(FunctionInfo function, List<Argument> arguments) {
       }
       return source.variables().stream()
           .filter(v -> v.name().equals(rest) && v.enclosingFunction().isEmpty())
-          .filter(v -> matches(decayed(v), type))
+          .filter(v -> matches(LayoutBuilder.decayed(v.type(), Long.BYTES), type))
           .findFirst()
           .map(v -> new VariableBefore(v.irName()));
     }
     return name.equals("result") && matches(unit.type().result(), type)
         ? Optional.of(new Result())
         : Optional.empty();
-  }
-
-  private static CType decayed(VariableInfo variable) {
-    return variable.type() instanceof CType.Array array
-        ? new CType.Pointer(array.element(), false, Long.BYTES)
-        : variable.type();
   }
 
   /** Whether an argument of a type can be handed over; what a pointer leads to may be const. */

@@ -37,11 +37,8 @@ final class PointerDrafts {
   private final UsedMembers members;
   private final Map<CType.Function, List<PointerTarget>> functions = new IdentityHashMap<>();
 
-  /** Whether the pointers that are added lie far into an array of a large variable. */
-  private boolean far;
-
-  /** Whether they lie in a member that the unit never names. */
-  private boolean unused;
+  /** Whether the pointers that are added lie in an unused member, or far into a large variable. */
+  private boolean unfollowed;
 
   /** What the program takes the untyped pointer for that is being added. */
   private Supplier<List<PointeeTypes.Container>> guesses = List::of;
@@ -77,78 +74,37 @@ final class PointerDrafts {
     if (!contents.element().containsPointer()) {
       return;
     }
-    long count = contents.count();
-    long stride = contents.element().sizeBytes();
-    for (long i = 0; i < count && draft.slots.size() < MAX_SLOTS_PER_OBJECT; i++) {
-      guesses = () -> draft.guesses;
-      String path = count == 1 ? draft.name : ScalarCell.elementName(draft.name, i);
-      addElement(draft, i, contents.element(), i * stride, path, draft.pointee);
+    for (long i = 0; i < contents.count() && draft.slots.size() < MAX_SLOTS_PER_OBJECT; i++) {
+      ObjectPart.element(draft.name, contents, i)
+          .pointers(members, Integer.MAX_VALUE)
+          .forEach(part -> addSlots(draft, part));
     }
   }
 
-  private void addElement(
-      ObjectDraft draft,
-      long number,
-      CType type,
-      long offset,
-      String path,
-      Optional<CType> pointee) {
-    boolean outer = far;
-    far |= draft.large() && number >= ELEMENTS_OF_LARGE_VARIABLES;
-    addSlots(draft, type, offset, path, pointee);
-    far = outer;
-  }
-
-  /**
-   * Adds the pointers in a part of an object.
-   *
-   * @param pointee what they lead to, if their own type does not say so but the file does
-   */
-  private void addSlots(
-      ObjectDraft draft, CType type, long offset, String path, Optional<CType> pointee) {
-    switch (type) {
-      case CType.Pointer pointer ->
-          draft.slots.add(slot(draft, completed(pointer, pointee), offset, path));
-      case CType.Array array -> {
-        if (!array.element().containsPointer()) {
-          return;
-        }
-        for (long i = 0; i < array.count(); i++) {
-          String element = path + "[" + i + "]";
-          long at = offset + i * array.element().sizeBytes();
-          addElement(draft, i, array.element(), at, element, pointee);
-        }
-      }
-      case CType.Record record when record.union() -> addUnionSlots(draft, record, offset, path);
-      case CType.Record record ->
-          record.fields().forEach(field -> addMemberSlots(draft, record, field, offset, path));
-      case CType.Void _,
-          CType.Int _,
-          CType.Enumeration _,
-          CType.Floating _,
-          CType.Function _,
-          CType.Opaque _ -> {}
+  private void addSlots(ObjectDraft draft, ObjectPart part) {
+    unfollowed =
+        !part.used() || draft.large() && part.highestIndex() >= ELEMENTS_OF_LARGE_VARIABLES;
+    if (part.type() instanceof CType.Pointer declared) {
+      guesses = () -> part.member().map(this::casts).orElse(draft.guesses);
+      CType.Pointer pointer =
+          completed(declared, part.member().map(this::known).orElse(draft.pointee));
+      draft.slots.add(slot(draft, pointer, part.offset(), part.path()));
+    } else {
+      addUnionSlots(draft, (CType.Record) part.type(), part.offset(), part.path());
     }
   }
 
-  private void addMemberSlots(
-      ObjectDraft draft, CType.Record record, CType.Field field, long offset, String path) {
-    if (!field.bitField() && field.type().containsPointer()) {
-      guesses = guesses(record, field.name());
-      boolean outer = unused;
-      unused |= !members.has(field);
-      addSlots(
-          draft,
-          field.type(),
-          offset + field.offsetBits() / 8,
-          ScalarCell.memberName(path, field.name()),
-          source.pointees().member(record.declared(), field.name()));
-      unused = outer;
-    }
+  private List<PointeeTypes.Container> casts(ObjectPart.Member member) {
+    return member.casts(source.pointees().guesses());
   }
 
-  private Supplier<List<PointeeTypes.Container>> guesses(CType.Record owner, String member) {
-    return () -> source.pointees().guesses().of(PointeeGuesses.member(owner.declared(), member));
+  /** What an untyped member points to, if the file says so. */
+  private Optional<CType> known(ObjectPart.Member member) {
+    return source.pointees().member(member.owner(), member.name());
+  }
+
+  private static CType.Pointer completed(CType.Pointer pointer, Optional<CType> pointee) {
+    return pointee.map(type -> pointer.to(type, 0)).orElse(pointer);
   }
 
   private void addUnionSlots(ObjectDraft draft, CType.Record union, long offset, String path) {
@@ -168,16 +124,12 @@ final class PointerDrafts {
   }
 
   private SlotDraft slot(ObjectDraft draft, UnionSlots.Leaf leaf, long start) {
-    guesses = guesses(leaf.owner(), leaf.member());
+    guesses = () -> casts(leaf.member());
     return slot(draft, pointer(leaf), start + leaf.offset(), leaf.path());
   }
 
   private CType.Pointer pointer(UnionSlots.Leaf leaf) {
-    return completed(leaf.type(), source.pointees().member(leaf.owner(), leaf.member()));
-  }
-
-  private static CType.Pointer completed(CType.Pointer pointer, Optional<CType> pointee) {
-    return pointee.map(type -> pointer.to(type, 0)).orElse(pointer);
+    return completed(leaf.type(), known(leaf.member()));
   }
 
   private SlotDraft slot(ObjectDraft owner, CType.Pointer pointer, long offset, String path) {
@@ -211,7 +163,7 @@ final class PointerDrafts {
       }
       return slot;
     }
-    if (far || unused || owner.depth >= guess.pointerDepth() || drafts.full(owner)) {
+    if (unfollowed || owner.depth >= guess.pointerDepth() || drafts.full(owner)) {
       slot.choices.add(new PointerTarget.Beyond());
       return slot;
     }
@@ -285,8 +237,7 @@ final class PointerDrafts {
     if (CType.Opaque.isStream(pointer.pointee())) {
       return Optional.of(stream(origin, path, depth));
     }
-    CType element =
-        pointer.pointee() instanceof CType.Void ? LayoutBuilder.OCTET : pointer.pointee();
+    CType element = pointer.pointee().voidAsBytes();
     Optional<Long> string = options.stringAt(path);
     if (string.isPresent()) {
       long bytes = Math.addExact(string.get(), 1);
@@ -299,12 +250,12 @@ final class PointerDrafts {
           drafts.add(origin, name, element, length.get(), ObjectDraft.Sizing.FIXED, depth));
     }
     Map<String, Long> grown = guess.grown();
-    boolean text = isPlainChar(element) && !options.bufferAt(path);
+    boolean text = element.isChar() && !options.bufferAt(path);
     long count =
         text
             ? grown.getOrDefault(path, guess.stringCapacity()) + 1
             : grown.getOrDefault(path, capacity(owner, pointer));
-    if (!isFlexible(element)
+    if (!element.flexible()
         && drafts.isSparse(origin, name, element)
         && SparseInputs.denseBytes(element) <= drafts.room(depth)) {
       return Optional.of(
@@ -314,7 +265,7 @@ final class PointerDrafts {
     if (element.sizeBytes() > room) {
       return Optional.empty();
     }
-    long before = isFlexible(element) ? 0 : LayoutBuilder.elementsBefore(guess, path, element);
+    long before = element.flexible() ? 0 : LayoutBuilder.elementsBefore(guess, path, element);
     if ((before + count) * element.sizeBytes() > room) {
       before = 0;
       count = count * element.sizeBytes() > room ? 1 : count;
@@ -346,11 +297,6 @@ final class PointerDrafts {
     return target;
   }
 
-  /** Whether nothing can lie before it: it can't be an element of an array. */
-  private static boolean isFlexible(CType type) {
-    return type instanceof CType.Record record && record.flexible();
-  }
-
   /** How many elements are guessed at first. */
   private long capacity(ObjectDraft owner, CType.Pointer pointer) {
     return switch (pointer.pointee()) {
@@ -374,9 +320,5 @@ final class PointerDrafts {
         Math.addExact(capacity, 1),
         given.isPresent() ? ObjectDraft.Sizing.STRING : ObjectDraft.Sizing.GUESSED_STRING,
         depth);
-  }
-
-  private static boolean isPlainChar(CType type) {
-    return type instanceof CType.Int integer && integer.kind() == CType.IntKind.CHAR;
   }
 }

@@ -35,18 +35,9 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
 
   /** Whether its values can be negative; false for floating cells. */
   public boolean signed() {
-    return switch (type) {
-      case CType.Int integer -> integer.signed() && integer.kind() != CType.IntKind.BOOL;
-      case CType.Enumeration enumeration -> enumeration.underlying().signed();
-      case CType.Floating _,
-          CType.Void _,
-          CType.Pointer _,
-          CType.Array _,
-          CType.Function _,
-          CType.Record _,
-          CType.Opaque _ ->
-          false;
-    };
+    return type instanceof CType.Enumeration enumeration
+        ? enumeration.underlying().signed()
+        : type instanceof CType.Int integer && integer.signed() && !integer.isBool();
   }
 
   /** The value of an integer cell. */

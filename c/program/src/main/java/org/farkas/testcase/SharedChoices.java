@@ -97,16 +97,12 @@ public final class SharedChoices {
         if (ownTarget(slot.choices) >= 0
             && !(slot.type.pointee() instanceof CType.Function)
             && !places(slot.type.pointee(), object.element, 1).isEmpty()
-            && places(object.element, pointed(slot.type), 1).isEmpty()) {
+            && places(object.element, slot.type.pointee().voidAsBytes(), 1).isEmpty()) {
           return true;
         }
       }
     }
     return false;
-  }
-
-  private static CType pointed(CType.Pointer pointer) {
-    return pointer.pointee() instanceof CType.Void ? LayoutBuilder.OCTET : pointer.pointee();
   }
 
   /**
@@ -299,7 +295,7 @@ public final class SharedChoices {
       }
       return offsets;
     }
-    boolean octets = wanted instanceof CType.Void || isCharacter(wanted);
+    boolean octets = wanted instanceof CType.Void || wanted.isByte();
     for (long i = 0; i < count && offsets.size() <= MAX_CHOICES; i++) {
       long base = i * element.sizeBytes();
       if (octets) {
@@ -311,12 +307,6 @@ public final class SharedChoices {
       }
     }
     return offsets;
-  }
-
-  static boolean isCharacter(CType type) {
-    return type instanceof CType.Int integer
-        && integer.widthBits() == 8
-        && integer.kind() != CType.IntKind.BOOL;
   }
 
   private static void collect(CType wanted, CType type, long offset, List<Long> offsets) {
@@ -352,11 +342,8 @@ public final class SharedChoices {
   /** Equal up to signedness and typedef names, as effective types allow. */
   static boolean sameType(CType one, CType other) {
     return switch (one) {
-      case CType.Int a ->
-          widthOf(other) == a.widthBits()
-              && (a.kind() == CType.IntKind.BOOL)
-                  == (other instanceof CType.Int b && b.kind() == CType.IntKind.BOOL);
-      case CType.Enumeration a -> widthOf(other) == a.underlying().widthBits();
+      case CType.Int _ -> sameWidth(one, other) && one.isBool() == other.isBool();
+      case CType.Enumeration _ -> sameWidth(one, other);
       case CType.Floating a -> other instanceof CType.Floating b && a.valueBits() == b.valueBits();
       case CType.Pointer _ -> other instanceof CType.Pointer;
       case CType.Array a ->
@@ -368,11 +355,7 @@ public final class SharedChoices {
     };
   }
 
-  private static int widthOf(CType type) {
-    return switch (type) {
-      case CType.Int a -> a.widthBits();
-      case CType.Enumeration a -> a.underlying().widthBits();
-      default -> -1;
-    };
+  private static boolean sameWidth(CType integer, CType other) {
+    return other.isInteger() && other.sizeBytes() == integer.sizeBytes();
   }
 }

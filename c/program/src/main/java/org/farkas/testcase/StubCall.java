@@ -20,7 +20,7 @@ public record StubCall(
   /** The key of the value that a call gives {@code errno}. The value 0 leaves it unchanged. */
   public static final int ERRNO = -1;
 
-  public static final CType.Int NUMBER = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+  public static final CType.Int NUMBER = CType.Int.INT;
 
   /**
    * The key of the offset of a derived pointer, in bytes. A negative offset makes a result NULL,

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,10 +33,9 @@ public final class UnionSlots {
    *
    * @param offset from the union's start, in bytes
    * @param path as a reader would write it
-   * @param owner the structure or union that has it as a member, or has an array of such pointers
+   * @param member the member that is the pointer, or an array of such pointers
    */
-  public record Leaf(
-      long offset, CType.Pointer type, String path, CType.Record owner, String member) {}
+  public record Leaf(long offset, CType.Pointer type, String path, ObjectPart.Member member) {}
 
   private final List<Leaf> slots = new ArrayList<>();
   private final List<Leaf> alternatives = new ArrayList<>();
@@ -51,9 +51,10 @@ public final class UnionSlots {
   private UnionSlots(CType.Record union, String path) {
     numbers = TypeBytes.values(union);
     BitSet taken = new BitSet();
+    ObjectPart whole = new ObjectPart(union, 0, path, Optional.empty(), true, 0);
     for (CType.Field field : union.fields()) {
       List<Leaf> leaves = new ArrayList<>();
-      collectMember(union, field, 0, path, leaves);
+      collect(whole.member(field, UsedMembers.ALL), leaves);
       for (Leaf leaf : leaves) {
         int start = Math.toIntExact(leaf.offset());
         int end = start + Math.toIntExact(leaf.type().sizeBytes());
@@ -103,36 +104,18 @@ public final class UnionSlots {
         && !CType.Opaque.isStream(pointer.pointee());
   }
 
-  private static void collectMember(
-      CType.Record owner, CType.Field field, long offset, String path, List<Leaf> leaves) {
-    if (!field.bitField()) {
-      long start = offset + field.offsetBits() / Byte.SIZE;
-      String member = ScalarCell.memberName(path, field.name());
-      collect(owner, field.name(), field.type(), start, member, leaves);
-    }
-  }
-
-  private static void collect(
-      CType.Record owner, String member, CType type, long offset, String path, List<Leaf> leaves) {
-    if (leaves.size() >= MOST_POINTERS || !type.containsPointer()) {
-      return;
-    }
-    switch (type) {
-      case CType.Pointer pointer -> leaves.add(new Leaf(offset, pointer, path, owner, member));
-      case CType.Array array -> {
-        for (long i = 0; i < array.count(); i++) {
-          long at = offset + i * array.element().sizeBytes();
-          collect(owner, member, array.element(), at, path + "[" + i + "]", leaves);
-        }
+  private static void collect(ObjectPart whole, List<Leaf> leaves) {
+    for (ObjectPart part : whole.pointers(UsedMembers.ALL, MOST_POINTERS - leaves.size())) {
+      if (part.type() instanceof CType.Record union) {
+        union.fields().forEach(field -> collect(part.member(field, UsedMembers.ALL), leaves));
+      } else if (leaves.size() < MOST_POINTERS) {
+        leaves.add(
+            new Leaf(
+                part.offset(),
+                (CType.Pointer) part.type(),
+                part.path(),
+                part.member().orElseThrow()));
       }
-      case CType.Record record ->
-          record.fields().forEach(field -> collectMember(record, field, offset, path, leaves));
-      case CType.Void _,
-          CType.Int _,
-          CType.Enumeration _,
-          CType.Floating _,
-          CType.Function _,
-          CType.Opaque _ -> {}
     }
   }
 

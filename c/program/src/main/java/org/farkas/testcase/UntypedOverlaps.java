@@ -60,16 +60,9 @@ public final class UntypedOverlaps {
       part = array.element();
     }
     return wanted instanceof CType.Void
-        || SharedChoices.isCharacter(wanted)
-        || scalar(wanted)
+        || wanted.isByte()
+        || wanted.isScalar()
             && wanted.sizeBytes() <= pointer.sizeBytes() // on i386, larger ones may lie askew
             && SharedChoices.sameType(wanted, part);
-  }
-
-  private static boolean scalar(CType type) {
-    return switch (type) {
-      case CType.Int _, CType.Enumeration _, CType.Floating _, CType.Pointer _ -> true;
-      case CType.Void _, CType.Array _, CType.Record _, CType.Function _, CType.Opaque _ -> false;
-    };
   }
 }

@@ -9,6 +9,7 @@ import org.farkas.source.SourceModel;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.SharedChoices;
 
 /**
  * Checks that every shape option names an input of one of the functions, and one that it can speak
@@ -89,7 +90,7 @@ final class ShapeCheck {
   private static ScalarCell cell(String text, NamedInputs.Place place) {
     CType leaf = place.leaf();
     int bits =
-        leaf instanceof CType.Int integer && integer.kind() == CType.IntKind.BOOL
+        leaf.isBool()
             ? 1
             : place.bitWidth() > 0 ? place.bitWidth() : Math.toIntExact(leaf.sizeBytes() * 8);
     return new ScalarCell(0, bits, bits, leaf, text);
@@ -130,7 +131,7 @@ final class ShapeCheck {
     }
     boolean string =
         place.type() instanceof CType.Pointer
-            && isChar(leaf)
+            && leaf.isChar()
             && !shapes.bufferAt(text)
             && shapes.stringAt(text).isEmpty();
     if (string && (low.signum() > 0 || high.signum() < 0)) {
@@ -144,7 +145,7 @@ final class ShapeCheck {
   private void string(String text, long length, CType type) {
     requireChars("--string", text, type);
     CType inner = type;
-    while (inner instanceof CType.Array array && !isChar(array.element())) {
+    while (inner instanceof CType.Array array && !array.element().isChar()) {
       inner = array.element();
     }
     if (inner instanceof CType.Array array && array.count() >= 0 && length >= array.count()) {
@@ -178,7 +179,7 @@ final class ShapeCheck {
   }
 
   private static void requireChars(String option, String text, CType type) {
-    if (!isChar(pointer(option, text, type).pointee())) {
+    if (!pointer(option, text, type).pointee().isChar()) {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
           "%s '%s': it does not point to plain char".formatted(option, text),
@@ -199,7 +200,7 @@ final class ShapeCheck {
           throw DiagnosticException.user(
               NOT_APPLICABLE, option + ": both inputs must be pointers", "");
         }
-        if (!Aliases.canShare(pointed(one.type()), pointed(other.type()))) {
+        if (!SharedChoices.mayShare(pointed(one.type()), pointed(other.type()))) {
           throw DiagnosticException.user(
               NOT_APPLICABLE, option + ": pointers to these types cannot alias (C11 6.5p7)", "");
         }
@@ -233,9 +234,5 @@ final class ShapeCheck {
     }
     throw DiagnosticException.user(
         NOT_APPLICABLE, "%s '%s': this input is not a pointer".formatted(option, text), "");
-  }
-
-  private static boolean isChar(CType type) {
-    return type instanceof CType.Int integer && integer.kind() == CType.IntKind.CHAR;
   }
 }

@@ -170,9 +170,7 @@ public final class TestedCalls {
   private static Optional<String> spelled(
       CType type, ObjectValue value, long bitOffset, int bitWidth, ValueSpelling spelling) {
     boolean scalar =
-        type instanceof CType.Int
-            || type instanceof CType.Enumeration
-            || (type instanceof CType.Floating it && ScalarCell.varies(it));
+        type.isInteger() || (type instanceof CType.Floating it && ScalarCell.varies(it));
     return Optional.of(type)
         .filter(_ -> scalar)
         .map(_ -> spelling.scalar(type, value, bitOffset, bitWidth))

@@ -213,9 +213,7 @@ record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
   private static boolean isString(StubSite site, PointsInto fact) {
     CType.Pointer buffer = (CType.Pointer) site.type().parameters().get(fact.buffer());
     CType.Pointer text = buffer.pointee() instanceof CType.Pointer cursor ? cursor : buffer;
-    return text.pointee() instanceof CType.Int element
-        && element.kind() == CType.IntKind.CHAR
-        && (text.pointeeConst() || fact.pointer() != fact.buffer());
+    return text.pointee().isChar() && (text.pointeeConst() || fact.pointer() != fact.buffer());
   }
 
   /** Whether a step passes no NUL. */

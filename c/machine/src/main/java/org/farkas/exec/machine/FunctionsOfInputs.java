@@ -63,8 +63,8 @@ record FunctionsOfInputs(Execution x) {
             || !(type.result() instanceof CType.Void) && fits(type.result(), op.resultType());
     if (!result
         || !type.prototyped()
-        || !isScalar(type.result()) && !(type.result() instanceof CType.Void)
-        || !parameters.stream().allMatch(FunctionsOfInputs::isScalar)) {
+        || !type.result().isScalar() && !(type.result() instanceof CType.Void)
+        || !parameters.stream().allMatch(CType::isScalar)) {
       return result;
     }
     int given = op.arguments().length;
@@ -73,13 +73,6 @@ record FunctionsOfInputs(Execution x) {
       fits = fits(parameters.get(i), op.argumentTypes()[i]);
     }
     return fits;
-  }
-
-  private static boolean isScalar(CType type) {
-    return switch (type) {
-      case CType.Int _, CType.Enumeration _, CType.Floating _, CType.Pointer _ -> true;
-      case CType.Void _, CType.Array _, CType.Record _, CType.Function _, CType.Opaque _ -> false;
-    };
   }
 
   private boolean fits(CType declared, Type passed) {

@@ -85,7 +85,7 @@ final class StubBuffers {
     CType.Pointer pointer = (CType.Pointer) type.parameters().get(parameter);
     CType pointee = pointer.pointee();
     boolean untyped = pointee instanceof CType.Void;
-    CType element = untyped ? StubObjects.OCTET : pointee;
+    CType element = untyped ? CType.Int.OCTET : pointee;
     MemoryObject object = (MemoryObject) x.reference(operand);
     int at = (int) x.bits(operand);
     if (untyped

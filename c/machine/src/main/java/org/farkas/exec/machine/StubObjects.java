@@ -21,8 +21,6 @@ import org.farkas.testcase.UsedMembers;
 
 /** The input objects that a stub's call makes. */
 public final class StubObjects {
-  /** What lies behind pointers to nothing in particular. */
-  static final CType.Int OCTET = new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
 
   private final ProgramImage program;
   private final Map<PointeeTypes.Argument, Optional<CType>> passed = new HashMap<>();
@@ -244,16 +242,7 @@ public final class StubObjects {
 
   private static InputObject with(InputObject object, UnaryOperator<PointerSlot> change) {
     List<PointerSlot> slots = object.slots().stream().map(change).toList();
-    return new InputObject(
-        object.id(),
-        object.origin(),
-        object.name(),
-        object.elementType(),
-        object.count(),
-        object.guessedCount(),
-        object.terminated(),
-        object.terminatorGuessed(),
-        slots);
+    return object.withCount(object.count(), slots);
   }
 
   private static InputObject streamOf(InputObject object, long capacity) {

@@ -9,9 +9,9 @@ import org.farkas.source.PointeeGuesses;
 import org.farkas.source.PointeeTypes.Container;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.ObjectPart;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.StubNames;
 import org.farkas.testcase.UnionSlots;
 import org.farkas.testcase.UsedMembers;
@@ -94,14 +94,13 @@ final class StubPointees {
 
   private InputObject made(Draft draft) {
     CType type = draft.type();
-    boolean string = draft.guessed() && isPlainChar(type);
+    boolean string = draft.guessed() && type.isChar();
     List<PointerSlot> slots = new ArrayList<>();
     InputObject.Contents contents = InputObject.Contents.of(draft.origin(), type, draft.count());
-    long withPointers = type.containsPointer() ? contents.count() : 1;
-    for (long i = 0; i < withPointers; i++) {
-      String path = withPointers == 1 ? draft.name() : ScalarCell.elementName(draft.name(), i);
-      casts = draft.casts();
-      addSlots(draft, path, contents.element(), i * contents.element().sizeBytes(), slots);
+    for (long i = 0; type.containsPointer() && i < contents.count(); i++) {
+      ObjectPart.element(draft.name(), contents, i)
+          .pointers(members, Integer.MAX_VALUE)
+          .forEach(part -> addSlots(draft, part, slots));
     }
     return new InputObject(
         draft.id(),
@@ -115,44 +114,14 @@ final class StubPointees {
         slots);
   }
 
-  private void addSlots(
-      Draft owner, String path, CType type, long offset, List<PointerSlot> slots) {
-    switch (type) {
-      case CType.Pointer pointer -> slots.add(slot(owner, path, pointer, offset));
-      case CType.Array array -> {
-        for (long i = 0; i < array.count(); i++) {
-          long at = offset + i * array.element().sizeBytes();
-          addSlots(owner, path + "[" + i + "]", array.element(), at, slots);
-        }
-      }
-      case CType.Record record when record.union() ->
-          addUnionSlots(owner, path, record, offset, slots);
-      case CType.Record record -> {
-        for (CType.Field field : record.fields()) {
-          casts =
-              field.type().containsPointer()
-                  ? guesses.of(PointeeGuesses.member(record.declared(), field.name()))
-                  : List.of();
-          addMemberSlots(owner, path, field, offset, slots);
-        }
-      }
-      case CType.Void _,
-          CType.Int _,
-          CType.Enumeration _,
-          CType.Floating _,
-          CType.Function _,
-          CType.Opaque _ -> {}
-    }
-  }
-
-  private void addMemberSlots(
-      Draft owner, String path, CType.Field field, long offset, List<PointerSlot> slots) {
-    if (!field.bitField()) {
-      String member = ScalarCell.memberName(path, field.name());
-      boolean outer = unused;
-      unused |= !members.has(field);
-      addSlots(owner, member, field.type(), offset + field.offsetBits() / 8, slots);
-      unused = outer;
+  private void addSlots(Draft owner, ObjectPart part, List<PointerSlot> slots) {
+    unused = !part.used();
+    if (part.type() instanceof CType.Pointer pointer) {
+      casts = part.member().map(member -> member.casts(guesses)).orElse(owner.casts());
+      List<PointerTarget> choices = choices(owner, part.path(), pointer, part.offset());
+      slots.add(new PointerSlot(part.offset(), part.path(), pointer, choices, true));
+    } else {
+      addUnionSlots(owner, part.path(), (CType.Record) part.type(), part.offset(), slots);
     }
   }
 
@@ -168,10 +137,6 @@ final class StubPointees {
                         offset + leaf.offset(), leaf.path(), leaf.type(), choices, true)));
   }
 
-  private PointerSlot slot(Draft owner, String path, CType.Pointer pointer, long offset) {
-    return new PointerSlot(offset, path, pointer, choices(owner, path, pointer, offset), true);
-  }
-
   private List<PointerTarget> choices(
       Draft owner, String path, CType.Pointer pointer, long offset) {
     List<PointerTarget> choices = new ArrayList<>();
@@ -185,7 +150,7 @@ final class StubPointees {
         || unknowable(pointee)) {
       choices.add(new PointerTarget.Beyond());
     } else {
-      CType element = pointee instanceof CType.Void ? StubObjects.OCTET : pointee;
+      CType element = pointee.voidAsBytes();
       long count = capacity(path, element, pointee instanceof CType.Void);
       InputObject.Origin origin = new InputObject.Pointee(owner.id(), offset);
       int id = draft(origin, "*" + path, element, count, true, owner.depth() + 1);
@@ -210,7 +175,7 @@ final class StubPointees {
   }
 
   private long capacity(String path, CType element, boolean untyped) {
-    long first = isPlainChar(element) || untyped ? STRING_ELEMENTS : 1;
+    long first = element.isChar() || untyped ? STRING_ELEMENTS : 1;
     if (declared(element)) {
       return first;
     }
@@ -228,9 +193,5 @@ final class StubPointees {
 
   private static boolean declared(CType type) {
     return type instanceof CType.Record record && !record.complete();
-  }
-
-  private static boolean isPlainChar(CType type) {
-    return type instanceof CType.Int integer && integer.kind() == CType.IntKind.CHAR;
   }
 }

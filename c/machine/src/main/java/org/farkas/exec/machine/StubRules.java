@@ -196,7 +196,7 @@ final class StubRules {
     MemoryObject buffer = (MemoryObject) x.reference(target.operand());
     Contents contents = x.memory().find(buffer);
     if (output.sizeBytes() < 2
-        || (target.element() instanceof CType.Int number && number.kind() == CType.IntKind.BOOL)
+        || target.element().isBool()
         || !buffers.hasByteCount(site.name(), site.type(), parameter)
         || !contents.pointers().isEmpty()) {
       return;
@@ -313,13 +313,12 @@ final class StubRules {
       Term object = isObject(x.reference(site.op().result()));
       return told.equals(Optional.of(Success.ZERO)) ? x.terms.not(object) : object;
     }
-    if (!(type instanceof CType.Int || type instanceof CType.Enumeration)
-        || type.sizeBytes() > Long.BYTES) {
+    if (!type.isInteger() || type.sizeBytes() > Long.BYTES) {
       return x.terms.bool(true);
     }
     Term result = site.result(x);
     Term zero = x.terms.constant(Long.SIZE, 0);
-    boolean truth = type instanceof CType.Int number && number.kind() == CType.IntKind.BOOL;
+    boolean truth = type.isBool();
     return switch (told.orElse(truth ? Success.NOT_ZERO : Success.NOT_NEGATIVE)) {
       case ALWAYS -> x.terms.bool(true);
       case ZERO -> x.terms.eq(result, zero);

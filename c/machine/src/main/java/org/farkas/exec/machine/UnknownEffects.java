@@ -106,7 +106,7 @@ final class UnknownEffects {
             || place
                 .object()
                 .input()
-                .filter(input -> input.elementType().equals(StubObjects.OCTET))
+                .filter(input -> input.elementType().equals(CType.Int.OCTET))
                 .isEmpty());
   }
 

@@ -104,7 +104,7 @@ final class UnplannedCalls {
     return withFirst(
         inputs,
         call ->
-            isNumber(call.result())
+            call.result().isNumber()
                 || (call.result() instanceof CType.Void && !call.cleared().isEmpty()));
   }
 
@@ -119,12 +119,6 @@ final class UnplannedCalls {
         .filter(call -> call.number() < MAX_RESULTS_PER_FUNCTION && wanted.test(call))
         .forEach(call -> lastNeeded.put(call.function(), call.number()));
     return lastNeeded.isEmpty() ? inputs : planned(inputs, lastNeeded);
-  }
-
-  private static boolean isNumber(CType type) {
-    return type instanceof CType.Int
-        || type instanceof CType.Enumeration
-        || type instanceof CType.Floating;
   }
 
   private InputVector planned(InputVector inputs, Map<String, Integer> lastNeeded) {

@@ -136,11 +136,8 @@ final class InputTypes {
   /** What lies before or behind an element may be the rest of a structure that holds it. */
   private static Optional<Position> within(CType element, long offset) {
     boolean plain =
-        switch (element) {
-          case CType.Int _, CType.Enumeration _, CType.Floating _, CType.Pointer _ -> true;
-          case CType.Record record -> record.complete() && !record.flexible();
-          case CType.Void _, CType.Array _, CType.Function _, CType.Opaque _ -> false;
-        };
+        element.isScalar()
+            || element instanceof CType.Record record && record.complete() && !record.flexible();
     return plain && offset >= 0 && offset < element.sizeBytes()
         ? Optional.of(new Position(element, offset))
         : Optional.empty();

@@ -143,8 +143,7 @@ public final class StubAnalysis {
   }
 
   static boolean isNumber(CType type) {
-    return (type instanceof CType.Int || type instanceof CType.Enumeration)
-        && type.sizeBytes() <= Long.BYTES;
+    return type.isInteger() && type.sizeBytes() <= Long.BYTES;
   }
 
   static boolean isByte(CType type) {

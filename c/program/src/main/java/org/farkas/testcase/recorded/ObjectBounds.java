@@ -23,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ObjectBounds {
-  static final CType.Int OCTET = new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
 
   private static final int MAX_VIEWS = 80;
   private static final long MAX_ARRAY_BYTES = 4096;
@@ -98,7 +97,7 @@ final class ObjectBounds {
             .stream()
                 .filter(each -> fits(each, address, declared))
                 .findFirst()
-                .orElse(new Container(declared instanceof CType.Void ? OCTET : declared, 0));
+                .orElse(new Container(declared.voidAsBytes(), 0));
     long start =
         chosen.type().sizeBytes() == 1 ? memory.startOfHeader(address) : address - chosen.offset();
     return Optional.of(new Region(start, chosen.type(), knownElements(start, chosen.type())));
@@ -119,7 +118,7 @@ final class ObjectBounds {
   private long knownElements(long start, CType element) {
     long size = Math.max(1, element.sizeBytes());
     long allocated = Math.min(memory.allocationAt(start), MAX_ARRAY_BYTES);
-    if (element instanceof CType.Record record && record.flexible()) {
+    if (element.flexible()) {
       return Math.max(1, Math.ceilDiv(allocated, size));
     }
     return Math.clamp(allocated / size, 1, mostElements(element));
@@ -145,7 +144,7 @@ final class ObjectBounds {
     sorted.sort(
         Comparator.comparingLong(Region::start)
             .thenComparingLong(each -> -each.element().sizeBytes())
-            .thenComparing(each -> each.element().equals(OCTET)));
+            .thenComparing(each -> each.element().equals(CType.Int.OCTET)));
     NavigableMap<Long, Region> regions = new TreeMap<>();
     for (int i = 0; i < sorted.size(); ) {
       Region first = sorted.get(i++);

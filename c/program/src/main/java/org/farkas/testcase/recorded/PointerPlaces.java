@@ -10,7 +10,7 @@ import org.farkas.source.PointeeTypes.Container;
 import org.farkas.source.SourceModel;
 import org.farkas.source.TypeBytes;
 import org.farkas.testcase.InputObject;
-import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.ObjectPart;
 import org.farkas.testcase.UnionSlots;
 import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
@@ -42,10 +42,10 @@ public record PointerPlaces(SourceModel source, UsedMembers members) {
    */
   public List<Place> of(String name, InputObject.Contents contents, List<Container> pointees) {
     List<Place> places = new ArrayList<>();
-    CType element = contents.element();
-    for (long i = 0; element.containsPointer() && i < contents.count(); i++) {
-      String path = contents.count() == 1 ? name : ScalarCell.elementName(name, i);
-      add(element, i * element.sizeBytes(), path, pointees, true, places);
+    for (long i = 0; contents.element().containsPointer() && i < contents.count(); i++) {
+      ObjectPart.element(name, contents, i)
+          .pointers(members, MAX_PLACES - places.size())
+          .forEach(part -> add(part, pointees, places));
     }
     return places;
   }
@@ -58,10 +58,10 @@ public record PointerPlaces(SourceModel source, UsedMembers members) {
         : pointees(root.variable().flatMap(source.pointees()::variable), root.name());
   }
 
-  private List<Container> pointees(CType.Record owner, String member) {
+  private List<Container> pointees(ObjectPart.Member member) {
     return pointees(
-        source.pointees().member(owner.declared(), member),
-        PointeeGuesses.member(owner.declared(), member));
+        source.pointees().member(member.owner(), member.name()),
+        PointeeGuesses.member(member.owner(), member.name()));
   }
 
   private List<Container> pointees(Optional<CType> known, String pointer) {
@@ -74,58 +74,26 @@ public record PointerPlaces(SourceModel source, UsedMembers members) {
                     .toList());
   }
 
-  private void add(
-      CType type,
-      long offset,
-      String path,
-      List<Container> pointees,
-      boolean used,
-      List<Place> places) {
+  private void add(ObjectPart part, List<Container> ofElements, List<Place> places) {
     if (places.size() >= MAX_PLACES) {
       return;
     }
-    switch (type) {
-      case CType.Pointer pointer ->
-          places.add(new Place(offset, path, pointer, pointees, used, false));
-      case CType.Array(CType element, long count) when element.containsPointer() -> {
-        for (long i = 0; i < count; i++) {
-          add(
-              element,
-              offset + i * element.sizeBytes(),
-              path + "[" + i + "]",
-              pointees,
-              used,
-              places);
-        }
+    if (part.type() instanceof CType.Pointer pointer) {
+      List<Container> pointees = part.member().map(this::pointees).orElse(ofElements);
+      places.add(new Place(part.offset(), part.path(), pointer, pointees, part.used(), false));
+    } else if (part.type() instanceof CType.Record union) {
+      BitSet numbers = TypeBytes.values(union);
+      for (UnionSlots.Leaf leaf : UnionSlots.of(union, part.path()).slots()) {
+        int start = Math.toIntExact(leaf.offset());
+        places.add(
+            new Place(
+                part.offset() + start,
+                leaf.path(),
+                leaf.type(),
+                pointees(leaf.member()),
+                part.used(),
+                !numbers.get(start, start + source.pointerBytes()).isEmpty()));
       }
-      case CType.Record union when union.union() -> {
-        BitSet numbers = TypeBytes.values(union);
-        for (UnionSlots.Leaf leaf : UnionSlots.of(union, path).slots()) {
-          int start = Math.toIntExact(leaf.offset());
-          places.add(
-              new Place(
-                  offset + start,
-                  leaf.path(),
-                  leaf.type(),
-                  pointees(leaf.owner(), leaf.member()),
-                  used,
-                  !numbers.get(start, start + source.pointerBytes()).isEmpty()));
-        }
-      }
-      case CType.Record record -> {
-        for (CType.Field field : record.fields()) {
-          if (field.type().containsPointer()) {
-            add(
-                field.type(),
-                offset + field.offsetBits() / Byte.SIZE,
-                ScalarCell.memberName(path, field.name()),
-                pointees(record, field.name()),
-                used && members.has(field),
-                places);
-          }
-        }
-      }
-      default -> {}
     }
   }
 }

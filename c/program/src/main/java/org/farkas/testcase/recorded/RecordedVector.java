@@ -121,18 +121,7 @@ public final class RecordedVector {
           case InputObject.Global global -> call.variables().getOrDefault(global.irName(), 0L);
           default -> 0;
         };
-    InputObject object =
-        new InputObject(
-            drafts.size(),
-            root.origin(),
-            root.name(),
-            root.elementType(),
-            root.count(),
-            root.guessedCount(),
-            root.terminated(),
-            root.terminatorGuessed(),
-            root.slots(),
-            root.sparse());
+    InputObject object = root.renumbered(drafts.size(), root.origin(), root.slots());
     List<Container> pointees = places.pointees(unit.function().name(), root);
     drafts.add(new Draft(object, address, pointees));
     if (address != 0) {
@@ -189,9 +178,7 @@ public final class RecordedVector {
     CType element = region.element();
     boolean text =
         element.equals(CType.Int.INPUT)
-            || (element instanceof CType.Int type
-                && type.kind() == CType.IntKind.CHAR
-                && !unit.options().bufferAt(place.path()));
+            || (element.isChar() && !unit.options().bufferAt(place.path()));
     Optional<Long> fixed = fixedCount(owner, place);
     InputObject object =
         new InputObject(

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.LayoutBuilder;
 
 /** Names the types of objects that their pointers do not declare, and finds them in a source. */
 final class ElementTypes {
@@ -35,7 +34,7 @@ final class ElementTypes {
     if (CType.Opaque.isStream(pointee)) {
       return CType.Int.INPUT;
     }
-    return pointee instanceof CType.Void ? LayoutBuilder.OCTET : pointee;
+    return pointee.voidAsBytes();
   }
 
   /** By name, the types that the declarations and casts of a source reach. */
@@ -47,7 +46,7 @@ final class ElementTypes {
     source.pointees().containers().values().stream()
         .flatMap(List::stream)
         .forEach(each -> names.add(each.type()));
-    names.add(LayoutBuilder.OCTET);
+    names.add(CType.Int.OCTET);
     return names.types;
   }
 

@@ -154,7 +154,7 @@ final class ScenarioInputs {
       }
       List<CType> written = source.pointees().written(output.function(), output.parameter());
       if (written.size() <= 1) {
-        return written.isEmpty() ? LayoutBuilder.OCTET : written.getFirst();
+        return written.isEmpty() ? CType.Int.OCTET : written.getFirst();
       }
     }
     throw otherParameters(output.function());

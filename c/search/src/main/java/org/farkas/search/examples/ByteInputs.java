@@ -148,7 +148,7 @@ final class ByteInputs {
         target(member)
             .filter(into -> into.offsetBytes() == 0)
             .map(into -> inputs.object(into.object()))
-            .filter(each -> !each.holdsInput() && !isByte(each.elementType()) && each.count() > 0)
+            .filter(each -> !each.holdsInput() && !each.elementType().isByte() && each.count() > 0)
             .map(each -> new Member(member.name(), each.name(), each.id(), 0, each.elementType()))
             .filter(each -> each.isLength() || each.type() instanceof CType.Pointer);
     groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(indirect.orElse(member));
@@ -177,18 +177,12 @@ final class ByteInputs {
         : Optional.empty();
   }
 
-  private static boolean isByte(CType type) {
-    return type instanceof CType.Int number
-        && number.sizeBytes() == 1
-        && number.kind() != CType.IntKind.BOOL;
-  }
-
   private boolean isBuffer(Member member) {
     return member.type() instanceof CType.Array array
-        ? isByte(array.element()) && array.count() >= MIN_ARRAY_BYTES
+        ? array.element().isByte() && array.count() >= MIN_ARRAY_BYTES
         : target(member)
             .map(into -> inputs.object(into.object()))
-            .filter(each -> isByte(each.elementType()))
+            .filter(each -> each.elementType().isByte())
             .isPresent();
   }
 
@@ -251,7 +245,7 @@ final class ByteInputs {
 
   static boolean pointsToBytes(CType type) {
     return type instanceof CType.Pointer pointer
-        && (isByte(pointer.pointee()) || pointer.pointee() instanceof CType.Void);
+        && (pointer.pointee().isByte() || pointer.pointee() instanceof CType.Void);
   }
 
   /**

@@ -52,7 +52,7 @@ final class ScanLowering {
   ScanLowering(List<ScanSite> sites) {
     this.sites = sites;
     if (sites.stream().anyMatch(ScanSite::checked)) {
-      CType count = new CType.Int("unsigned char", Byte.SIZE, false, CType.IntKind.OTHER, 1);
+      CType count = CType.Int.OCTET;
       fields.add(new CType.Field("reads", count, 0, -1));
     }
     long bytes = fields.size();

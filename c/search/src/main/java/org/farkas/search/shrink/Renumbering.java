@@ -20,19 +20,12 @@ import org.farkas.testcase.StubCall;
 public record Renumbering(Map<Integer, Integer> ids) {
   public InputObject of(InputObject old) {
     List<PointerSlot> slots = old.slots().stream().map(this::slot).toList();
-    return new InputObject(
+    return old.renumbered(
         id(old.id()),
         old.origin() instanceof InputObject.Pointee(int owner, long offset)
             ? new InputObject.Pointee(id(owner), offset)
             : old.origin(),
-        old.name(),
-        old.elementType(),
-        old.count(),
-        old.guessedCount(),
-        old.terminated(),
-        old.terminatorGuessed(),
-        slots,
-        old.sparse());
+        slots);
   }
 
   public ObjectValue of(ObjectValue old) {

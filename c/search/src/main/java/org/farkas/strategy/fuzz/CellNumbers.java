@@ -36,10 +36,7 @@ final class CellNumbers {
               Double.doubleToLongBits(high),
               List.of()));
     }
-    if (range.isEmpty()
-        && bits == Byte.SIZE
-        && cell.type() instanceof CType.Int type
-        && type.kind() == CType.IntKind.CHAR) {
+    if (range.isEmpty() && bits == Byte.SIZE && cell.type().isChar()) {
       return Optional.of(TEXT);
     }
     BigInteger low = range.map(each -> each.lowInteger().max(cell.least())).orElse(cell.least());

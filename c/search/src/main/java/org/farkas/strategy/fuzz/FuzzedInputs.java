@@ -240,9 +240,7 @@ final class FuzzedInputs {
             .anyMatch(each -> each.declaration() && !each.noReturn())
         && LibraryModels.treatment(function.name()) == LibraryModels.Treatment.STUB
         && !AtomicLibrary.contains(function.name())
-        && (result instanceof CType.Int
-            || result instanceof CType.Enumeration
-            || result instanceof CType.Floating)
+        && result.isNumber()
         && function.type().parameters().stream()
             .noneMatch(each -> each instanceof CType.Pointer pointer && !pointer.pointeeConst());
   }

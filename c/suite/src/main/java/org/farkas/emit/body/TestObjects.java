@@ -166,10 +166,10 @@ final class TestObjects {
     if (known && !variables.contains(id)) {
       return;
     }
+    // C has constants of the scalar types, so such an argument needs no object.
     boolean named =
         object.origin() instanceof InputObject.Pointee
-            || object.origin() instanceof InputObject.Parameter
-                && !hasLiterals(object.elementType());
+            || object.origin() instanceof InputObject.Parameter && !object.elementType().isScalar();
     if (named) {
       String name = names.fresh(Names.fromPath(PreparedInputs.label(inputs, object.name())));
       boolean incomplete = object.elementType() instanceof CType.Record r && !r.complete();
@@ -189,14 +189,6 @@ final class TestObjects {
   static boolean isStream(InputObject object) {
     return object.isStream()
         || CType.Opaque.isStream(object.elementType()) && object.variable().isEmpty();
-  }
-
-  /** Whether C has constants of the type, so that an argument needs no object. */
-  private static boolean hasLiterals(CType type) {
-    return switch (type) {
-      case CType.Int _, CType.Enumeration _, CType.Floating _, CType.Pointer _ -> true;
-      case CType.Record _, CType.Opaque _, CType.Array _, CType.Void _, CType.Function _ -> false;
-    };
   }
 
   private void visitTargets(int id, Names names, Set<Integer> seen) {

@@ -153,7 +153,7 @@ final class CppPlans {
   }
 
   private boolean isNumber(int id) {
-    return elements(id) == 1 && CppValues.isNumber(test.inputs().object(id).elementType());
+    return elements(id) == 1 && test.inputs().object(id).elementType().isNumber();
   }
 
   /** The type of a number decides how many bytes are written. */

@@ -89,7 +89,7 @@ final class NondetInputs {
         .source()
         .function(function)
         .<CType>map(info -> info.type().result())
-        .orElse(new CType.Int("int", 32, true, CType.IntKind.OTHER, 4));
+        .orElse(CType.Int.INT);
   }
 
   private Optional<String> read() {

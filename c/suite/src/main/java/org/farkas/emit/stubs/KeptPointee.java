@@ -92,7 +92,7 @@ record KeptPointee(Kind kind, int sizeBytes) {
             .mapToInt(each -> each.value().sizeBytes())
             .reduce(BUFFER_BYTES, Math::min);
     KeptPointee fixed = new KeptPointee(Kind.BYTES, least);
-    boolean characters = pointee instanceof CType.Int each && each.kind() == CType.IntKind.CHAR;
+    boolean characters = pointee.isChar();
     boolean number = isBeforeNumber(type, parameter);
     if (characters) {
       return number ? List.of(text, counted) : List.of(text);

@@ -227,7 +227,7 @@ public final class Stubs {
 
   /** What the source says of a function; one that it never declares is {@code int f()}. */
   private static FunctionInfo declared(SourceModel source, String name) {
-    CType.Int result = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+    CType.Int result = CType.Int.INT;
     return source
         .function(name)
         .orElseGet(() -> unnamed(new CType.Function(result, List.of(), false, false)));

@@ -17,8 +17,6 @@ import org.farkas.testcase.StubNames;
 
 /** Pointer values as C expressions. */
 public final class Addresses {
-  private static final CType.Int BYTE =
-      new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
 
   private static final String UNTYPED = "(void *)";
 
@@ -103,7 +101,7 @@ public final class Addresses {
   public static Place placeOf(VariableInfo variable) {
     String name = ExternVariables.storageOf(variable);
     if (ExternVariables.bytesOnly(variable)) {
-      return new Place(name, BYTE, variable.type().sizeBytes(), true);
+      return new Place(name, CType.Int.OCTET, variable.type().sizeBytes(), true);
     }
     return variable.type() instanceof CType.Array array
         ? new Place(name, array.element(), Math.max(0, array.count()), true)

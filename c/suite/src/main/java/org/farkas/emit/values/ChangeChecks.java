@@ -120,16 +120,14 @@ public final class ChangeChecks {
 
   private boolean byElements(CType.Array array, long offset) {
     long size = array.element().sizeBytes();
-    boolean text =
-        array.element() instanceof CType.Int integer && integer.kind() == CType.IntKind.CHAR;
+    boolean text = array.element().isChar();
     return !text
         && LongStream.range(0, array.count()).filter(i -> touched(offset + i * size, size)).count()
             <= MAX_SINGLE_ELEMENTS;
   }
 
   private static boolean isScalar(CType type) {
-    return type instanceof CType.Int
-        || type instanceof CType.Enumeration
+    return type.isInteger()
         || type instanceof CType.Pointer
         || (type instanceof CType.Floating floating && FloatingLiterals.supports(floating));
   }

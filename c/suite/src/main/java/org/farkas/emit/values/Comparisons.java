@@ -53,9 +53,6 @@ public final class Comparisons implements ValueChecks {
   /** The same for bytes without a type, which otherwise stand in a literal. */
   private static final int LOOP_BYTES = 512;
 
-  private static final CType BYTE =
-      new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
-
   /** So many bytes stand on one line in hexadecimal. */
   private static final int LINE_BYTES = 16;
 
@@ -202,7 +199,7 @@ public final class Comparisons implements ValueChecks {
 
   /** An array that has no size for the compiler. */
   private void flexible(CType.Array array, long offset, Lvalue actual) {
-    boolean characters = array.element() instanceof CType.Int i && i.kind() == CType.IntKind.CHAR;
+    boolean characters = array.element().isChar();
     if (characters && array.count() > 0 && !skipped.touches(offset, array.sizeBytes())) {
       int from = Math.toIntExact(offset);
       bytes(actual.text(), from, Math.toIntExact(from + array.sizeBytes()));
@@ -317,7 +314,7 @@ public final class Comparisons implements ValueChecks {
         if (done < start) {
           literalBytes(all.text() + " + " + (done - from), done, start);
         }
-        loop(BYTE, start - from, end - from, start, all);
+        loop(CType.Int.OCTET, start - from, end - from, start, all);
         done = end;
       }
     }
@@ -365,7 +362,7 @@ public final class Comparisons implements ValueChecks {
       leaf = inner.element();
     }
     boolean whole = count > 0 && size > 0 && !skipped.touches(offset, count * size);
-    boolean characters = element instanceof CType.Int i && i.kind() == CType.IntKind.CHAR;
+    boolean characters = element.isChar();
     boolean runs = whole && LargeValues.hasFewRuns(value, offset, count * size, size);
     if (whole && characters && !runs) {
       characters(Math.toIntExact(offset), Math.toIntExact(count), actual);

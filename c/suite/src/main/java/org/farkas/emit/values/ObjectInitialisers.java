@@ -373,9 +373,7 @@ public final class ObjectInitialisers {
       case CType.Floating floating when FloatingLiterals.supports(floating) ->
           Literals.scalar(floating, ObjectValue.zero(floating.sizeBytes()), 0, 0);
       case CType.Pointer _ -> "NULL";
-      case CType.Array array
-          when array.element() instanceof CType.Int i && i.kind() == CType.IntKind.CHAR ->
-          "\"\"";
+      case CType.Array array when array.element().isChar() -> "\"\"";
       case CType.Array array -> "{" + zero(array.element()) + "}";
       case CType.Record record -> zeroRecord(record);
       case CType.Floating _, CType.Opaque _, CType.Void _, CType.Function _ -> "0";

@@ -80,7 +80,7 @@ public final class PointeeChecks {
     }
     int from = (int) offset;
     CType element = type.pointee();
-    boolean text = element instanceof CType.Int integer && integer.kind() == CType.IntKind.CHAR;
+    boolean text = element.isChar();
     Optional<Integer> length = contents.stringLength(from);
     int known = Math.min(contents.knownBytes(from), MAX_BYTES);
     byte[] bytes = Arrays.copyOfRange(contents.value().bytes(), from, from + known);

@@ -91,9 +91,7 @@ final class InvalidArguments {
 
   /** The value of an integer; 0 for any other object. */
   static double number(Finding finding, InputObject object) {
-    if (!(object.elementType() instanceof CType.Int
-            || object.elementType() instanceof CType.Enumeration)
-        || object.sizeBytes() > Long.BYTES) {
+    if (!object.elementType().isInteger() || object.sizeBytes() > Long.BYTES) {
       return 0;
     }
     ScalarCell cell = ScalarCell.of(object).getFirst();

@@ -86,10 +86,9 @@ public final class FurtherTypes {
   /** As the default argument promotions have it (C11 6.5.2.2p6). */
   private static CType promoted(String text, CType type) {
     return switch (type) {
-      case CType.Int integer when integer.widthBits() < 32 ->
-          new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+      case CType.Int integer when integer.widthBits() < 32 -> CType.Int.INT;
       case CType.Enumeration enumeration when enumeration.underlying().widthBits() < 32 ->
-          new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+          CType.Int.INT;
       case CType.Int integer when integer.widthBits() <= 64 -> integer;
       case CType.Floating floating when floating.valueBits() == 32 ->
           new CType.Floating("double", 64, 8, 8);

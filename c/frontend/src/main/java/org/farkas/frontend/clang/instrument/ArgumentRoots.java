@@ -137,7 +137,7 @@ record ArgumentRoots(CTypeReader types, int pointerBytes, boolean cpp) {
   }
 
   private static CType bytes(long count) {
-    return new CType.Array(new CType.Int("char", Byte.SIZE, true, CType.IntKind.CHAR, 1), count);
+    return new CType.Array(CType.Int.CHAR, count);
   }
 
   private CType pointerTo(CType pointee) {

@@ -111,10 +111,7 @@ final class TypeImport {
       return opaque.spelling();
     }
     CType.Record room = tagged(opaque.spelling(), false);
-    CType bytes =
-        new CType.Array(
-            new CType.Int("unsigned char", Byte.SIZE, false, CType.IntKind.OTHER, 1),
-            opaque.sizeBytes());
+    CType bytes = new CType.Array(CType.Int.OCTET, opaque.sizeBytes());
     room.complete(
         opaque.sizeBytes(), opaque.alignBytes(), List.of(new CType.Field("bytes", bytes, 0, -1)));
     return room.spelling();

@@ -27,11 +27,11 @@ record CppInitialisers(
 
   /** The initialiser of a number, or of an array of numbers. */
   Optional<String> whole(CType type, List<CppValues.Leaf> leaves) {
-    if (type instanceof CType.Array array && CppValues.isNumber(array.element())) {
+    if (type instanceof CType.Array array && array.element().isNumber()) {
       return Optional.of(
           text(leaves).orElseGet(() -> CppValues.wrapped("{", elements(leaves), "}")));
     }
-    return CppValues.isNumber(type)
+    return type.isNumber()
         ? Optional.of(spelling.apply(leaves.getFirst()).text())
         : Optional.empty();
   }
@@ -68,7 +68,7 @@ record CppInitialisers(
   static List<List<CppValues.Leaf>> arrays(List<CppValues.Leaf> leaves) {
     List<List<CppValues.Leaf>> parts = new ArrayList<>();
     for (CppValues.Leaf leaf : leaves) {
-      if (!CppValues.isNumber(leaf.type())
+      if (!leaf.type().isNumber()
           || !(leaf.place() instanceof Index it)
           || it.index().equals("0")) {
         parts.add(new ArrayList<>());
@@ -96,8 +96,7 @@ record CppInitialisers(
             .takeWhile(it -> it >= ' ' && it <= '~')
             .count();
     boolean text =
-        leaves.getFirst().type() instanceof CType.Int it
-            && it.kind() == CType.IntKind.CHAR
+        leaves.getFirst().type().isChar()
             && length < leaves.size()
             && leaves.stream().skip(length).allMatch(this::isZero);
     return text ? Optional.of(CppValues.text(value, 0)) : Optional.empty();

@@ -111,12 +111,6 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
     return leaves;
   }
 
-  public static boolean isNumber(CType type) {
-    return type instanceof CType.Int
-        || type instanceof CType.Enumeration
-        || type instanceof CType.Floating;
-  }
-
   /** Declares a name; the type alone if the name is empty. */
   public static String declaration(CType type, String name) {
     return switch (type) {
@@ -263,7 +257,7 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
     if (leaf.type() instanceof CType.Floating && Double.isNaN(number(leaf, value))) {
       return new CppCheck(leaf.place(), Kind.NAN, "");
     }
-    if (leaf.type() instanceof CType.Int it && it.kind() == CType.IntKind.BOOL) {
+    if (leaf.type().isBool()) {
       return new CppCheck(leaf.place(), leaf.bits(value) == 0 ? Kind.FALSE : Kind.TRUE, "");
     }
     // Without the cast, signs may differ, and a static member may need a definition.

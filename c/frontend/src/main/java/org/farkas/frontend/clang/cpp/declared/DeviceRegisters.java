@@ -17,8 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class DeviceRegisters {
   /** Stands for registers whose type is not plain; the search finds out how many there are. */
-  private static final CType WORD =
-      new CType.Int("unsigned int", 32, false, CType.IntKind.OTHER, 4);
+  private static final CType WORD = CType.Int.UNSIGNED;
 
   /** A file may have thousands of instances, so only those of templates with a cast are read. */
   private static final Pattern CAST = Pattern.compile("reinterpret_cast|\\*\\s*\\)");

@@ -92,12 +92,7 @@ public final class PlainTypes {
 
   /** Empty unless the type is a number or an enumeration. */
   public Optional<CType> number(CXType type) {
-    return read(type)
-        .filter(
-            each ->
-                each instanceof CType.Int
-                    || each instanceof CType.Floating
-                    || each instanceof CType.Enumeration);
+    return read(type).filter(each -> each.isNumber());
   }
 
   /** The type {@code const char *}. */

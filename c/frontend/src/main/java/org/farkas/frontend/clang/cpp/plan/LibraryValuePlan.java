@@ -55,7 +55,7 @@ record LibraryValuePlan(CppFile file, EntrySignature signature, ArgumentPlan arg
   private static final int MOST_MEMBERS = 4;
   private static final int LEAST_ROWS = 4;
   private static final Pattern BITSET = Pattern.compile("std::bitset<(\\d{1,9}).*");
-  static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+  static final CType INT = CType.Int.INT;
   private static final CType DOUBLE = new CType.Floating("double", 64, 8, 8);
   static final CType BITS = new CType.Int("unsigned long long", 64, false, CType.IntKind.OTHER, 8);
 

@@ -35,9 +35,7 @@ final class ResultViews {
   private static final int ELEMENTS = 16;
   private static final int OTHER_ELEMENTS = 4;
   private static final int MOST_DEPTH = 3;
-  private static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
-  private static final CType SIZE =
-      new CType.Int("unsigned int", 32, false, CType.IntKind.OTHER, 4);
+  private static final CType SIZE = CType.Int.UNSIGNED;
 
   /** A part, which exists if the member {@code guard} is empty or greater than {@code index}. */
   private record Part(String pattern, String read, String guard, int index, int depth) {
@@ -91,7 +89,8 @@ final class ResultViews {
       return;
     } else if (CppTypes.text(type).isPresent()) {
       view(
-          new CType.Array(CHAR, CHARACTERS), part.inner("%s", view(SIZE, part.then(".size()")), 0));
+          new CType.Array(CType.Int.CHAR, CHARACTERS),
+          part.inner("%s", view(SIZE, part.then(".size()")), 0));
     } else if (file.has(Feature.LIBRARY_VALUES) && numbers(type, part)) {
       return;
     } else if (CppClasses.isUsers(type)) {

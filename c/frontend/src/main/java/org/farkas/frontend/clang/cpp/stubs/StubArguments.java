@@ -73,8 +73,7 @@ record StubArguments(PlainTypes types, CppClasses classes) {
 
   /** A constructor may leave such a member unset, and then UBSan reports its read. */
   private static boolean hasInvalidValues(CType type) {
-    return type instanceof CType.Enumeration
-        || (type instanceof CType.Int it && it.kind() == CType.IntKind.BOOL);
+    return type instanceof CType.Enumeration || type.isBool();
   }
 
   private Optional<CppStub.Part> part(CXType type, int position, String expression) {
