@@ -1,6 +1,7 @@
 package org.farkas.app.delivery;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
@@ -8,15 +9,11 @@ import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.TrialFailure;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * The result of writing and trying a suite.
- *
- * @param <S> a suite that passed
- */
+/** The result of writing and trying a suite. */
 @NullMarked
-public sealed interface Attempt<S> {
-  /** The suite can be delivered. */
-  record Passed<S>(S suite) implements Attempt<S> {}
+public sealed interface Attempt {
+  /** These files can be delivered; there are none if the suite has lost all its tests. */
+  record Passed(List<EmittedFile> files) implements Attempt {}
 
   /**
    * The suite cannot be written, or it does not build or pass.
@@ -25,11 +22,11 @@ public sealed interface Attempt<S> {
    *     fault, each with its reason
    * @param problem what the user is told if no test can be saved
    */
-  record Failed<S>(String reason, Map<String, String> culprits, DiagnosticException problem)
-      implements Attempt<S> {}
+  record Failed(String reason, Map<String, String> culprits, DiagnosticException problem)
+      implements Attempt {}
 
   /** A compiler accepts the source, but not the file that Farkas wrote for it. */
-  static <S> Failed<S> refused(EmittedFile file, TrialFailure failure) {
+  static Failed refused(EmittedFile file, TrialFailure failure) {
     String note = " (a fault of Farkas, not of the source)";
     return failed(
         file,
@@ -46,11 +43,11 @@ public sealed interface Attempt<S> {
    *
    * @param note follows each reason
    */
-  static <S> Failed<S> failed(
+  static Failed failed(
       EmittedFile file, TrialFailure failure, String note, DiagnosticException problem) {
     Map<String, String> culprits = new HashMap<>();
     file.partsAt(failure.lines()).forEach((part, reason) -> culprits.put(part, reason + note));
-    return new Failed<>(failure.reason() + note, culprits, problem);
+    return new Failed(failure.reason() + note, culprits, problem);
   }
 
   /** Why a test is left out if writing it ends in an exception. */

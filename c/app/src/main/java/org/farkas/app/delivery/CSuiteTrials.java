@@ -67,25 +67,23 @@ final class CSuiteTrials {
   }
 
   /** The files of the tests that have expectations. */
-  SuiteReduction.Result<List<EmittedFile>> ofTests() {
+  SuiteReduction.Result ofTests() {
     return reduced(tests.matching(test -> test.finding().isEmpty()), this::inTheirForm);
   }
 
   /** The program that shows the findings. */
-  SuiteReduction.Result<List<EmittedFile>> ofFindings() {
+  SuiteReduction.Result ofFindings() {
     return reduced(tests.matching(test -> test.finding().isPresent()), this::plain);
   }
 
-  private SuiteReduction.Result<List<EmittedFile>> reduced(
-      List<EmissionTest> some,
-      BiFunction<Set<String>, Set<String>, Attempt<List<EmittedFile>>> trial) {
+  private SuiteReduction.Result reduced(
+      List<EmissionTest> some, BiFunction<Set<String>, Set<String>, Attempt> trial) {
     Map<String, Set<String>> needs = new LinkedHashMap<>();
     some.forEach(test -> needs.put(SuiteParts.test(test), SuiteParts.usedBy(test)));
     numbersTried = false;
     DiagnosticException problem;
     try {
-      SuiteReduction.Result<List<EmittedFile>> result =
-          new SuiteReduction<>(needs, definitions, trial).run();
+      SuiteReduction.Result result = new SuiteReduction(needs, definitions, trial).run();
       if (result.problem().isEmpty()) {
         return result;
       }
@@ -100,11 +98,11 @@ final class CSuiteTrials {
     for (String test : needs.keySet()) {
       leftOut.put(test, Delivered.notWritten(problem).reason());
     }
-    return new SuiteReduction.Result<>(Optional.empty(), leftOut, Optional.of(problem));
+    return new SuiteReduction.Result(List.of(), leftOut, Optional.of(problem));
   }
 
-  private Attempt<List<EmittedFile>> inTheirForm(Set<String> chosen, Set<String> omitted) {
-    Attempt<List<EmittedFile>> plain = plain(chosen, omitted);
+  private Attempt inTheirForm(Set<String> chosen, Set<String> omitted) {
+    Attempt plain = plain(chosen, omitted);
     if (output.isEmpty() || plain instanceof Attempt.Failed) {
       return plain;
     }
@@ -114,15 +112,13 @@ final class CSuiteTrials {
   }
 
   /** Tries tests of one kind as a plain program. */
-  private Attempt<List<EmittedFile>> plain(Set<String> chosen, Set<String> omitted) {
+  private Attempt plain(Set<String> chosen, Set<String> omitted) {
     macrosKnown = false;
     return RepairRound.repeat(
-        () -> !tests.among(chosen).isEmpty(),
-        List.of(),
-        () -> round(request(tests.among(chosen), omitted)));
+        () -> !tests.among(chosen).isEmpty(), () -> round(request(tests.among(chosen), omitted)));
   }
 
-  private RepairRound<List<EmittedFile>> round(EmissionRequest request) {
+  private RepairRound round(EmissionRequest request) {
     EmittedFile file;
     try {
       file = emit(request);
@@ -133,7 +129,7 @@ final class CSuiteTrials {
       return RepairRound.again();
     }
     SuiteTrial.Result result = tried(file);
-    return new RepairRound<>(
+    return new RepairRound(
         List.of(
             () -> changesCompilers(result),
             () -> silences(result.warnings()),
@@ -142,7 +138,7 @@ final class CSuiteTrials {
         () ->
             result.problem().isPresent()
                 ? Attempt.refused(file, result.problem().get())
-                : new Attempt.Passed<>(List.of(file)));
+                : new Attempt.Passed(List.of(file)));
   }
 
   private SuiteTrial.Result tried(EmittedFile file) {
@@ -220,7 +216,7 @@ final class CSuiteTrials {
   }
 
   /** Writes each test alone, with only the definitions that it needs, to find those that fail. */
-  private Attempt<List<EmittedFile>> unwritable(EmissionRequest request, RuntimeException failure) {
+  private Attempt unwritable(EmissionRequest request, RuntimeException failure) {
     Map<String, String> culprits = new HashMap<>();
     for (EmissionTest test : request.tests()) {
       Set<String> unused = new HashSet<>(definitions);
@@ -232,7 +228,7 @@ final class CSuiteTrials {
       }
     }
     String reason = Attempt.unwritable(failure);
-    return new Attempt.Failed<>(
+    return new Attempt.Failed(
         reason,
         culprits,
         failure instanceof DiagnosticException known

@@ -64,7 +64,8 @@ public final class CppDelivery {
   private boolean mocks = true;
   private NamedConstants constants;
 
-  private record Passing(EmittedFile file, List<String> libraries) {}
+  /** Those of the last program that has passed. */
+  private List<String> libraries = List.of();
 
   /**
    * What kind of suite is wanted.
@@ -140,14 +141,12 @@ public final class CppDelivery {
   public TriedSuite deliver() {
     Map<String, Set<String>> needs = prepared();
     // No stub is optional: the constructors of static objects may call it before any test.
-    SuiteReduction.Result<Optional<Passing>> reduced =
-        new SuiteReduction<>(needs, Set.of(), this::attempt).run();
+    SuiteReduction.Result reduced = new SuiteReduction(needs, Set.of(), this::attempt).run();
     reduced.leftOut().forEach(tests::leaveOut);
-    Optional<Passing> passing = reduced.suite().flatMap(Function.identity());
+
     List<OutputFile> files =
-        passing.stream()
-            .map(
-                each -> OutputFile.text("tests/" + each.file().name(), each.file().content(), true))
+        reduced.files().stream()
+            .map(each -> OutputFile.text("tests/" + each.name(), each.content(), true))
             .toList();
     return TriedSuite.of(
         new Delivered(files, tests.remarks(order.plan()), reduced.problem()),
@@ -156,7 +155,7 @@ public final class CppDelivery {
                     names.getFirst(),
                     flags(),
                     trial.build().otherParts(),
-                    passing.orElseThrow().libraries(),
+                    libraries,
                     gccRefusal.isPresent())
                 .with(program.toolchain()));
   }
@@ -178,13 +177,12 @@ public final class CppDelivery {
     return needs;
   }
 
-  private Attempt<Optional<Passing>> attempt(Set<String> chosen, Set<String> omitted) {
-    return RepairRound.repeat(
-        () -> !tests.among(chosen).isEmpty(), Optional.empty(), () -> round(chosen, omitted));
+  private Attempt attempt(Set<String> chosen, Set<String> omitted) {
+    return RepairRound.repeat(() -> !tests.among(chosen).isEmpty(), () -> round(chosen, omitted));
   }
 
   /** Tries the plain program with clang, then that for GoogleTest, then the plain one with g++. */
-  private RepairRound<Optional<Passing>> round(Set<String> chosen, Set<String> omitted) {
+  private RepairRound round(Set<String> chosen, Set<String> omitted) {
     if (recorded(chosen, omitted, false)) {
       return RepairRound.again();
     }
@@ -207,18 +205,18 @@ public final class CppDelivery {
       }
       // Otherwise the plain program tells which tests fail, or takes its place.
       if (form.format().isPresent() && withGcc(plain, clang).passed()) {
-        return new RepairRound<>(
+        return new RepairRound(
             List.of(() -> adaptsToSource(suite)),
             () -> Attempt.refused(framed, framework.problem().orElseThrow()));
       }
     }
     CppTrial.Result result = clang.passed() ? withGcc(plain, clang) : clang;
     if (result.problem().isEmpty()) {
-      return new RepairRound<>(
+      return new RepairRound(
           List.of(() -> weakens(tests.among(chosen), result)),
           () -> passed(suite(chosen, omitted, result.incomplete()), false));
     }
-    return new RepairRound<>(
+    return new RepairRound(
         List.of(
             () -> quiet.addAll(result.warnings()),
             () -> adaptsToSource(suite),
@@ -327,14 +325,14 @@ public final class CppDelivery {
     return gccRefusal.isPresent() || !renamed.isEmpty();
   }
 
-  private Attempt<Optional<Passing>> passed(CppSuite suite, boolean googleTest) {
+  private Attempt passed(CppSuite suite, boolean googleTest) {
     EmittedFile file = googleTest ? suite.googleTest(mocks) : suite.plain();
-    List<String> libraries =
+    libraries =
         Stream.concat(
                 googleTest ? CppTrial.googleTest(file).stream() : Stream.empty(),
                 suite.build().linkFlags().stream())
             .toList();
-    return new Attempt.Passed<>(Optional.of(new Passing(file, libraries)));
+    return new Attempt.Passed(List.of(file));
   }
 
   private CppSuite suite(Set<String> chosen, Set<String> omitted, boolean incomplete) {

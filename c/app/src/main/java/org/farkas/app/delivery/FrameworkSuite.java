@@ -34,13 +34,13 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
   }
 
   @Override
-  public Attempt<List<EmittedFile>> of(EmissionRequest all, TrialSource source) {
+  public Attempt of(EmissionRequest all, TrialSource source) {
     EmissionRequest request = all.only(test -> test.finding().isEmpty());
     StyledEmitter emitter = new StyledEmitter(framework);
     List<EmittedFile> draft = emitter.emit(request);
     int written = request.tests().size() - draft.stream().mapToInt(it -> it.leftOut().size()).sum();
     if (written == 0 || library.isEmpty()) {
-      return new Attempt.Passed<>(draft);
+      return new Attempt.Passed(draft);
     }
     SortedSet<String> macros = new TreeSet<>(request.workarounds().macros());
     boolean more =
@@ -50,7 +50,7 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
     Optional<TrialFailure> failure =
         new FrameworkTrial(library.get(), source).problem(files, written);
     return failure.isEmpty()
-        ? new Attempt.Passed<>(files)
+        ? new Attempt.Passed(files)
         : Attempt.failed(
             files.getFirst(),
             failure.get(),

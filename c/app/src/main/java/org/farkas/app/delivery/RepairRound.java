@@ -13,32 +13,28 @@ import org.jspecify.annotations.NullMarked;
  * @param verdict the outcome if no repair applies
  */
 @NullMarked
-record RepairRound<S>(List<BooleanSupplier> repairs, Supplier<Attempt<S>> verdict) {
-  static <S> RepairRound<S> last(Attempt<S> verdict) {
-    return new RepairRound<>(List.of(), () -> verdict);
+record RepairRound(List<BooleanSupplier> repairs, Supplier<Attempt> verdict) {
+  static RepairRound last(Attempt verdict) {
+    return new RepairRound(List.of(), () -> verdict);
   }
 
   /** The suite has changed already, and must be written anew. */
-  static <S> RepairRound<S> again() {
-    return new RepairRound<>(
+  static RepairRound again() {
+    return new RepairRound(
         List.of(() -> true),
         () -> {
           throw new IllegalStateException("the suite has changed");
         });
   }
 
-  /**
-   * Tries a suite, applies the first repair that changes it, and starts again.
-   *
-   * @param none stands for a suite that has lost all its tests
-   */
-  static <S> Attempt<S> repeat(BooleanSupplier hasTests, S none, Supplier<RepairRound<S>> trial) {
+  /** Tries a suite, applies the first repair that changes it, and starts again. */
+  static Attempt repeat(BooleanSupplier hasTests, Supplier<RepairRound> trial) {
     while (hasTests.getAsBoolean()) {
-      RepairRound<S> round = trial.get();
+      RepairRound round = trial.get();
       if (round.repairs.stream().noneMatch(BooleanSupplier::getAsBoolean)) {
         return round.verdict.get();
       }
     }
-    return new Attempt.Passed<>(none);
+    return new Attempt.Passed(List.of());
   }
 }

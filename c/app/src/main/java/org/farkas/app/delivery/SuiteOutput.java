@@ -1,9 +1,7 @@
 package org.farkas.app.delivery;
 
-import java.util.List;
 import java.util.Optional;
 import org.farkas.emit.request.EmissionRequest;
-import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.TrialSource;
 
 /** Writes suites whose tests pass as plain programs in another form. */
@@ -17,5 +15,5 @@ public sealed interface SuiteOutput permits FrameworkSuite, TestCompSuite {
    *
    * @throws org.farkas.base.DiagnosticException if the form can hold none of the tests
    */
-  Attempt<List<EmittedFile>> of(EmissionRequest request, TrialSource source);
+  Attempt of(EmissionRequest request, TrialSource source);
 }

@@ -13,16 +13,15 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.emit.request.EmittedFile;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Reduces a suite that does not build or pass to the tests that do, for any language and framework.
  * It leaves out the parts that the compiler names. Where it names none, it bisects the tests.
- *
- * @param <S> a suite that passed
  */
 @NullMarked
-final class SuiteReduction<S> {
+final class SuiteReduction {
   /** One bad test among 2,000 is found within so many attempts. */
   static final int MAX_ATTEMPTS = 24;
 
@@ -31,23 +30,25 @@ final class SuiteReduction<S> {
 
   private final Map<String, Set<String>> tests;
   private final Set<String> optional;
-  private final BiFunction<Set<String>, Set<String>, Attempt<S>> trial;
+  private final BiFunction<Set<String>, Set<String>, Attempt> trial;
   private final Set<String> broken = new HashSet<>();
   private final Set<String> kept = new HashSet<>();
   private final Map<String, String> leftOut = new HashMap<>();
-  private Optional<S> passed = Optional.empty();
-  private Optional<Attempt.Failed<S>> firstFailure = Optional.empty();
+  private Optional<List<EmittedFile>> passed = Optional.empty();
+  private Optional<Attempt.Failed> firstFailure = Optional.empty();
   private boolean bisecting;
 
   /**
    * What is left of a suite.
    *
-   * @param suite empty if no test passes
+   * @param files empty if no test passes
    * @param leftOut the reason for each test that it lacks
    * @param problem why there is no suite
    */
-  record Result<S>(
-      Optional<S> suite, Map<String, String> leftOut, Optional<DiagnosticException> problem) {}
+  record Result(
+      List<EmittedFile> files,
+      Map<String, String> leftOut,
+      Optional<DiagnosticException> problem) {}
 
   /**
    * Prepares a reduction. Tests and definitions are named by {@link
@@ -60,13 +61,13 @@ final class SuiteReduction<S> {
   SuiteReduction(
       Map<String, Set<String>> tests,
       Set<String> optional,
-      BiFunction<Set<String>, Set<String>, Attempt<S>> trial) {
+      BiFunction<Set<String>, Set<String>, Attempt> trial) {
     this.tests = tests;
     this.optional = optional;
     this.trial = trial;
   }
 
-  Result<S> run() {
+  Result run() {
     Deque<List<String>> groups = new ArrayDeque<>(List.of(List.copyOf(tests.keySet())));
     int attempts = 0;
     while (!groups.isEmpty()
@@ -83,8 +84,10 @@ final class SuiteReduction<S> {
             .formatted(attempts, firstFailure.map(Attempt.Failed::reason).orElse(""));
     groups.forEach(group -> group.forEach(test -> leftOut.putIfAbsent(test, untried)));
     leftOut.forEach((test, why) -> DebugLog.log("%s is left out: %s", test, why));
-    return new Result<>(
-        passed, leftOut, firstFailure.filter(_ -> passed.isEmpty()).map(Attempt.Failed::problem));
+    return new Result(
+        passed.orElse(List.of()),
+        leftOut,
+        firstFailure.filter(_ -> passed.isEmpty()).map(Attempt.Failed::problem));
   }
 
   /** Tries a group with the tests that have passed, and queues what is left to try of it. */
@@ -96,12 +99,12 @@ final class SuiteReduction<S> {
     Set<String> omitted = new HashSet<>(broken);
     omitted.addAll(bisecting ? unused : Set.of());
     switch (trial.apply(chosen, omitted)) {
-      case Attempt.Passed<S>(S suite) -> {
+      case Attempt.Passed(List<EmittedFile> files) -> {
         DebugLog.log("suite trial of %d tests passes", chosen.size());
-        passed = Optional.of(suite);
+        passed = Optional.of(files);
         kept.addAll(group);
       }
-      case Attempt.Failed<S> failure -> {
+      case Attempt.Failed failure -> {
         DebugLog.log("suite trial of %d tests fails: %s", chosen.size(), failure.reason());
         firstFailure = firstFailure.or(() -> Optional.of(failure));
         if (blame(failure.culprits(), group)) {

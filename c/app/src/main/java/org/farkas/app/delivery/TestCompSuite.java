@@ -29,13 +29,13 @@ public record TestCompSuite(TestComp format, String criterion) implements SuiteO
   }
 
   @Override
-  public Attempt<List<EmittedFile>> of(EmissionRequest request, TrialSource source) {
+  public Attempt of(EmissionRequest request, TrialSource source) {
     List<EmittedFile> files = format.files(request, purpose(request, source));
     List<EmittedFile.LeftOut> leftOut = files.getFirst().leftOut();
     if (!leftOut.isEmpty() && leftOut.size() == request.tests().size()) {
       throw impossible(request.function(), leftOut.getFirst().reason());
     }
-    return new Attempt.Passed<>(files);
+    return new Attempt.Passed(files);
   }
 
   private TestComp.Purpose purpose(EmissionRequest request, TrialSource source) {

@@ -155,15 +155,15 @@ public final class TestDelivery {
             assertedCalls);
     TestStates tests = new TestStates(suite);
     CSuiteTrials trials = new CSuiteTrials(whole, tests, tried, output);
-    SuiteReduction.Result<List<EmittedFile>> regular = trials.ofTests();
-    SuiteReduction.Result<List<EmittedFile>> findings = trials.ofFindings();
+    SuiteReduction.Result regular = trials.ofTests();
+    SuiteReduction.Result findings = trials.ofFindings();
     compilers.set(trials.request().compilers());
     warnings.set(trials.request().quiet().ofEverySuite());
 
     List<OutputFile> files = new ArrayList<>();
-    for (SuiteReduction.Result<List<EmittedFile>> part : List.of(regular, findings)) {
+    for (SuiteReduction.Result part : List.of(regular, findings)) {
       part.leftOut().forEach(tests::leaveOut);
-      for (EmittedFile file : part.suite().orElse(List.of())) {
+      for (EmittedFile file : part.files()) {
         files.add(OutputFile.text("tests/" + file.name(), file.content(), true));
         file.leftOut().forEach(each -> tests.leaveOut(SuiteParts.test(each.id()), each.reason()));
       }
@@ -173,7 +173,7 @@ public final class TestDelivery {
     }
     EmissionRequest request = trials.request();
     Optional<SuiteBuild.Redirected> redirected = Optional.empty();
-    for (EmittedFile file : regular.suite().orElse(List.of())) {
+    for (EmittedFile file : regular.files()) {
       BoardRuntime.headerOf(file.content(), request)
           .ifPresent(
               text -> files.add(OutputFile.text("tests/" + BoardRuntime.HEADER, text, false)));

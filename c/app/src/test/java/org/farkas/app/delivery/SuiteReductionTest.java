@@ -3,11 +3,13 @@ package org.farkas.app.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.farkas.base.DiagnosticException;
+import org.farkas.emit.request.EmittedFile;
 import org.junit.jupiter.api.Test;
 
 /** The reduction of suites, with trials that fail by a rule. */
@@ -18,61 +20,61 @@ class SuiteReductionTest {
   private int attempts;
 
   /** Of the tests {@code t0}, {@code t1} and so on, every tenth needs the stub. */
-  private SuiteReduction.Result<Set<String>> reduce(
+  private SuiteReduction.Result reduce(
       int count, Map<String, String> culprits, BiPredicate<Set<String>, Set<String>> fails) {
     Map<String, Set<String>> tests = new LinkedHashMap<>();
     IntStream.range(0, count)
         .forEach(i -> tests.put("t" + i, i % 10 == 0 ? Set.of(STUB) : Set.of()));
-    return new SuiteReduction<Set<String>>(
+    return new SuiteReduction(
             tests,
             Set.of(STUB, "unused"),
             (chosen, omitted) -> {
               attempts++;
               return fails.test(chosen, omitted)
-                  ? new Attempt.Failed<>("it does not link", culprits, problem)
-                  : new Attempt.Passed<>(chosen);
+                  ? new Attempt.Failed("it does not link", culprits, problem)
+                  : new Attempt.Passed(
+                      chosen.stream()
+                          .map(name -> new EmittedFile(EmittedFile.Kind.TESTS, name, "", List.of()))
+                          .toList());
             })
         .run();
   }
 
   @Test
   void aSuiteThatPassesIsBuiltOnceWithAllItsDefinitions() {
-    assertThat(reduce(50, Map.of(), (_, omitted) -> !omitted.isEmpty()).suite().orElseThrow())
-        .hasSize(50);
+    assertThat(reduce(50, Map.of(), (_, omitted) -> !omitted.isEmpty()).files()).hasSize(50);
     assertThat(attempts).isOne();
   }
 
   @Test
   void aStubThatTheCompilerNamesCostsItsUsersAndNotTheTestsOfLaterErrors() {
-    SuiteReduction.Result<Set<String>> result =
+    SuiteReduction.Result result =
         reduce(
             30, Map.of(STUB, "bad type", "t1", "follows"), (_, omitted) -> !omitted.contains(STUB));
 
     assertThat(result.leftOut()).containsOnlyKeys("t0", "t10", "t20");
     assertThat(result.leftOut().get("t10")).contains(STUB, "bad type");
-    assertThat(result.suite().orElseThrow()).hasSize(27);
+    assertThat(result.files()).hasSize(27);
     assertThat(attempts).isEqualTo(2);
   }
 
   @Test
   void aBadDefinitionThatNoTestNeedsCostsNoTest() {
-    assertThat(
-            reduce(30, Map.of(), (_, omitted) -> !omitted.contains("unused")).suite().orElseThrow())
+    assertThat(reduce(30, Map.of(), (_, omitted) -> !omitted.contains("unused")).files())
         .hasSize(30);
   }
 
   @Test
   void bisectionFindsOneBadTestAmongAThousand() {
-    SuiteReduction.Result<Set<String>> result =
-        reduce(1000, Map.of(), (chosen, _) -> chosen.contains("t613"));
+    SuiteReduction.Result result = reduce(1000, Map.of(), (chosen, _) -> chosen.contains("t613"));
 
     assertThat(result.leftOut()).isEqualTo(Map.of("t613", "it does not link"));
-    assertThat(result.suite().orElseThrow()).hasSize(999);
+    assertThat(result.files()).hasSize(999);
   }
 
   @Test
   void ofTwoTestsThatFailOnlyTogetherOneStays() {
-    SuiteReduction.Result<Set<String>> result =
+    SuiteReduction.Result result =
         reduce(8, Map.of(), (chosen, _) -> chosen.containsAll(Set.of("t1", "t6")));
 
     assertThat(result.leftOut()).containsOnlyKeys("t6");
@@ -80,11 +82,11 @@ class SuiteReductionTest {
 
   @Test
   void atTheLimitEachTestHasPassedOrHasAReason() {
-    SuiteReduction.Result<Set<String>> result =
+    SuiteReduction.Result result =
         reduce(400, Map.of(), (chosen, _) -> chosen.stream().anyMatch(it -> it.matches("t[23].7")));
 
     assertThat(attempts).isEqualTo(SuiteReduction.MAX_ATTEMPTS);
-    Set<String> suite = result.suite().orElseThrow();
+    List<String> suite = result.files().stream().map(EmittedFile::name).toList();
     assertThat(suite)
         .hasSizeGreaterThanOrEqualTo(200)
         .doesNotContainAnyElementsOf(result.leftOut().keySet());
@@ -94,10 +96,10 @@ class SuiteReductionTest {
 
   @Test
   void aFaultThatAllTestsShareEndsEarlyAsAProblem() {
-    SuiteReduction.Result<Set<String>> result = reduce(400, Map.of(), (_, _) -> true);
+    SuiteReduction.Result result = reduce(400, Map.of(), (_, _) -> true);
 
     assertThat(attempts).isEqualTo(SuiteReduction.MAX_FRUITLESS_ATTEMPTS);
-    assertThat(result.suite()).isEmpty();
+    assertThat(result.files()).isEmpty();
     assertThat(result.problem()).contains(problem);
     assertThat(result.leftOut()).hasSize(400);
   }
