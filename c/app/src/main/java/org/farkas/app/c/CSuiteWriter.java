@@ -26,7 +26,6 @@ import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.trial.FrameworkLibrary;
-import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
 /** The suites of a C file. What a trial shows about the file is kept for its later suites. */
@@ -52,17 +51,6 @@ final class CSuiteWriter implements SuiteWriter {
 
   @Override
   public TriedSuite write(SuiteOrder order, GenerateOptions options) {
-    TestDelivery.Result result = programs(order, options);
-    Optional<TestFramework> framework =
-        options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
-    return TriedSuite.of(
-        result.delivered(),
-        files ->
-            SuiteBuild.of(result.request(), result.redirected(), files, framework, order.folder())
-                .with(program.toolchain()));
-  }
-
-  private TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {
     Set<String> reached =
         engine
             .calls()

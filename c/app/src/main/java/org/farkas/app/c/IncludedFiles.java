@@ -81,8 +81,7 @@ public final class IncludedFiles {
   }
 
   private static SourceRequest request(StoredSuite suite, Path folder) {
-    GeneratedFrom origin =
-        GeneratedFrom.of(suite.settings().getOrDefault(InputsFile.FOLDER, ""), folder);
+    GeneratedFrom origin = InputsFile.origin(suite, folder);
     Function<Path, Path> found =
         name ->
             origin

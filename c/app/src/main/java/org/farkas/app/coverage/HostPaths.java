@@ -19,31 +19,20 @@ import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs the tests of an instrumented suite on this machine, one at a time, for their paths. */
+/**
+ * Runs the tests of an instrumented suite on this machine, one at a time, for their paths.
+ *
+ * @param tests the absolute folder of the suite
+ * @param scratch an empty folder
+ */
 @NullMarked
-final class HostPaths {
+record HostPaths(Path tests, SuiteBuild build, Path scratch) {
   /** Longer paths are compared up to here. */
   static final int MAX_STEPS = 1 << 22;
 
   private static final int HEAD_BYTES = 8;
   private static final long COMPILE_MILLIS = 300_000;
   private static final long TEST_MILLIS = 20_000;
-
-  private final Path tests;
-  private final SuiteBuild build;
-  private final Path scratch;
-
-  /**
-   * Prepares the runs.
-   *
-   * @param tests the absolute folder of the suite
-   * @param scratch an empty folder
-   */
-  HostPaths(Path tests, SuiteBuild build, Path scratch) {
-    this.tests = tests;
-    this.build = build;
-    this.scratch = scratch;
-  }
 
   /** Instruments and builds the suite; empty if it has no sites. */
   Optional<MarkedSuite> build(Reference reference, Set<Decision.Kind> marks) throws IOException {

@@ -45,8 +45,7 @@ final class Reference {
       Path folder =
           ResultFolders.holding(results, InputsFile.PATH).stream().findFirst().orElse(results);
       StoredSuite inputs = SuiteStore.read(folder.resolve(InputsFile.PATH));
-      GeneratedFrom origin =
-          GeneratedFrom.of(inputs.settings().getOrDefault(InputsFile.FOLDER, ""), folder);
+      GeneratedFrom origin = InputsFile.origin(inputs, folder);
       Path file =
           origin
               .find(inputs.file())

@@ -1,5 +1,6 @@
 package org.farkas.app.delivery;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.app.CheckedProgram;
 import org.farkas.app.GenerateOptions;
+import org.farkas.app.GeneratedFrom;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.search.ReadSearch;
@@ -147,5 +149,10 @@ public final class InputsFile {
         new StoredSuite(
             delivery.function(), paths.file(), engine.sourceHash(), paths.flags(), settings, tests);
     return OutputFile.text(PATH, SuiteStore.text(suite), false);
+  }
+
+  /** Where the suite that a function's folder stores was generated. */
+  public static GeneratedFrom origin(StoredSuite suite, Path folder) {
+    return GeneratedFrom.of(suite.settings().getOrDefault(FOLDER, ""), folder);
   }
 }

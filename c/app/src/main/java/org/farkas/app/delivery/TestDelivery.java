@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.farkas.base.text.Include;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.board.DeviceMemory;
+import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
@@ -35,49 +36,23 @@ import org.farkas.source.SourceWords;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputVector;
 
-/** Turns a planned suite into test programs. */
-public final class TestDelivery {
-
-  private final Program program;
-  private final Optional<SuiteOutput> output;
-  private final Set<String> endingStubs;
-  private final Function<InputVector, Observation> observer;
-  private final AtomicReference<SuiteCompilers> compilers;
-  private final AtomicReference<QuietWarnings> warnings;
-  private final Path scratch;
-
-  /**
-   * @param output in which form the suite is written, if not as a plain program
-   * @param endingStubs functions without source that never return
-   * @param observer tells what the machine sees of a run
-   * @param compilers which take the file, as far as is known: all its suites are for the same
-   * @param warnings about the file, as earlier suites met them: knowing them saves a trial
-   */
-  public TestDelivery(
-      Program program,
-      Optional<SuiteOutput> output,
-      Set<String> endingStubs,
-      Function<InputVector, Observation> observer,
-      AtomicReference<SuiteCompilers> compilers,
-      AtomicReference<QuietWarnings> warnings,
-      Path scratch) {
-    this.program = program;
-    this.output = output;
-    this.endingStubs = endingStubs;
-    this.observer = observer;
-    this.compilers = compilers;
-    this.warnings = warnings;
-    this.scratch = scratch;
-  }
-
-  /**
-   * A suite that was tried.
-   *
-   * @param request from which its files were written
-   * @param redirected how a board builds it, if it has device registers
-   */
-  public record Result(
-      Delivered delivered, EmissionRequest request, Optional<SuiteBuild.Redirected> redirected) {}
+/**
+ * Turns a planned suite into test programs.
+ *
+ * @param output in which form the suite is written, if not as a plain program
+ * @param endingStubs functions without source that never return
+ * @param observer tells what the machine sees of a run
+ * @param compilers which take the file, as far as is known: all its suites are for the same
+ * @param warnings about the file, as earlier suites met them: knowing them saves a trial
+ */
+public record TestDelivery(
+    Program program,
+    Optional<SuiteOutput> output,
+    Set<String> endingStubs,
+    Function<InputVector, Observation> observer,
+    AtomicReference<SuiteCompilers> compilers,
+    AtomicReference<QuietWarnings> warnings,
+    Path scratch) {
 
   /**
    * The files, under {@code tests/}, each tried with the compilers at hand. A test that does not
@@ -89,7 +64,7 @@ public final class TestDelivery {
    * @param releasesMemory whether the unit may call {@code free} or {@code realloc}
    * @param seesAddresses whether it turns pointers into numbers
    */
-  public Result programs(
+  public TriedSuite programs(
       SuiteOrder order,
       Set<String> stubs,
       boolean releasesMemory,
@@ -188,8 +163,15 @@ public final class TestDelivery {
                 new SuiteBuild.Redirected(board.flags(), SuiteBuild.partsOf(board.others())));
       }
     }
-    return new Result(
-        new Delivered(files, tests.remarks(order.plan()), regular.problem()), request, redirected);
+    Optional<SuiteBuild.Redirected> onBoards = redirected;
+    Optional<TestFramework> framework =
+        output
+            .filter(FrameworkSuite.class::isInstance)
+            .map(it -> ((FrameworkSuite) it).framework());
+    return TriedSuite.of(
+        new Delivered(files, tests.remarks(order.plan()), regular.problem()),
+        names ->
+            SuiteBuild.of(request, onBoards, names, framework, folder).with(program.toolchain()));
   }
 
   /** Functions that others see, but that need not be defined for them (C11 6.7.4p7). */

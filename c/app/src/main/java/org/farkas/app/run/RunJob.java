@@ -23,14 +23,13 @@ import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs the suites of an output folder on a board or on this machine, and stores the results. */
+/**
+ * Runs the suites of an output folder on a board or on this machine, and stores the results.
+ *
+ * @param board empty for this machine
+ */
 @NullMarked
-public final class RunJob {
-  private final Path out;
-  private final Optional<Board> board;
-  private final UserInterface user;
-  private final Budget budget;
-
+public record RunJob(Path out, Optional<Board> board, UserInterface user, Budget budget) {
   /**
    * What the command line adds.
    *
@@ -42,14 +41,6 @@ public final class RunJob {
       Optional<Long> timeoutMillis,
       Function<Path, List<TestOutcome>> java,
       Consumer<BoardRun.Suite> done) {}
-
-  /** Without a board, the suites run on this machine. */
-  public RunJob(Path out, Optional<Board> board, UserInterface user, Budget budget) {
-    this.out = out;
-    this.board = board;
-    this.user = user;
-    this.budget = budget;
-  }
 
   /**
    * Runs all suites.

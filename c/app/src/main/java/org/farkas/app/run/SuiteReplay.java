@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.farkas.app.GeneratedFrom;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.Budget;
@@ -87,7 +86,6 @@ public final class SuiteReplay {
   }
 
   private static Path rootOf(Path function) {
-    Map<String, String> settings = SuiteStore.read(function.resolve(InputsFile.PATH)).settings();
-    return GeneratedFrom.of(settings.getOrDefault(InputsFile.FOLDER, ""), function).folder();
+    return InputsFile.origin(SuiteStore.read(function.resolve(InputsFile.PATH)), function).folder();
   }
 }
