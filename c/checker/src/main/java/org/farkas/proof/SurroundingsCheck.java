@@ -67,7 +67,7 @@ public final class SurroundingsCheck {
       if (calls.callsIndirectly(function.name())) {
         ofUnit.add(Name.LOCAL_CALLBACKS);
       }
-      for (Instruction instruction : instructions(function).toList()) {
+      for (Instruction instruction : function.instructions().toList()) {
         if (PointerNumbers.looksAtAddress(instruction)) {
           ofUnit.add(Name.VALID_POINTERS);
         }
@@ -165,9 +165,5 @@ public final class SurroundingsCheck {
         && !unit.source().weakDefinitions().aliases().containsValue(variable)
         && unit.source().variables().stream()
             .noneMatch(it -> it.irName().equals(variable) && it.type() instanceof CType.Array);
-  }
-
-  private static Stream<Instruction> instructions(Function function) {
-    return function.blocks().stream().flatMap(block -> block.instructions().stream());
   }
 }

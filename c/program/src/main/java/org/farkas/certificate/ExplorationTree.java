@@ -100,8 +100,7 @@ public record ExplorationTree<C>(List<Node<C>> nodes) {
   public <D> ExplorationTree<D> map(Function<? super C, ? extends D> translation) {
     List<Node<D>> result = new ArrayList<>(nodes.size());
     for (Node<C> node : nodes) {
-      List<D> constraints = new ArrayList<>(node.constraints().size());
-      node.constraints().forEach(constraint -> constraints.add(translation.apply(constraint)));
+      List<D> constraints = node.constraints().stream().<D>map(translation).toList();
       result.add(new Node<>(node.parent(), constraints, node.state()));
     }
     return new ExplorationTree<>(result);

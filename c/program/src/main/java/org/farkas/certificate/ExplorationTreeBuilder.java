@@ -46,10 +46,6 @@ public final class ExplorationTreeBuilder<C> {
     return nodes.get(node).constraints();
   }
 
-  public int size() {
-    return nodes.size();
-  }
-
   /** The tree so far. */
   public ExplorationTree<C> build() {
     return new ExplorationTree<>(nodes);

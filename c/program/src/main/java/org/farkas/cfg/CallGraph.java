@@ -98,12 +98,13 @@ public final class CallGraph {
     return reached;
   }
 
-  static List<Type> passed(Instruction.Call call) {
+  /** The types of the arguments of a call. */
+  public static List<Type> passed(Instruction.Call call) {
     return call.arguments().stream().map(Value::type).toList();
   }
 
   /** Whether a function may be called with arguments of these types; a declaration with any. */
-  static boolean takes(Function function, List<Type> types) {
+  public static boolean takes(Function function, List<Type> types) {
     List<Type> parameters = function.parameters().stream().map(Value.Register::type).toList();
     return function.declaration()
         || types.equals(parameters)
@@ -113,15 +114,10 @@ public final class CallGraph {
   }
 
   private static void take(Value value, Set<String> addressTaken) {
-    switch (value) {
-      case Value.FunctionAddress f -> addressTaken.add(f.name());
-      case Value.AggregateConstant a -> a.members().forEach(m -> take(m, addressTaken));
-      case Value.Register _,
-          Value.IntConstant _,
-          Value.FloatConstant _,
-          Value.Null _,
-          Value.GlobalAddress _,
-          Value.Undefined _ -> {}
+    if (value instanceof Value.FunctionAddress(String name)) {
+      addressTaken.add(name);
+    } else if (value instanceof Value.AggregateConstant aggregate) {
+      aggregate.members().forEach(member -> take(member, addressTaken));
     }
   }
 

@@ -2,13 +2,11 @@ package org.farkas.cfg;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
@@ -55,7 +53,9 @@ final class CalleeWrites {
     if (name.startsWith("llvm.")) {
       return !name.startsWith("llvm.va_") && !name.startsWith("llvm.stack");
     }
-    if (name.startsWith("__farkas_") || harmless.test(name) || changesNothing(name)) {
+    if (name.startsWith("__farkas_")
+        || harmless.test(name)
+        || changesNothing(name, new HashSet<>())) {
       return true;
     }
     Function function = module.functions().get(name);
@@ -74,25 +74,17 @@ final class CalleeWrites {
   }
 
   private boolean body(Function function, List<Value> arguments, Sink sink) {
-    Map<Integer, Instruction> definitions = new HashMap<>();
-    for (Block block : function.blocks()) {
-      block.instructions().forEach(i -> i.defines().ifPresent(r -> definitions.put(r.index(), i)));
-    }
+    Map<Integer, Instruction> definitions = function.definitions();
     Sink own = pointer -> written(pointer, function, definitions, arguments, sink);
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        boolean known =
-            switch (instruction) {
-              case Instruction.Store store -> own.written(store.address());
-              case Instruction.Call call -> tell(call, own);
-              default -> true;
-            };
-        if (!known) {
-          return false;
-        }
-      }
-    }
-    return true;
+    return function
+        .instructions()
+        .allMatch(
+            instruction ->
+                switch (instruction) {
+                  case Instruction.Store store -> own.written(store.address());
+                  case Instruction.Call call -> tell(call, own);
+                  default -> true;
+                });
   }
 
   /** A pointer of a function that was called. */
@@ -123,10 +115,6 @@ final class CalleeWrites {
   }
 
   /** Whether a function writes to nothing but its own local objects. */
-  private boolean changesNothing(String name) {
-    return changesNothing(name, new HashSet<>());
-  }
-
   private boolean changesNothing(String name, Set<String> seen) {
     if (name.startsWith("__farkas_") || harmless.test(name) || !seen.add(name)) {
       return true;
@@ -141,32 +129,30 @@ final class CalleeWrites {
       return false;
     }
     Set<Integer> locals = new HashSet<>();
-    for (Block block : callee.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        switch (instruction) {
-          case Instruction.Allocate allocate -> locals.add(allocate.result().index());
-          case Instruction.PointerAdd add -> {
-            if (isLocal(add.base(), locals)) {
-              locals.add(add.result().index());
-            }
+    for (Instruction instruction : callee.instructions().toList()) {
+      switch (instruction) {
+        case Instruction.Allocate allocate -> locals.add(allocate.result().index());
+        case Instruction.PointerAdd add -> {
+          if (isLocal(add.base(), locals)) {
+            locals.add(add.result().index());
           }
-          case Instruction.Store store -> {
-            if (!isLocal(store.address(), locals)) {
-              return false;
-            }
-          }
-          case Instruction.Call call -> {
-            boolean quiet =
-                call.callee() instanceof Value.FunctionAddress inner
-                    && (inner.name().startsWith("llvm.mem")
-                        ? isLocal(call.arguments().getFirst(), locals)
-                        : changesNothing(inner.name(), seen));
-            if (!quiet) {
-              return false;
-            }
-          }
-          default -> {}
         }
+        case Instruction.Store store -> {
+          if (!isLocal(store.address(), locals)) {
+            return false;
+          }
+        }
+        case Instruction.Call call -> {
+          boolean quiet =
+              call.callee() instanceof Value.FunctionAddress inner
+                  && (inner.name().startsWith("llvm.mem")
+                      ? isLocal(call.arguments().getFirst(), locals)
+                      : changesNothing(inner.name(), seen));
+          if (!quiet) {
+            return false;
+          }
+        }
+        default -> {}
       }
     }
     return true;

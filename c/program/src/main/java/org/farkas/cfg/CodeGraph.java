@@ -1,11 +1,15 @@
 package org.farkas.cfg;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.farkas.ir.Block;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Function;
@@ -51,6 +55,20 @@ final class CodeGraph {
     Node(String name) {
       this.name = name;
     }
+
+    /** Brings all blocks up to date, and again those before a block that has become cheaper. */
+    void solve(IntPredicate improve) {
+      SequencedSet<Integer> open = new LinkedHashSet<>();
+      IntStream.range(0, blocks.size()).forEach(open::add);
+      while (!open.isEmpty()) {
+        int next = open.removeLast();
+        if (improve.test(next)) {
+          blocks.get(next).predecessors.stream()
+              .filter(each -> !open.contains(each))
+              .forEach(open::addFirst);
+        }
+      }
+    }
   }
 
   /** A block. */
@@ -88,7 +106,9 @@ final class CodeGraph {
     for (Function function : module.functions().values()) {
       graph.fill(module, function);
     }
-    new PassingCosts(graph).solve();
+    graph.solve(
+        IntStream.range(0, graph.functions.size()).boxed().toList().reversed(),
+        graph::improvePassing);
     return graph;
   }
 
@@ -168,6 +188,39 @@ final class CodeGraph {
     return new CallSite(instruction, List.of(indexOf.get(direct.name())), false);
   }
 
+  /**
+   * Finds the smallest solution of equations for costs, by a worklist of functions.
+   *
+   * @param improve brings a function up to date; tells whether its callers have to follow
+   */
+  void solve(Collection<Integer> first, IntPredicate improve) {
+    SequencedSet<Integer> open = new LinkedHashSet<>(first);
+    while (!open.isEmpty()) {
+      int next = open.removeFirst();
+      if (improve.test(next)) {
+        open.addAll(functions.get(next).callers);
+      }
+    }
+  }
+
+  /** Brings the costs of passing through a function up to date; tells whether a call is cheaper. */
+  private boolean improvePassing(int index) {
+    Node function = functions.get(index);
+    if (function.blocks.isEmpty()) {
+      return false;
+    }
+    function.solve(
+        number -> {
+          BlockNode block = function.blocks.get(number);
+          int before = block.toReturn;
+          block.toReturn = Math.min(before, toReturn(function, block, 0));
+          return block.toReturn < before;
+        });
+    int before = function.through;
+    function.through = Math.min(before, add(1, function.blocks.getFirst().toReturn));
+    return function.through < before;
+  }
+
   List<Node> functions() {
     return functions;
   }
@@ -208,10 +261,13 @@ final class CodeGraph {
       return INFINITE;
     }
     Node node = functions.get(function);
-    BlockNode block = node.blocks.get(point.block());
+    return toReturn(node, node.blocks.get(point.block()), point.instruction());
+  }
+
+  private int toReturn(Node node, BlockNode block, int instruction) {
     int spent = 0;
     for (CallSite site : block.calls) {
-      if (site.instruction() >= point.instruction()) {
+      if (site.instruction() >= instruction) {
         spent = add(spent, through(site));
       }
     }
@@ -219,7 +275,7 @@ final class CodeGraph {
   }
 
   /** The same from the end of a block. */
-  int afterBlock(Node function, BlockNode block) {
+  private int afterBlock(Node function, BlockNode block) {
     int best = block.returns ? 0 : INFINITE;
     for (int successor : block.successors) {
       best = Math.min(best, add(1, function.blocks.get(successor).toReturn));

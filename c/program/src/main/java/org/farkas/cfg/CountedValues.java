@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 
 /**
@@ -22,10 +24,9 @@ import org.farkas.ir.Value;
  */
 public final class CountedValues {
   private final Loops loops;
-  private final Map<Value.Register, Definition> definitions = new HashMap<>();
 
-  /** What a register is made of, and in which block. */
-  private record Definition(int block, Optional<Block.Phi> phi, Optional<Instruction> made) {}
+  /** By register: what it is computed from, given the block that uses it. */
+  private final Map<Value.Register, IntFunction<Optional<List<Use>>>> definitions = new HashMap<>();
 
   /** A value, and the block that uses it. */
   private record Use(Value value, int block) {}
@@ -34,17 +35,13 @@ public final class CountedValues {
     this.loops = Loops.of(FunctionGraph.of(function), FunctionGraph.ENTRY);
     for (Block block : function.blocks()) {
       for (Block.Phi phi : block.phis()) {
-        definitions.put(
-            phi.result(), new Definition(block.index(), Optional.of(phi), Optional.empty()));
+        definitions.put(phi.result(), usedIn -> counter(phi, block.index(), usedIn));
       }
       for (Instruction instruction : block.instructions()) {
         instruction
             .defines()
             .ifPresent(
-                register ->
-                    definitions.put(
-                        register,
-                        new Definition(block.index(), Optional.empty(), Optional.of(instruction))));
+                register -> definitions.put(register, _ -> operands(instruction, block.index())));
       }
     }
   }
@@ -80,15 +77,9 @@ public final class CountedValues {
   private Optional<List<Use>> parts(Use use) {
     return switch (use.value()) {
       case Value.IntConstant _, Value.FloatConstant _, Value.Null _ -> Optional.of(List.of());
-      case Value.Register register -> {
-        Definition definition = definitions.get(register);
-        if (definition == null) {
-          yield Optional.empty(); // a parameter
-        }
-        yield definition.phi().isPresent()
-            ? counter(definition.phi().get(), definition.block(), use.block())
-            : operands(definition.made().orElseThrow(), definition.block());
-      }
+      // A parameter has no definition.
+      case Value.Register register ->
+          definitions.getOrDefault(register, _ -> Optional.empty()).apply(use.block());
       case Value.GlobalAddress _,
           Value.FunctionAddress _,
           Value.Undefined _,
@@ -118,32 +109,15 @@ public final class CountedValues {
 
   private static Optional<List<Use>> operands(Instruction instruction, int block) {
     return switch (instruction) {
-      case Instruction.Binary i -> uses(block, i.left(), i.right());
-      case Instruction.Compare i -> uses(block, i.left(), i.right());
-      case Instruction.FloatBinary i -> uses(block, i.left(), i.right());
-      case Instruction.FloatCompare i -> uses(block, i.left(), i.right());
-      case Instruction.FloatNegate i -> uses(block, i.operand());
-      case Instruction.Convert i -> uses(block, i.operand());
-      case Instruction.Select i -> uses(block, i.condition(), i.whenTrue(), i.whenFalse());
-      case Instruction.Allocate _,
-          Instruction.Load _,
-          Instruction.Store _,
-          Instruction.PointerAdd _,
-          Instruction.Call _,
-          Instruction.ExtractMember _,
-          Instruction.InsertMember _,
-          Instruction.Freeze _,
-          Instruction.Uninitialised _,
-          Instruction.Unsupported _ ->
-          Optional.empty();
+      case Instruction.Binary _,
+          Instruction.Compare _,
+          Instruction.FloatBinary _,
+          Instruction.FloatCompare _,
+          Instruction.FloatNegate _,
+          Instruction.Convert _,
+          Instruction.Select _ ->
+          Optional.of(Operands.of(instruction).stream().map(each -> new Use(each, block)).toList());
+      default -> Optional.empty();
     };
-  }
-
-  private static Optional<List<Use>> uses(int block, Value... values) {
-    List<Use> uses = new ArrayList<>();
-    for (Value value : values) {
-      uses.add(new Use(value, block));
-    }
-    return Optional.of(uses);
   }
 }

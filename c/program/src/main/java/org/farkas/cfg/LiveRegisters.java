@@ -1,6 +1,5 @@
 package org.farkas.cfg;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -32,14 +31,11 @@ public final class LiveRegisters {
   public static LiveRegisters of(Function function) {
     LiveRegisters live = new LiveRegisters(function);
     DirectedGraph graph = FunctionGraph.of(function);
-    List<Integer> order = new ArrayList<>();
-    for (int block = 0; block < graph.size(); block++) {
-      order.add(block);
-    }
+
     boolean changed = true;
     while (changed) {
       changed = false;
-      for (int block : order.reversed()) {
+      for (int block = graph.size() - 1; block >= 0; block--) {
         changed |= live.update(function.blocks().get(block), graph.successors(block));
       }
     }
@@ -103,15 +99,8 @@ public final class LiveRegisters {
   }
 
   private static void use(Value value, BitSet live) {
-    switch (value) {
-      case Value.Register register -> live.set(register.index());
-      case Value.AggregateConstant _,
-          Value.IntConstant _,
-          Value.FloatConstant _,
-          Value.Null _,
-          Value.GlobalAddress _,
-          Value.FunctionAddress _,
-          Value.Undefined _ -> {}
+    if (value instanceof Value.Register register) {
+      live.set(register.index());
     }
   }
 }

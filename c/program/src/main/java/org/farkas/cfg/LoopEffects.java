@@ -21,15 +21,12 @@ import org.farkas.ir.Value;
  * and objects that its stores lead to. Exists only for loops whose effects are that simple: one
  * header, no allocation, no call whose effects are unknown, no store, here or in what is called,
  * through a pointer that is loaded, comes from a call, or wanders from object to object.
+ *
+ * @param varying the header's phis that may change
+ * @param written pointers, known before the loop or phis of its header, to the objects that may be
+ *     written (anywhere in them)
  */
-public final class LoopEffects {
-  private final List<Varying> varying;
-  private final Set<Value> written;
-
-  private LoopEffects(List<Varying> varying, Set<Value> written) {
-    this.varying = List.copyOf(varying);
-    this.written = new LinkedHashSet<>(written);
-  }
+public record LoopEffects(List<Varying> varying, Set<Value> written) {
 
   /** How a value may differ from what it is now. */
   public enum Change {
@@ -51,19 +48,6 @@ public final class LoopEffects {
    */
   public record Varying(Value.Register register, Change change, boolean sameObject) {}
 
-  /** The header's phis that may change. */
-  public List<Varying> varying() {
-    return varying;
-  }
-
-  /**
-   * Pointers, known before the loop or phis of its header, to the objects that may be written
-   * (anywhere in them).
-   */
-  public Set<Value> written() {
-    return written;
-  }
-
   /**
    * The effects of a loop, if they are simple.
    *
@@ -75,15 +59,6 @@ public final class LoopEffects {
       return Optional.empty();
     }
     return new Analysis(module, function, loop, harmless).effects();
-  }
-
-  /** Signals an effect that is not simple. */
-  private static final class NotSimple extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    NotSimple() {
-      super(null, null, false, false);
-    }
   }
 
   private static final class Analysis {
@@ -114,44 +89,38 @@ public final class LoopEffects {
     }
 
     Optional<LoopEffects> effects() {
-      try {
-        List<Varying> varying = new ArrayList<>();
-        for (Block.Phi phi : header.phis()) {
-          Varying each = varying(phi);
-          if (each.change() != Change.NONE) {
-            varying.add(each);
-            if (each.register().type() instanceof Type.Pointer && !each.sameObject()) {
-              wandering.add(each.register().index());
-            }
+      List<Varying> varying = new ArrayList<>();
+      for (Block.Phi phi : header.phis()) {
+        Varying each = varying(phi);
+        if (each.change() != Change.NONE) {
+          if (!each.register().type().isScalar()) {
+            return Optional.empty();
+          }
+          varying.add(each);
+          if (each.register().type() instanceof Type.Pointer && !each.sameObject()) {
+            wandering.add(each.register().index());
           }
         }
-        Set<Value> written = new LinkedHashSet<>();
-        for (int index : loop.nodes()) {
-          for (Instruction instruction : function.blocks().get(index).instructions()) {
-            note(instruction, written);
-          }
-        }
-        return Optional.of(new LoopEffects(varying, written));
-      } catch (NotSimple e) {
-        return Optional.empty();
       }
+      Set<Value> written = new LinkedHashSet<>();
+      for (int index : loop.nodes()) {
+        for (Instruction instruction : function.blocks().get(index).instructions()) {
+          if (!isSimple(instruction, written)) {
+            return Optional.empty();
+          }
+        }
+      }
+      return Optional.of(new LoopEffects(List.copyOf(varying), written));
     }
 
-    private Varying varying(Block.Phi phi) throws NotSimple {
+    private Varying varying(Block.Phi phi) {
       Step step = new Step(Change.NONE, true);
       for (Map.Entry<Integer, Value> incoming : phi.incoming().entrySet()) {
         if (loop.nodes().contains(incoming.getKey())) {
           step = step.or(step(incoming.getValue(), phi, new HashSet<>()));
         }
       }
-      switch (phi.result().type()) {
-        case Type.Int _, Type.Float _, Type.Pointer _ -> {}
-        case Type.Void _, Type.Aggregate _, Type.Unsupported _ -> {
-          if (step.change() != Change.NONE) {
-            throw new NotSimple();
-          }
-        }
-      }
+
       return new Varying(phi.result(), step.change(), step.derived());
     }
 
@@ -230,61 +199,43 @@ public final class LoopEffects {
       return sign == 0 ? Change.NONE : sign > 0 ? Change.GROWS : Change.SHRINKS;
     }
 
-    private void note(Instruction instruction, Set<Value> written) throws NotSimple {
-      switch (instruction) {
-        case Instruction.Store store -> bases(store.address(), written, new HashSet<>());
-        case Instruction.Call call -> call(call, written);
-        case Instruction.Allocate _ -> throw new NotSimple();
-        default -> {}
-      }
+    /** Adds what an instruction writes to; false if that is not known, or if it allocates. */
+    private boolean isSimple(Instruction instruction, Set<Value> written) {
+      CalleeWrites.Sink sink = pointer -> bases(pointer, written, new HashSet<>());
+      return switch (instruction) {
+        case Instruction.Store store -> sink.written(store.address());
+        case Instruction.Call call -> new CalleeWrites(module, harmless).tell(call, sink);
+        case Instruction.Allocate _ -> false;
+        default -> true;
+      };
     }
 
-    private void call(Instruction.Call call, Set<Value> written) throws NotSimple {
-      boolean known =
-          new CalleeWrites(module, harmless)
-              .tell(
-                  call,
-                  pointer -> {
-                    try {
-                      bases(pointer, written, new HashSet<>());
-                      return true;
-                    } catch (NotSimple e) {
-                      return false;
-                    }
-                  });
-      if (!known) {
-        throw new NotSimple();
+    /** Adds the pointers from which an address in the loop is made; false if one is not known. */
+    private boolean bases(Value address, Set<Value> result, Set<Integer> seen) {
+      if (address instanceof Value.GlobalAddress) {
+        result.add(address);
+        return true;
       }
-    }
-
-    /** The pointers from which an address in the loop is made. */
-    private void bases(Value address, Set<Value> result, Set<Integer> seen) throws NotSimple {
-      switch (address) {
-        case Value.GlobalAddress _ -> result.add(address);
-        case Value.Register register -> {
-          if (!seen.add(register.index())) {
-            return;
-          }
-          Block.Phi phi = phis.get(register.index());
-          if (phi != null && !header.phis().contains(phi)) {
-            for (Value incoming : phi.incoming().values()) {
-              bases(incoming, result, seen);
-            }
-          } else if (wandering.contains(register.index())) {
-            throw new NotSimple();
-          } else if (phi != null || !definitions.containsKey(register.index())) {
-            result.add(register);
-          } else if (definitions.get(register.index()) instanceof Instruction.PointerAdd add) {
-            bases(add.base(), result, seen);
-          } else if (definitions.get(register.index()) instanceof Instruction.Select select) {
-            bases(select.whenTrue(), result, seen);
-            bases(select.whenFalse(), result, seen);
-          } else {
-            throw new NotSimple();
-          }
+      if (!(address instanceof Value.Register register) || wandering.contains(register.index())) {
+        return false;
+      }
+      if (!seen.add(register.index())) {
+        return true;
+      }
+      Block.Phi phi = phis.get(register.index());
+      if (phi != null && !header.phis().contains(phi)) {
+        return phi.incoming().values().stream().allMatch(each -> bases(each, result, seen));
+      }
+      return switch (definitions.get(register.index())) {
+        case null -> {
+          result.add(register);
+          yield true;
         }
-        default -> throw new NotSimple();
-      }
+        case Instruction.PointerAdd add -> bases(add.base(), result, seen);
+        case Instruction.Select select ->
+            bases(select.whenTrue(), result, seen) && bases(select.whenFalse(), result, seen);
+        default -> false;
+      };
     }
   }
 }

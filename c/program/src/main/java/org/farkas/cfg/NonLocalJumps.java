@@ -8,7 +8,6 @@ import org.farkas.ir.CodePoint;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
-import org.farkas.ir.Value;
 
 /**
  * Where {@code longjmp} takes a program: behind a call of {@code setjmp} in a function that has not
@@ -35,7 +34,7 @@ final class NonLocalJumps {
       for (Block block : function.blocks()) {
         for (int i = 0; i < block.instructions().size(); i++) {
           if (block.instructions().get(i) instanceof Instruction.Call call) {
-            String name = call.callee() instanceof Value.FunctionAddress f ? f.name() : "";
+            String name = call.calleeName();
             if (ReturnsTwice.SETJMP.contains(name)) {
               landings.add(new CodePoint(function.name(), block.index(), i + 1));
             } else if (mayJump(name, module)) {

@@ -3,7 +3,6 @@ package org.farkas.cfg;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
@@ -57,18 +56,16 @@ public final class PointerNumbers {
   private static boolean areMadeBy(Function function) {
     Set<Value> numbers = new HashSet<>();
     Set<Value> subtracted = new HashSet<>();
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Convert convert
-            && convert.conversion() == Instruction.Conversion.POINTER_TO_INT) {
-          numbers.add(convert.result());
-        } else if (instruction instanceof Instruction.Binary binary
-            && binary.operator() == Instruction.BinaryOperator.SUB
-            && numbers.contains(binary.left())
-            && numbers.contains(binary.right())) {
-          subtracted.add(binary.left());
-          subtracted.add(binary.right());
-        }
+    for (Instruction instruction : function.instructions().toList()) {
+      if (instruction instanceof Instruction.Convert convert
+          && convert.conversion() == Instruction.Conversion.POINTER_TO_INT) {
+        numbers.add(convert.result());
+      } else if (instruction instanceof Instruction.Binary binary
+          && binary.operator() == Instruction.BinaryOperator.SUB
+          && numbers.contains(binary.left())
+          && numbers.contains(binary.right())) {
+        subtracted.add(binary.left());
+        subtracted.add(binary.right());
       }
     }
     return !subtracted.containsAll(numbers);

@@ -2,8 +2,6 @@ package org.farkas.cfg;
 
 import java.util.Set;
 import org.farkas.ir.Function;
-import org.farkas.ir.Instruction;
-import org.farkas.ir.Value;
 
 /** Whether control may come back to a call that has returned ({@code setjmp} and its like). */
 public final class ReturnsTwice {
@@ -17,12 +15,6 @@ public final class ReturnsTwice {
 
   /** Whether a function holds such a call. */
   public static boolean mayIn(Function function) {
-    return function.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
-        .anyMatch(
-            i ->
-                i instanceof Instruction.Call call
-                    && call.callee() instanceof Value.FunctionAddress callee
-                    && (SETJMP.contains(callee.name()) || OTHERS.contains(callee.name())));
+    return function.calls(name -> SETJMP.contains(name) || OTHERS.contains(name));
   }
 }

@@ -1,10 +1,7 @@
 package org.farkas.cfg;
 
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -13,8 +10,8 @@ import org.farkas.ir.CodePoint;
 
 /**
  * What it costs to get from a block to the closest of some code points without returning from the
- * block's function: the smallest solution of the equations, by worklists like those of {@link
- * PassingCosts}. Only functions that have a target in them or may call one that has are visited.
+ * block's function: the smallest solution of the equations, by {@link CodeGraph#solve}. Only
+ * functions that have a target in them or may call one that has are visited.
  */
 final class TargetCosts {
   private final CodeGraph graph;
@@ -28,23 +25,20 @@ final class TargetCosts {
   /** Whether {@link #fromStart} holds runs instead of costs; see {@link #withoutDistances}. */
   private boolean runs;
 
-  private final Set<Integer> open = new LinkedHashSet<>();
-
   TargetCosts(CodeGraph graph, Set<CodePoint> points) {
     this.graph = graph;
     this.fromStart = new int[graph.functions().size()][];
     this.targets = new long[fromStart.length][];
-    Map<Integer, LongStream.Builder> keys = new HashMap<>();
+    Map<Integer, LongStream.Builder> keys = new LinkedHashMap<>();
     for (CodePoint point : points) {
       Integer function = graph.indexOf(point.function());
       if (function != null && point.block() < graph.function(function).blocks.size()) {
         keys.computeIfAbsent(function, _ -> LongStream.builder())
             .add(key(point.block(), point.instruction()));
-        open.add(function);
       }
     }
     keys.forEach((function, all) -> targets[function] = all.build().sorted().toArray());
-    solve();
+    graph.solve(keys.keySet(), this::improve);
   }
 
   private static long key(int block, int instruction) {
@@ -95,16 +89,6 @@ final class TargetCosts {
         : Integer.MAX_VALUE;
   }
 
-  private void solve() {
-    while (!open.isEmpty()) {
-      int next = open.iterator().next();
-      open.remove(next);
-      if (improve(next)) {
-        open.addAll(graph.function(next).callers);
-      }
-    }
-  }
-
   /** Brings a function up to date; tells whether a call of it has come closer to a target. */
   private boolean improve(int index) {
     CodeGraph.Node function = graph.function(index);
@@ -114,26 +98,12 @@ final class TargetCosts {
     }
     int[] costs = fromStart[index];
     int before = costs[FunctionGraph.ENTRY];
-    Deque<Integer> blocks = new ArrayDeque<>();
-    boolean[] queued = new boolean[costs.length];
-    for (int i = 0; i < queued.length; i++) {
-      blocks.add(i);
-      queued[i] = true;
-    }
-    while (!blocks.isEmpty()) {
-      int block = blocks.removeLast();
-      queued[block] = false;
-      int cost = from(index, block, 0);
-      if (cost < costs[block]) {
-        costs[block] = cost;
-        for (int predecessor : function.blocks.get(block).predecessors) {
-          if (!queued[predecessor]) {
-            queued[predecessor] = true;
-            blocks.addFirst(predecessor);
-          }
-        }
-      }
-    }
+    function.solve(
+        block -> {
+          int old = costs[block];
+          costs[block] = Math.min(old, from(index, block, 0));
+          return costs[block] < old;
+        });
     return costs[FunctionGraph.ENTRY] < before;
   }
 

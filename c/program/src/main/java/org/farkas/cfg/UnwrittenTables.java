@@ -1,11 +1,9 @@
 package org.farkas.cfg;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Instruction;
@@ -52,24 +50,15 @@ public final class UnwrittenTables {
   private static Set<String> readAsVolatile(Module module) {
     Set<String> names = new HashSet<>();
     for (Function function : module.functions().values()) {
-      Map<Integer, Value> bases = new HashMap<>();
-      for (Block block : function.blocks()) {
-        for (Instruction instruction : block.instructions()) {
-          if (instruction instanceof Instruction.PointerAdd add) {
-            bases.put(add.result().index(), add.base());
+      Map<Integer, Instruction> definitions = function.definitions();
+      for (Instruction instruction : function.instructions().toList()) {
+        if (instruction instanceof Instruction.Load load && load.isVolatile()) {
+          Value address = load.address();
+          while (address instanceof Value.Register register
+              && definitions.get(register.index()) instanceof Instruction.PointerAdd add) {
+            address = add.base();
           }
-        }
-      }
-      for (Block block : function.blocks()) {
-        for (Instruction instruction : block.instructions()) {
-          if (instruction instanceof Instruction.Load load && load.isVolatile()) {
-            Value address = load.address();
-            while (address instanceof Value.Register register
-                && bases.containsKey(register.index())) {
-              address = bases.get(register.index());
-            }
-            Operands.variablesIn(address).forEach(names::add);
-          }
+          Operands.variablesIn(address).forEach(names::add);
         }
       }
     }

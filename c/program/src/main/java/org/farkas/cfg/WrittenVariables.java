@@ -64,9 +64,7 @@ public record WrittenVariables(Set<String> names) {
 
   /** Whether something in a function is not known, such as assembler code, which may write. */
   private static boolean isPartlyUnread(Function function) {
-    return function.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
-        .anyMatch(Instruction.Unsupported.class::isInstance);
+    return function.instructions().anyMatch(Instruction.Unsupported.class::isInstance);
   }
 
   private static void addFrom(Function function, boolean byStores, Set<String> names) {

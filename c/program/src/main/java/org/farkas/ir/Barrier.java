@@ -38,13 +38,7 @@ public final class Barrier {
   private Barrier() {}
 
   public static boolean occursIn(Function function) {
-    return function.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
-        .anyMatch(
-            each ->
-                each instanceof Instruction.Call call
-                    && call.callee() instanceof Value.FunctionAddress(String name)
-                    && name.equals(NAME));
+    return function.calls(NAME::equals);
   }
 
   public static Instruction at(SourceSpan where) {

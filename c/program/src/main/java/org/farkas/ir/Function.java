@@ -1,8 +1,11 @@
 package org.farkas.ir;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 
@@ -77,6 +80,29 @@ public record Function(
   /** The instructions of all blocks, in order. */
   public Stream<Instruction> instructions() {
     return blocks.stream().flatMap(block -> block.instructions().stream());
+  }
+
+  /** Whether it calls a function directly whose name passes a test. */
+  public boolean calls(Predicate<String> name) {
+    return instructions()
+        .anyMatch(
+            each ->
+                each instanceof Instruction.Call call
+                    && call.callee() instanceof Value.FunctionAddress callee
+                    && name.test(callee.name()));
+  }
+
+  /** Whether an instruction or the end of a block has no meaning in the IR. */
+  public boolean holdsUnsupported() {
+    return instructions().anyMatch(Instruction.Unsupported.class::isInstance)
+        || blocks.stream().anyMatch(block -> block.terminator() instanceof Terminator.Unsupported);
+  }
+
+  /** By register, the instruction that defines it; parameters and phis have none. */
+  public Map<Integer, Instruction> definitions() {
+    Map<Integer, Instruction> all = new HashMap<>();
+    instructions().forEach(each -> each.defines().ifPresent(it -> all.put(it.index(), each)));
+    return all;
   }
 
   public boolean declaration() {

@@ -229,6 +229,11 @@ public sealed interface Instruction {
       arguments = List.copyOf(arguments);
       byValueBytes = List.copyOf(byValueBytes);
     }
+
+    /** The name of the function that it calls; empty for a call through a pointer. */
+    public String calleeName() {
+      return callee instanceof Value.FunctionAddress(String name) ? name : "";
+    }
   }
 
   /** Reads a member of an aggregate value. */

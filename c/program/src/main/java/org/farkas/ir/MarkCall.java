@@ -31,11 +31,10 @@ public record MarkCall(Kind kind, int number) {
   /** An instruction's mark, if it is one whose number is known. */
   public static Optional<MarkCall> of(Instruction instruction) {
     if (instruction instanceof Instruction.Call call
-        && call.callee() instanceof Value.FunctionAddress callee
         && !call.arguments().isEmpty()
         && call.arguments().getFirst() instanceof Value.IntConstant number) {
       for (Kind kind : Kind.values()) {
-        if (kind.function.equals(callee.name())) {
+        if (kind.function.equals(call.calleeName())) {
           return Optional.of(new MarkCall(kind, (int) number.bits()));
         }
       }

@@ -23,8 +23,7 @@ public final class NotNull {
     if (!function.declaration()) {
       for (Instruction instruction : function.blocks().getFirst().instructions()) {
         if (instruction instanceof Instruction.Call call
-            && call.callee() instanceof Value.FunctionAddress callee
-            && callee.name().equals(PROMISED)
+            && call.calleeName().equals(PROMISED)
             && call.arguments().getFirst() instanceof Value.Register pointer
             && function.parameters().contains(pointer)
             && !pointer.name().isEmpty()) {

@@ -10,6 +10,11 @@ public sealed interface Type {
   Type POINTER = new Pointer();
   Type VOID = new Void();
 
+  /** Whether it is an integer, a floating value or a pointer. */
+  default boolean isScalar() {
+    return this instanceof Int || this instanceof Float || this instanceof Pointer;
+  }
+
   /** An integer of {@code bits} bits, without sign. */
   record Int(int bits) implements Type {}
 

@@ -67,8 +67,11 @@ public final class ContractWalk {
       return true;
     }
     return switch (type) {
-      case CType.Int _, CType.Enumeration _, CType.Floating _ ->
-          scalar(new ScalarCell(offset * 8, bits(type), valueBits(type), type, path), object);
+      case CType.Int _, CType.Enumeration _, CType.Floating _ -> {
+        int bits = Math.toIntExact(type.sizeBytes() * 8);
+        yield scalar(
+            new ScalarCell(offset * 8, bits, type.isBool() ? 1 : bits, type, path), object);
+      }
       case CType.Pointer pointer -> pointer(path, object, offset, pointer, pointers);
       case CType.Array array ->
           string(path, object, offset, array.element(), array.count())
@@ -76,14 +79,6 @@ public final class ContractWalk {
       case CType.Record record -> record.union() || members(path, object, offset, record, pointers);
       case CType.Void _, CType.Function _, CType.Opaque _ -> true;
     };
-  }
-
-  private static int bits(CType type) {
-    return Math.toIntExact(type.sizeBytes() * 8);
-  }
-
-  private static int valueBits(CType type) {
-    return type.isBool() ? 1 : bits(type);
   }
 
   private boolean members(

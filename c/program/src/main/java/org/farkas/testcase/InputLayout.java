@@ -44,20 +44,16 @@ public record InputLayout(
     stubCapacities = Map.copyOf(stubCapacities);
   }
 
-  /** Without summaries. */
-  public InputLayout(
-      String function,
-      List<InputObject> objects,
-      int maxStubDepth,
-      long openedCapacity,
-      Map<String, Long> stubCapacities) {
-    this(
-        function, objects, maxStubDepth, openedCapacity, stubCapacities, StubSummaries.NONE, false);
-  }
-
   /** With a first guess of what streams hold that stubs give. */
   public InputLayout(String function, List<InputObject> objects, int maxStubDepth) {
-    this(function, objects, maxStubDepth, ShapeGuess.FIRST.inputCapacity(), Map.of());
+    this(
+        function,
+        objects,
+        maxStubDepth,
+        ShapeGuess.FIRST.inputCapacity(),
+        Map.of(),
+        StubSummaries.NONE,
+        false);
   }
 
   /** The capacities among some that are of what lies behind pointers which stubs return. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.source.CType;
 import org.farkas.source.Preparation;
+import org.farkas.source.VariableInfo;
 
 /**
  * A contiguous piece of input memory: {@code count} elements of one type.
@@ -83,6 +84,13 @@ public record InputObject(
               && record.flexible()
           ? new Contents(record.within(count * record.sizeBytes()), 1)
           : new Contents(element, count);
+    }
+
+    /** What the object of a variable holds. */
+    public static Contents of(VariableInfo variable) {
+      return variable.type() instanceof CType.Array(CType element, long count) && count >= 0
+          ? new Contents(element, count)
+          : new Contents(variable.type(), 1);
     }
 
     public long sizeBytes() {

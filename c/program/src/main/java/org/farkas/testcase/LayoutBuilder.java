@@ -10,12 +10,12 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
-import org.farkas.source.PointeeTypes;
 import org.farkas.source.Preparation;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
+import org.farkas.source.stubs.StubSummaries;
 
 /**
  * Lays out a unit's inputs from its types, what the user fixed, and a guess of the rest. Objects
@@ -94,7 +94,8 @@ public final class LayoutBuilder {
   }
 
   private void lay(FunctionInfo function, Set<String> variables) {
-    boolean program = EntryKind.of(function.name()).withoutReads().name().equals("main");
+    EntryKind kind = EntryKind.of(function.name());
+    boolean program = kind.withoutReads().name().equals("main");
     Optional<Preparation> preparation = Preparation.named(function.name(), source);
     PointerDrafts pointers =
         new PointerDrafts(source, options, guess, drafts, rooms, program, members);
@@ -107,11 +108,17 @@ public final class LayoutBuilder {
           drafts.add(new InputObject.Parameter(i), name, type, 1, ObjectDraft.Sizing.FIXED, 0);
       draft.declared = declared;
       draft.nullable = parameter.nullable();
-      draft.pointee = pointee(function, preparation, i);
-      draft.guesses =
-          preparation.isPresent()
-              ? guesses(preparation.get().parameters().get(i))
-              : guesses(function, i);
+      // What the file says of an untyped pointer, it says of the function that gets it.
+      String owner = kind.unit();
+      int position;
+      if (preparation.isPresent()) {
+        owner = preparation.get().parameters().get(i).owner().name();
+        position = preparation.get().parameters().get(i).position();
+      } else {
+        position = i % (function.parameters().size() / kind.calls());
+      }
+      draft.pointee = source.pointees().parameter(owner, position);
+      draft.guesses = source.pointees().guesses().of(PointeeGuesses.parameter(owner, position));
     }
     for (VariableInfo variable : source.variables()) {
       if (!variables.contains(variable.irName()) || variable.constant()) {
@@ -128,7 +135,7 @@ public final class LayoutBuilder {
                   || VolatileReads.isArray(variable)
                   || variable.irName().equals(RepeatedCalls.TIMES)
                   || variable.irName().equals(InputObject.StandardInput.VALUES)
-                  || !variable.defined() && EntryKind.of(function.name()).isPrepared())
+                  || !variable.defined() && kind.isPrepared())
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
               && !variable.leftToLibrary()
@@ -146,21 +153,16 @@ public final class LayoutBuilder {
           input
               ? new InputObject.Global(variable.irName(), variable.foreignConstant())
               : new InputObject.InitialVariable(variable.irName());
-      CType type = variable.type();
-      ObjectDraft draft;
-      if (type instanceof CType.Array array && array.count() >= 0) {
-        draft =
-            drafts.add(
-                origin,
-                variable.name(),
-                array.element(),
-                array.count(),
-                ObjectDraft.Sizing.FIXED,
-                0,
-                sparse);
-      } else {
-        draft = drafts.add(origin, variable.name(), type, 1, ObjectDraft.Sizing.FIXED, 0, sparse);
-      }
+      InputObject.Contents all = InputObject.Contents.of(variable);
+      ObjectDraft draft =
+          drafts.add(
+              origin,
+              variable.name(),
+              all.element(),
+              all.count(),
+              ObjectDraft.Sizing.FIXED,
+              0,
+              sparse);
       draft.pointee = source.pointees().variable(variable.irName());
       draft.guesses = source.pointees().guesses().of(variable.name());
     }
@@ -196,7 +198,9 @@ public final class LayoutBuilder {
         drafts.all().stream().map(ObjectDraft::finish).toList(),
         guess.pointerDepth(),
         guess.grown().getOrDefault(InputLayout.OPENED, guess.inputCapacity()),
-        InputLayout.ofStubs(guess.grown()));
+        InputLayout.ofStubs(guess.grown()),
+        StubSummaries.NONE,
+        false);
   }
 
   private boolean fits(VariableInfo variable) {
@@ -209,32 +213,6 @@ public final class LayoutBuilder {
     }
     largeBytes += bytes;
     return true;
-  }
-
-  private List<PointeeTypes.Container> guesses(FunctionInfo function, int parameter) {
-    int ofOneCall = function.parameters().size() / EntryKind.of(function.name()).calls();
-    return source
-        .pointees()
-        .guesses()
-        .of(PointeeGuesses.parameter(EntryKind.of(function.name()).unit(), parameter % ofOneCall));
-  }
-
-  private List<PointeeTypes.Container> guesses(Preparation.Input input) {
-    return source
-        .pointees()
-        .guesses()
-        .of(PointeeGuesses.parameter(input.owner().name(), input.position()));
-  }
-
-  /** What the file says that a parameter without a type of its own leads to. */
-  private Optional<CType> pointee(
-      FunctionInfo function, Optional<Preparation> preparation, int parameter) {
-    if (preparation.isPresent()) {
-      Preparation.Input input = preparation.get().parameters().get(parameter);
-      return source.pointees().parameter(input.owner().name(), input.position());
-    }
-    int ofOneCall = function.parameters().size() / EntryKind.of(function.name()).calls();
-    return source.pointees().parameter(EntryKind.of(function.name()).unit(), parameter % ofOneCall);
   }
 
   private void addEnvironmentVariable(String name) {

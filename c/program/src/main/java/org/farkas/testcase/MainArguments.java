@@ -106,16 +106,8 @@ public record MainArguments(InputObject count, InputObject vector, InputObject s
       }
     }
     InputObject exact = exactly(most + 1);
-    values.set(
-        strings.id(), new ObjectValue(new byte[Math.toIntExact(exact.sizeBytes())], targets));
-    List<InputObject> objects = new ArrayList<>(inputs.layout().objects());
-    objects.set(strings.id(), exact);
-    return new InputVector(
-        inputs.layout().with(inputs.layout().function(), objects),
-        inputs.dynamicObjects(),
-        values,
-        inputs.stubCalls(),
-        inputs.failingAllocations());
+    ObjectValue value = new ObjectValue(new byte[Math.toIntExact(exact.sizeBytes())], targets);
+    return inputs.withValues(values).with(exact, value).with(Stop.NONE);
   }
 
   private InputObject exactly(long elements) {

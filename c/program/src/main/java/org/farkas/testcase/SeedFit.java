@@ -164,19 +164,12 @@ public final class SeedFit {
         .orElseThrow(() -> new Misfit("the variable '" + irName + "' no longer exists"));
   }
 
-  /** A variable as an input object holds it. */
-  public static InputObject.Contents contents(VariableInfo variable) {
-    return variable.type() instanceof CType.Array(CType element, long count) && count >= 0
-        ? new InputObject.Contents(element, count)
-        : new InputObject.Contents(variable.type(), 1);
-  }
-
   private CType variable(InputObject object, String irName) throws Misfit {
     VariableInfo variable = variable(source, irName);
-    if (contents(variable).count() != object.count()) {
+    if (InputObject.Contents.of(variable).count() != object.count()) {
       throw new Misfit("'" + variable.name() + "' has another number of elements now");
     }
-    return contents(variable).element();
+    return InputObject.Contents.of(variable).element();
   }
 
   /** The type of the memory at an address. */

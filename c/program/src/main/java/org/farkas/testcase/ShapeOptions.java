@@ -54,18 +54,6 @@ public record ShapeOptions(
     aliases = List.copyOf(aliases);
   }
 
-  /** What a user can say. */
-  public ShapeOptions(
-      SortedMap<String, Range> ranges,
-      SortedMap<String, Long> lengths,
-      SortedMap<String, Long> strings,
-      SortedSet<String> buffers,
-      SortedSet<String> notNull,
-      boolean globalsAreInputs,
-      List<Aliases.Alias> aliases) {
-    this(ranges, lengths, strings, buffers, notNull, globalsAreInputs, aliases, false);
-  }
-
   /** The same for a search that gives no proofs, with {@link SparseInputs} wherever possible. */
   public ShapeOptions withSparseArrays() {
     return new ShapeOptions(
@@ -81,7 +69,7 @@ public record ShapeOptions(
 
   /** The same where file-scope variables keep their initialisers. */
   public ShapeOptions withInitialGlobals() {
-    return new ShapeOptions(ranges, lengths, strings, buffers, notNull, false, aliases);
+    return new ShapeOptions(ranges, lengths, strings, buffers, notNull, false, aliases, false);
   }
 
   /** A postcondition with the numbers of elements that these options fix. */
@@ -95,14 +83,16 @@ public record ShapeOptions(
   public ShapeOptions withRange(String path, Range range) {
     SortedMap<String, Range> all = new TreeMap<>(ranges);
     all.put(path, range);
-    return new ShapeOptions(all, lengths, strings, buffers, notNull, globalsAreInputs, aliases);
+    return new ShapeOptions(
+        all, lengths, strings, buffers, notNull, globalsAreInputs, aliases, false);
   }
 
   /** The same where more pointers are never NULL. */
   public ShapeOptions withNotNull(Set<String> more) {
     SortedSet<String> all = new TreeSet<>(notNull);
     all.addAll(more);
-    return new ShapeOptions(ranges, lengths, strings, buffers, all, globalsAreInputs, aliases);
+    return new ShapeOptions(
+        ranges, lengths, strings, buffers, all, globalsAreInputs, aliases, false);
   }
 
   /** The same from collections in any order. */
@@ -120,12 +110,14 @@ public record ShapeOptions(
         new TreeSet<>(buffers),
         new TreeSet<>(notNull),
         globalsAreInputs,
-        List.of());
+        List.of(),
+        false);
   }
 
   /** The same with pointers that share memory. */
   public ShapeOptions with(List<Aliases.Alias> shared) {
-    return new ShapeOptions(ranges, lengths, strings, buffers, notNull, globalsAreInputs, shared);
+    return new ShapeOptions(
+        ranges, lengths, strings, buffers, notNull, globalsAreInputs, shared, false);
   }
 
   /**

@@ -316,26 +316,16 @@ public final class SharedChoices {
     if (sameType(wanted, type)) {
       offsets.add(offset);
     }
-    switch (type) {
-      case CType.Array array -> {
-        for (long i = 0; i < array.count() && offsets.size() <= MAX_CHOICES; i++) {
-          collect(wanted, array.element(), offset + i * array.element().sizeBytes(), offsets);
+    if (type instanceof CType.Array array) {
+      for (long i = 0; i < array.count() && offsets.size() <= MAX_CHOICES; i++) {
+        collect(wanted, array.element(), offset + i * array.element().sizeBytes(), offsets);
+      }
+    } else if (type instanceof CType.Record record) {
+      for (CType.Field field : record.fields()) {
+        if (!field.bitField()) {
+          collect(wanted, field.type(), offset + field.offsetBits() / 8, offsets);
         }
       }
-      case CType.Record record -> {
-        for (CType.Field field : record.fields()) {
-          if (!field.bitField()) {
-            collect(wanted, field.type(), offset + field.offsetBits() / 8, offsets);
-          }
-        }
-      }
-      case CType.Void _,
-          CType.Int _,
-          CType.Enumeration _,
-          CType.Floating _,
-          CType.Pointer _,
-          CType.Function _,
-          CType.Opaque _ -> {}
     }
   }
 

@@ -1,5 +1,7 @@
 package org.farkas.proof.invariant;
 
+import static org.farkas.exec.semantics.Meaning.total;
+
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -52,10 +54,6 @@ public final class FlatRegisters {
     FlatRegisters result = new FlatRegisters(data, module, regions);
     result.assigned.putAll(assigned);
     return result;
-  }
-
-  public static boolean isScalar(Type type) {
-    return type instanceof Type.Int || type instanceof Type.Float || type instanceof Type.Pointer;
   }
 
   /** Gives a register its value on some ways; other ways may give it others. */
@@ -129,7 +127,7 @@ public final class FlatRegisters {
         && Stream.concat(Operands.of(instruction).stream(), instruction.defines().stream())
             .allMatch(
                 each ->
-                    isScalar(each.type())
+                    each.type().isScalar()
                         && !(each instanceof Value.Undefined)
                         && !(each.type() instanceof Type.Float(Type.Format format)
                             && format != Type.Format.SINGLE
@@ -157,7 +155,7 @@ public final class FlatRegisters {
       case Instruction.Convert i
           when i.operand().type() instanceof Type.Pointer
               || i.result().type() instanceof Type.Pointer ->
-          total(resized(Operator.ZERO_EXTEND, first, data.bits(i.result().type())));
+          total(data.resized(Operator.ZERO_EXTEND, first, data.bits(i.result().type())));
       case Instruction.Convert i ->
           ConversionSemantics.convert(terms, i.conversion(), first, data.bits(i.result().type()));
       case Instruction.PointerAdd i -> total(moved(i, operands));
@@ -165,14 +163,10 @@ public final class FlatRegisters {
     };
   }
 
-  private static Meaning total(Term result) {
-    return new Meaning(result, List.of());
-  }
-
   private Term moved(Instruction.PointerAdd add, List<Term> operands) {
     Term result = terms.make(Operator.ADD, operands.getFirst(), data.offset(add.constantBytes()));
     for (int i = 0; i < add.indices().size(); i++) {
-      Term index = resized(Operator.SIGN_EXTEND, operands.get(i + 1), data.pointerBits());
+      Term index = data.resized(Operator.SIGN_EXTEND, operands.get(i + 1), data.pointerBits());
       result =
           terms.make(
               Operator.ADD,
@@ -180,11 +174,5 @@ public final class FlatRegisters {
               terms.make(Operator.MUL, index, data.offset(add.indices().get(i).scaleBytes())));
     }
     return result;
-  }
-
-  private Term resized(Operator extension, Term term, int width) {
-    return width > term.widthBits()
-        ? terms.convert(extension, term, width)
-        : terms.extract(term, 0, width);
   }
 }

@@ -30,7 +30,6 @@ import org.farkas.proof.query.Unit;
 import org.farkas.proof.value.Data;
 import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Unrepresented;
-import org.farkas.proof.walk.Calls;
 
 /** What instructions do to registers, marks and flat memory in a stretch of code without loops. */
 final class FlatState {
@@ -74,18 +73,17 @@ final class FlatState {
       requireOneObject(registers.value(at, both.getLast()), registers.value(at, both.getFirst()));
     }
     switch (instruction) {
-      case Instruction.Unsupported i -> throw new Unrepresented(i.reason(), i.where());
+      case Instruction.Unsupported i -> throw new Unrepresented(i.reason());
       case Instruction.PointerAdd i when FlatRegisters.computes(i) && i.inBounds() ->
           requireOneObject(registers.value(at, i.base()), registers.value(at, i.result()));
       case Instruction i when FlatRegisters.computes(i) ->
           registers.meaning(at, i).requirements().forEach(each -> require(each.holds()));
       case Instruction.Load i
-          when !foreign.isUnstable(at.function(), i)
-              && FlatRegisters.isScalar(i.result().type()) -> {
+          when !foreign.isUnstable(at.function(), i) && i.result().type().isScalar() -> {
         int width = data.bits(i.result().type());
         give(at, i, terms.extract(read(accessed(at, i.address(), width)), 0, width));
       }
-      case Instruction.Store i when FlatRegisters.isScalar(i.value().type()) -> {
+      case Instruction.Store i when i.value().type().isScalar() -> {
         Term value = registers.value(at, i.value());
         FlatMemory.Span span = accessed(at, i.address(), value.widthBits());
         memory.write(
@@ -103,7 +101,7 @@ final class FlatState {
         memory.forget(guard, Region.ANYWHERE);
         giveAnything(at, i);
       }
-      case Instruction.Freeze i when FlatRegisters.isScalar(i.result().type()) ->
+      case Instruction.Freeze i when i.result().type().isScalar() ->
           give(at, i, registers.value(at, i.operand()));
       default -> giveAnything(at, instruction);
     }
@@ -127,7 +125,7 @@ final class FlatState {
   void give(Activation at, Instruction instruction, Term value) {
     instruction
         .defines()
-        .filter(result -> FlatRegisters.isScalar(result.type()))
+        .filter(result -> result.type().isScalar())
         .ifPresent(
             result -> {
               int width = data.bits(result.type());
@@ -201,15 +199,14 @@ final class FlatState {
     Optional<BitFunction> bits = BitFunction.named(intrinsic);
     if (!LibraryCalls.fits(
         name, arguments.stream().map(Value::type).toList(), data.pointerBits())) {
-      throw new Unrepresented(
-          "a call of " + LibraryNames.spelled(name) + " with other types", call.where());
+      throw new Unrepresented("a call of " + LibraryNames.spelled(name) + " with other types");
     } else if (OpaqueCalls.endsRun(name)) {
       guard = terms.bool(false);
     } else if (name.equals(NotNull.REQUIRED) || name.equals(NotNull.PROMISED)) {
       requireNotNull(at, arguments.getFirst());
       giveAnything(at, call);
     } else if (name.startsWith("__farkas_")) {
-      throw new Unrepresented("an assumption of a library model", call.where());
+      throw new Unrepresented("an assumption of a library model");
     } else if (foreign.isUnstable(at.function(), call)) {
       arguments.stream().limit(1).forEach(target -> memory.forget(guard, regions.of(at, target)));
       interrupt(at, call);
@@ -250,10 +247,9 @@ final class FlatState {
 
   /** A call that is not followed. */
   void opaque(Activation at, Instruction.Call call) {
-    if (!foreign.runsAt(Calls.named(call).orElse(""))
+    if (!foreign.runsAt(call.calleeName())
         && call.arguments().stream().anyMatch(Value.FunctionAddress.class::isInstance)) {
-      throw new Unrepresented(
-          "a function that may call its function pointer arguments", call.where());
+      throw new Unrepresented("a function that may call its function pointer arguments");
     }
     OpaqueCalls.changed(unit.module(), unit.source(), foreign, regions, at, call)
         .forEach(region -> memory.forget(guard, region));

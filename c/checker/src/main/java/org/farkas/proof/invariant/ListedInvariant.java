@@ -137,7 +137,7 @@ final class ListedInvariant {
             activation
                 .function()
                 .register(index)
-                .filter(each -> FlatRegisters.isScalar(each.type()))
+                .filter(each -> each.type().isScalar())
                 .orElseThrow(() -> new Unfit(variable.name() + " is not a register")));
       }
       case StateVariable.Address(String symbol) -> registers.symbol(symbol);

@@ -25,7 +25,6 @@ import org.farkas.ir.MarkCall;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Value;
 import org.farkas.proof.value.Unrepresented;
-import org.farkas.proof.walk.Calls;
 
 /**
  * All ways from the unit's entry or a loop's header up to the next headers, calls inlined, with the
@@ -137,11 +136,11 @@ final class Stretch {
             new Returned(
                 state.guard,
                 t.value()
-                    .filter(each -> FlatRegisters.isScalar(each.type()))
+                    .filter(each -> each.type().isScalar())
                     .map(each -> state.registers.value(at, each))));
       }
       case Terminator.Unreachable _ -> {}
-      case Terminator.Unsupported t -> throw new Unrepresented(t.reason(), t.where());
+      case Terminator.Unsupported t -> throw new Unrepresented(t.reason());
       case Terminator.Jump t -> ways.put(t.target(), terms.bool(true));
       case Terminator.Branch t -> {
         Term condition = state.registers.value(at, t.condition());
@@ -173,7 +172,7 @@ final class Stretch {
     Activation at = to.activation();
     Map<Value.Register, Term> phis = new LinkedHashMap<>();
     for (Block.Phi phi : at.function().blocks().get(to.block()).phis()) {
-      if (FlatRegisters.isScalar(phi.result().type())) {
+      if (phi.result().type().isScalar()) {
         phis.put(phi.result(), state.registers.value(at, phi.incoming().get(from.index())));
       }
     }
@@ -187,7 +186,7 @@ final class Stretch {
   }
 
   private void call(Activation at, CodePoint behind, Instruction.Call call) {
-    String name = Calls.named(call).orElse("");
+    String name = call.calleeName();
     Optional<MarkCall> mark = MarkCall.of(call);
     if (LibraryModels.mayChangeErrno(name)
         && program.module().globals().containsKey(OpaqueCalls.ERROR_NUMBER)) {
@@ -207,7 +206,7 @@ final class Stretch {
     } else if (!name.isEmpty()) {
       state.external(at, name, call);
     } else if (program.calls().mayLeadToBody(call)) {
-      throw new Unrepresented("a call through a pointer", call.where());
+      throw new Unrepresented("a call through a pointer");
     } else {
       state.opaque(at, call);
     }
@@ -231,7 +230,7 @@ final class Stretch {
     } else if (program.calls().silent(callee)) {
       state.opaque(at, call);
     } else {
-      throw new Unrepresented("a call of " + LibraryNames.spelled(callee.name()), call.where());
+      throw new Unrepresented("a call of " + LibraryNames.spelled(callee.name()));
     }
   }
 

@@ -1,16 +1,14 @@
 package org.farkas.proof.query;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.expr.Terms;
 
 /**
  * Makes two easier questions of one: whether it can be so where some condition holds, and where it
@@ -27,16 +25,9 @@ final class CaseSplit {
   /** The condition that most choices in a question are made by. */
   Optional<Term> condition(Term question) {
     Map<Term, Integer> choices = new HashMap<>();
-    Set<Term> seen = new HashSet<>();
-    Deque<Term> open = new ArrayDeque<>();
-    open.push(question);
-    while (!open.isEmpty()) {
-      Term term = open.pop();
-      if (seen.add(term)) {
-        if (term.operator() == Operator.ITE) {
-          choices.merge(plain(term.operand(0)), 1, Integer::sum);
-        }
-        term.operands().forEach(open::push);
+    for (Term term : Terms.reachable(List.of(question), Term::operands)) {
+      if (term.operator() == Operator.ITE) {
+        choices.merge(plain(term.operand(0)), 1, Integer::sum);
       }
     }
     // The eldest of equals, so that the same questions are made each time.

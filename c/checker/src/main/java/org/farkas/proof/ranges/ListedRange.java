@@ -24,21 +24,22 @@ final class ListedRange {
     BigInteger size = BigInteger.ONE.shiftLeft(bits);
     Term result = terms.bool(true);
     if (range.low().compareTo(half.negate()) > 0) {
-      result = terms.and(result, terms.make(Operator.SLE, signed(terms, bits, range.low()), value));
+      result =
+          terms.and(result, terms.make(Operator.SLE, terms.constant(bits, range.low()), value));
     }
     if (range.high().compareTo(half.subtract(BigInteger.ONE)) < 0) {
       result =
-          terms.and(result, terms.make(Operator.SLE, value, signed(terms, bits, range.high())));
+          terms.and(result, terms.make(Operator.SLE, value, terms.constant(bits, range.high())));
     }
     if (range.lowUnsigned().signum() > 0) {
       result =
           terms.and(
-              result, terms.make(Operator.ULE, signed(terms, bits, range.lowUnsigned()), value));
+              result, terms.make(Operator.ULE, terms.constant(bits, range.lowUnsigned()), value));
     }
     if (range.highUnsigned().compareTo(size.subtract(BigInteger.ONE)) < 0) {
       result =
           terms.and(
-              result, terms.make(Operator.ULE, value, signed(terms, bits, range.highUnsigned())));
+              result, terms.make(Operator.ULE, value, terms.constant(bits, range.highUnsigned())));
     }
     return terms.and(result, congruent(terms, range, value, half));
   }
@@ -52,16 +53,11 @@ final class ListedRange {
     int bits = range.bits();
     if (modulus.bitCount() == 1 && modulus.bitLength() <= bits) {
       int low = modulus.bitLength() - 1;
-      return terms.eq(terms.extract(value, 0, low), signed(terms, low, range.remainder()));
+      return terms.eq(terms.extract(value, 0, low), terms.constant(low, range.remainder()));
     }
     if (modulus.compareTo(half) >= 0) {
       return terms.bool(true); // the bounds say enough
     }
     return Congruence.holds(terms, value, modulus, range.remainder());
-  }
-
-  /** A number as its bits; those of the bounds that are out of the width's range allow nothing. */
-  private static Term signed(TermContext terms, int bits, BigInteger value) {
-    return terms.constant(bits, value.mod(BigInteger.ONE.shiftLeft(bits)));
   }
 }

@@ -27,12 +27,10 @@ import org.farkas.ir.MarkCall;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Value;
 import org.farkas.model.SwitchInfo;
-import org.farkas.proof.invariant.FlatRegisters;
 import org.farkas.proof.labels.SwitchSelection;
 import org.farkas.proof.query.Refutations;
 import org.farkas.proof.value.Data;
 import org.farkas.proof.value.Unrepresented;
-import org.farkas.proof.walk.Calls;
 import org.farkas.source.SourceModel;
 
 /**
@@ -121,14 +119,7 @@ final class RegionCheck {
 
   /** Whether a call may come back twice. */
   private boolean savesItsPlace() {
-    return function.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
-        .anyMatch(
-            i ->
-                i instanceof Instruction.Call call
-                    && Calls.named(call)
-                        .map(name -> name.contains("setjmp") || name.contains("context"))
-                        .orElse(false));
+    return function.calls(name -> name.contains("setjmp") || name.contains("context"));
   }
 
   /** A straight piece of code, from a point to the next one that something is said of. */
@@ -173,7 +164,7 @@ final class RegionCheck {
     }
 
     private void begin(Value.Register register) {
-      if (FlatRegisters.isScalar(register.type())) {
+      if (register.type().isScalar()) {
         int width = data.bits(register.type());
         registers.put(Regions.register(register.index(), width), data.anything("register", width));
       }
@@ -197,7 +188,7 @@ final class RegionCheck {
         case Value.FunctionAddress f ->
             terms.variable("&&" + f.name(), data.pointerBits(), Term.VariableKind.INPUT);
         case Value.Undefined u -> data.anything("undefined", data.bits(u.type()));
-        case Value.AggregateConstant a -> throw new Unrepresented("an aggregate", function.where());
+        case Value.AggregateConstant a -> throw new Unrepresented("an aggregate");
       };
     }
 
@@ -217,7 +208,7 @@ final class RegionCheck {
       if (instruction instanceof Instruction.Call call) {
         MarkCall.of(call).ifPresent(mark -> pass(mark, call));
       }
-      if (instruction.defines().filter(r -> FlatRegisters.isScalar(r.type())).isEmpty()) {
+      if (instruction.defines().filter(r -> r.type().isScalar()).isEmpty()) {
         return true;
       }
       Value.Register result = instruction.defines().get();
@@ -317,7 +308,7 @@ final class RegionCheck {
       }
       Map<String, Term> after = new LinkedHashMap<>(registers);
       for (Block.Phi phi : function.blocks().get(to).phis()) {
-        if (FlatRegisters.isScalar(phi.result().type())) {
+        if (phi.result().type().isScalar()) {
           int width = data.bits(phi.result().type());
           after.put(
               Regions.register(phi.result().index(), width),

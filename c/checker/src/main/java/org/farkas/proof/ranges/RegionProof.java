@@ -11,9 +11,7 @@ import org.farkas.certificate.NecessaryMarks;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Target;
 import org.farkas.expr.TermContext;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
-import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.proof.query.Refutations;
 import org.farkas.proof.query.Unit;
@@ -48,16 +46,12 @@ public final class RegionProof {
       if (function.name().startsWith("_Z") && !reached.contains(function.name())) {
         continue;
       }
-      for (Block block : function.blocks()) {
-        for (Instruction instruction : block.instructions()) {
-          MarkCall.of(instruction)
-              .ifPresent(
-                  mark ->
-                      places
-                          .computeIfAbsent(mark, _ -> new LinkedHashSet<>())
-                          .add(function.name()));
-        }
-      }
+      function
+          .instructions()
+          .flatMap(each -> MarkCall.of(each).stream())
+          .forEach(
+              mark ->
+                  places.computeIfAbsent(mark, _ -> new LinkedHashSet<>()).add(function.name()));
     }
   }
 

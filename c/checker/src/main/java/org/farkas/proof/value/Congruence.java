@@ -17,14 +17,10 @@ public final class Congruence {
   public static Term holds(
       TermContext terms, Term value, BigInteger modulus, BigInteger remainder) {
     int bits = value.widthBits();
-    Term left = terms.make(Operator.SREM, value, constant(terms, bits, modulus));
+    Term left = terms.make(Operator.SREM, value, terms.constant(bits, modulus));
     // What is left over of a negative number is not positive.
     return terms.or(
-        terms.eq(left, constant(terms, bits, remainder)),
-        terms.eq(left, constant(terms, bits, remainder.subtract(modulus))));
-  }
-
-  private static Term constant(TermContext terms, int bits, BigInteger value) {
-    return terms.constant(bits, value.mod(BigInteger.ONE.shiftLeft(bits)));
+        terms.eq(left, terms.constant(bits, remainder)),
+        terms.eq(left, terms.constant(bits, remainder.subtract(modulus))));
   }
 }

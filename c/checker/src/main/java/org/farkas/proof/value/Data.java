@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.base.SourceSpan;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -55,8 +54,7 @@ public final class Data {
       case Type.Pointer _ -> anywhere();
       case Type.Aggregate aggregate ->
           new Members(aggregate.members().stream().map(each -> anything(about, each)).toList());
-      case Type.Void _, Type.Unsupported _ ->
-          throw new Unrepresented("a value of type " + type, SourceSpan.UNKNOWN);
+      case Type.Void _, Type.Unsupported _ -> throw new Unrepresented("a value of type " + type);
     };
   }
 
@@ -67,6 +65,18 @@ public final class Data {
 
   public Pointer lead(Place place, Term offset) {
     return new Pointer(List.of(new Lead(terms.bool(true), place, offset)));
+  }
+
+  /** A pointer to the first byte of a place. */
+  public Pointer start(Place place) {
+    return lead(place, offset(0));
+  }
+
+  /** A number cut or extended to a width. */
+  public Term resized(Operator extension, Term term, int width) {
+    return width > term.widthBits()
+        ? terms.convert(extension, term, width)
+        : terms.extract(term, 0, width);
   }
 
   public Term offset(long value) {
@@ -80,7 +90,7 @@ public final class Data {
       case Type.Float floating -> floating.format().bits();
       case Type.Pointer _ -> pointerBits;
       case Type.Aggregate _, Type.Void _, Type.Unsupported _ ->
-          throw new Unrepresented("a value of type " + type, SourceSpan.UNKNOWN);
+          throw new Unrepresented("a value of type " + type);
     };
   }
 
@@ -100,7 +110,7 @@ public final class Data {
         }
         yield result == null ? anything("address", pointerBits) : result;
       }
-      case Members _ -> throw new Unrepresented("an aggregate as a number", SourceSpan.UNKNOWN);
+      case Members _ -> throw new Unrepresented("an aggregate as a number");
     };
   }
 
@@ -120,15 +130,11 @@ public final class Data {
     return switch (datum) {
       case Pointer pointer -> pointer;
       case Number number -> {
-        Term term = number.term();
-        Term wide =
-            term.widthBits() < pointerBits
-                ? terms.convert(Operator.ZERO_EXTEND, term, pointerBits)
-                : terms.extract(term, 0, pointerBits);
+        Term wide = resized(Operator.ZERO_EXTEND, number.term(), pointerBits);
         boolean zero = wide.isConstant() && wide.value() == 0;
         yield lead(zero ? Place.NULL : Place.NUMBER, wide);
       }
-      case Members _ -> throw new Unrepresented("an aggregate as a pointer", SourceSpan.UNKNOWN);
+      case Members _ -> throw new Unrepresented("an aggregate as a pointer");
     };
   }
 

@@ -144,8 +144,7 @@ final class Accesses {
       result.add((int) at);
     }
     if (result.size() > MOST_CANDIDATES) {
-      throw new Unrepresented(
-          "an access at an unknown offset in " + place.sizeBytes() + " bytes", SourceSpan.UNKNOWN);
+      throw new Unrepresented("an access at an unknown offset in " + place.sizeBytes() + " bytes");
     }
     return result;
   }

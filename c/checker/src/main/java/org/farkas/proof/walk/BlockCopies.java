@@ -38,10 +38,10 @@ final class BlockCopies {
     this.accesses = accesses;
   }
 
-  private int constantSize(Datum size, Instruction.Call call) {
+  private int constantSize(Datum size) {
     Term term = data.number(size);
     if (!term.isConstant() || term.value() < 0 || term.value() > MOST_COPIED_BYTES) {
-      throw new Unrepresented("a copy of a variable number of bytes", call.where());
+      throw new Unrepresented("a copy of a variable number of bytes");
     }
     return (int) term.value();
   }
@@ -49,7 +49,7 @@ final class BlockCopies {
   /** Copies a fixed number of bytes. */
   void copy(PathState state, List<Datum> arguments, Instruction.Call call, CodePoint here) {
 
-    int size = constantSize(arguments.get(2), call);
+    int size = constantSize(arguments.get(2));
     copy(state, arguments.get(0), arguments.get(1), size, call, here);
   }
 
@@ -175,7 +175,7 @@ final class BlockCopies {
       fillSome(state, to, data.number(arguments.get(2)), value, call, here);
       return;
     }
-    int size = constantSize(arguments.get(2), call);
+    int size = constantSize(arguments.get(2));
     for (int i = 0; i < size; i++) {
       accesses.store(state, accesses.moved(to, data.offset(i)), 1, value, here, call.where());
     }

@@ -116,7 +116,7 @@ final class CalledFunctions {
       PathState one = state.copy(terms.and(state.guard, leads));
       try {
         if (active.getOrDefault(name, 0) > 0 || ends.size() >= MOST_CALLED) {
-          throw new Unrepresented("a call through an unknown pointer", call.where());
+          throw new Unrepresented("a call through an unknown pointer");
         }
         ends.add(end(one, call(one, name, call, arguments, here)));
       } catch (Unrepresented e) {
@@ -206,14 +206,13 @@ final class CalledFunctions {
     String name = function.name();
     int own = function.parameters().size();
     if (arguments.size() < own || arguments.size() > own && !function.variadic()) {
-      throw new Unrepresented(
-          "a call of '" + spoken(here, name) + "' with variable arguments", call.where());
+      throw new Unrepresented("a call of '" + spoken(here, name) + "' with variable arguments");
     }
     int depth = active.merge(name, 1, Integer::sum);
     if (depth > MOST_RECURSION) {
       active.merge(name, -1, Integer::sum);
       throw new Unrepresented(
-          "recursion of '" + spoken(here, name) + "' beyond depth " + MOST_RECURSION, call.where());
+          "recursion of '" + spoken(here, name) + "' beyond depth " + MOST_RECURSION);
     }
     formula.callers.addLast(new CodePoint(here.function(), here.block(), here.instruction() + 1));
     try {
@@ -268,8 +267,6 @@ final class CalledFunctions {
 
   /** What the user's code calls, where a function is called. */
   private String spoken(CodePoint here, String called) {
-    List<CodePoint> callers = new ArrayList<>(formula.callers);
-    callers.add(here);
-    return user.called(callers, called);
+    return user.called(formula.stack(here), called);
   }
 }

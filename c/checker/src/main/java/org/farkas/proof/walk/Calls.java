@@ -12,6 +12,7 @@ import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.OpaqueCalls;
 import org.farkas.exec.library.PlainOutput;
+import org.farkas.exec.library.RequiredArguments;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.expr.Operator;
@@ -80,7 +81,7 @@ public final class Calls {
   /** A function of this name is about to be called, with a body or without. */
   void called(PathState state, String name, Instruction.Call call) {
     if (name.contains("setjmp")) { // its model returns once
-      throw new Unrepresented("a call of " + LibraryNames.spelled(name), call.where());
+      throw new Unrepresented("a call of " + LibraryNames.spelled(name));
     }
     if (LibraryModels.mayChangeErrno(name)) {
       effects.errorNumber(state);
@@ -94,8 +95,7 @@ public final class Calls {
     if (!LibraryCalls.fits(name, given, 8 * module.pointerBytes())) {
       throw new Unrepresented(
           "a call whose signature differs from that of the C library's "
-              + LibraryNames.spelled(name),
-          call.where());
+              + LibraryNames.spelled(name));
     }
     if (name.startsWith("__farkas_")) {
       Optional<Datum> mark = mark(state, name, arguments, call);
@@ -104,7 +104,7 @@ public final class Calls {
       }
     }
     if (name.startsWith("__farkas_") && !OpaqueCalls.endsRun(name)) {
-      throw new Unrepresented("an assumption of a library model", call.where());
+      throw new Unrepresented("an assumption of a library model");
     }
     if (OpaqueCalls.endsRun(name)) {
       state.guard = terms.bool(false);
@@ -132,7 +132,7 @@ public final class Calls {
     }
     boolean jump = name.contains("longjmp") || UnsupportedFunctions.contains(name);
     if (jump || name.equals("aligned_alloc")) {
-      throw new Unrepresented("a call of " + LibraryNames.spelled(name), call.where());
+      throw new Unrepresented("a call of " + LibraryNames.spelled(name));
     }
     return withoutSource(state, name, call, arguments, here);
   }
@@ -140,7 +140,7 @@ public final class Calls {
   /** To give the C library NULL for what must lead to something is undefined (C11 7.1.4p1). */
   private void requireArguments(
       PathState state, String name, Instruction.Call call, List<Datum> arguments) {
-    List<Integer> required = new ArrayList<>(LibraryModels.notNullArguments(name));
+    List<Integer> required = new ArrayList<>(RequiredArguments.of(name));
     PlainOutput.texts(name, call, module).forEach(text -> required.add(text.behind()));
     for (int argument : required) {
       if (argument < arguments.size()
@@ -221,7 +221,7 @@ public final class Calls {
     if (call.result().isPresent() && call.result().get().type() instanceof Type.Pointer) {
       boolean line = name.startsWith("fgets");
       Datum given = line ? arguments.getFirst() : data.anywhere();
-      Datum none = data.lead(Place.NULL, data.offset(0));
+      Datum none = data.start(Place.NULL);
       return Optional.of(data.choose(data.anything(name, 1), none, given));
     }
     Optional<Datum> result = withinRange(state, name, anyResult(state, name, call));
@@ -255,7 +255,7 @@ public final class Calls {
     }
     switch (name) {
       case "__farkas_standard_input" -> {
-        return Optional.of(streams.contents(call));
+        return Optional.of(streams.contents());
       }
       case "__farkas_stream_state" -> {
         return Optional.of(streams.state(data.pointer(arguments.getFirst())));
@@ -264,7 +264,7 @@ public final class Calls {
         presume(state, call);
         return Optional.of(new Number(terms.constant(32, 0)));
       }
-      case "__farkas_unsupported" -> throw new Unrepresented(said(call), call.where());
+      case "__farkas_unsupported" -> throw new Unrepresented(said(call));
       default -> {}
     }
     Optional<MarkCall> mark = MarkCall.of(call);
@@ -275,7 +275,7 @@ public final class Calls {
   /** Goes on where the environment does what a model takes for granted. */
   private void presume(PathState state, Instruction.Call call) {
     if (!formula.mayPresume()) {
-      throw new Unrepresented("behaviour outside the assumption that " + said(call), call.where());
+      throw new Unrepresented("behaviour outside the assumption that " + said(call));
     }
     Term otherwise = data.anything("otherwise", 1);
     formula.presume(terms.and(state.guard, otherwise));
@@ -301,10 +301,7 @@ public final class Calls {
     Place place = Place.object(Place.Kind.NEW, "what " + name + " returned", 0, true, false);
     state.memory.add(place);
     streams.returned(state, place, name, call);
-    return data.choose(
-        data.anything(name, 1),
-        data.lead(Place.NULL, data.offset(0)),
-        data.lead(place, data.offset(0)));
+    return data.choose(data.anything(name, 1), data.start(Place.NULL), data.start(place));
   }
 
   /**
@@ -364,14 +361,7 @@ public final class Calls {
     Term tooLarge = terms.make(Operator.SLT, size, terms.constant(size.widthBits(), 0));
     return data.choose(
         terms.or(data.anything("allocation fails", 1), tooLarge),
-        data.lead(Place.NULL, data.offset(0)),
-        data.lead(place, data.offset(0)));
-  }
-
-  /** The name of a function that is called directly. */
-  public static Optional<String> named(Instruction.Call call) {
-    return call.callee() instanceof Value.FunctionAddress address
-        ? Optional.of(address.name())
-        : Optional.empty();
+        data.start(Place.NULL),
+        data.start(place));
   }
 }

@@ -93,11 +93,7 @@ final class FixedByUser {
             .filter(range -> range.lowInteger().equals(range.highInteger()))
             .map(ShapeOptions.Range::lowInteger)
             .filter(v -> cell.least().compareTo(v) <= 0 && v.compareTo(cell.greatest()) <= 0)
-            .map(v -> constant(cell.valueBits(), v));
-  }
-
-  private Term constant(int widthBits, BigInteger value) {
-    return terms.constant(widthBits, value.mod(BigInteger.ONE.shiftLeft(widthBits)));
+            .map(v -> terms.constant(cell.valueBits(), v));
   }
 
   /** That a scalar is in the range that is given for it. */
@@ -122,8 +118,8 @@ final class FixedByUser {
     }
     Operator atMost = cell.signed() ? Operator.SLE : Operator.ULE;
     return terms.and(
-        terms.make(atMost, constant(width, low), variable),
-        terms.make(atMost, variable, constant(width, high)));
+        terms.make(atMost, terms.constant(width, low), variable),
+        terms.make(atMost, variable, terms.constant(width, high)));
   }
 
   private Term floating(String text, int width) {

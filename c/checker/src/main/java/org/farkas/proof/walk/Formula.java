@@ -66,6 +66,13 @@ final class Formula {
     }
   }
 
+  /** The frames of a run that stands at a point, outermost first. */
+  List<CodePoint> stack(CodePoint here) {
+    List<CodePoint> stack = new ArrayList<>(callers);
+    stack.add(here);
+    return stack;
+  }
+
   List<Hit> hits() {
     return hits;
   }
@@ -82,9 +89,7 @@ final class Formula {
 
   void leave(CodePoint here, Term when, String why, SourceSpan where) {
     if (!when.isFalse()) {
-      List<CodePoint> stack = new ArrayList<>(callers);
-      stack.add(here);
-      left.add(new Left(stack, when, why, where));
+      left.add(new Left(stack(here), when, why, where));
     }
   }
 

@@ -254,7 +254,7 @@ final class Inputs {
   void assumeAlignment() {
     for (InputObject object : layout.objects()) {
       if (object.origin() instanceof InputObject.Pointee) {
-        Term address = data.number(data.lead(objects.get(object.id()), data.offset(0)));
+        Term address = data.number(data.start(objects.get(object.id())));
         Term low = data.offset(Math.max(1, object.elementType().alignBytes()) - 1);
         assumptions.add(terms.eq(terms.make(Operator.AND, address, low), data.offset(0)));
       }
@@ -287,9 +287,9 @@ final class Inputs {
           new Number(terms.constant(constant.type().bits(), constant.value()));
       case Value.FloatConstant constant ->
           new Number(terms.constant(data.bits(constant.type()), constant.bits()));
-      case Value.Null _ -> data.lead(Place.NULL, data.offset(0));
+      case Value.Null _ -> data.start(Place.NULL);
       case Value.GlobalAddress address -> variable(address.name(), address.offsetBytes());
-      case Value.FunctionAddress address -> data.lead(function(address.name()), data.offset(0));
+      case Value.FunctionAddress address -> data.start(function(address.name()));
       case Value.Undefined undefined -> data.anything("undefined", undefined.type());
       case Value.AggregateConstant aggregate ->
           new Datum.Members(aggregate.members().stream().map(this::constant).toList());
@@ -415,12 +415,12 @@ final class Inputs {
 
   private Pointer pointer(PointerTarget target) {
     return switch (target) {
-      case PointerTarget.Null _ -> data.lead(Place.NULL, data.offset(0));
+      case PointerTarget.Null _ -> data.start(Place.NULL);
       case PointerTarget.Into into ->
           Optional.ofNullable(objects.get(into.object()))
               .map(place -> data.lead(place, data.offset(into.offsetBytes())))
               .orElseGet(data::anywhere);
-      case PointerTarget.Function function -> data.lead(function(function.name()), data.offset(0));
+      case PointerTarget.Function function -> data.start(function(function.name()));
       case PointerTarget.Variable _,
           PointerTarget.Raw _,
           PointerTarget.Elsewhere _,

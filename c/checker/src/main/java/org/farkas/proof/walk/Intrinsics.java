@@ -41,7 +41,7 @@ final class Intrinsics {
     String base = name.indexOf('.') < 0 ? name : name.substring(0, name.indexOf('.'));
     Optional<BitFunction> bits = BitFunction.named(base);
     if (bits.isPresent()) {
-      return Optional.of(bitFunction(state, bits.get(), call, arguments));
+      return Optional.of(bitFunction(state, bits.get(), arguments));
     }
     if (name.matches("[su](add|sub|mul)\\.with\\.overflow\\..*")) {
       return Optional.of(overflow(name, arguments));
@@ -53,7 +53,8 @@ final class Intrinsics {
           "invariant",
           "stackrestore",
           "assume_aligned",
-          "sideeffect" -> {
+          "sideeffect",
+          "va_end" -> {
         return Optional.empty();
       }
       case "va_start" -> {
@@ -61,9 +62,7 @@ final class Intrinsics {
             data, accesses, state, data.pointer(arguments.getFirst()), here, call.where());
         return Optional.empty();
       }
-      case "va_end" -> {
-        return Optional.empty();
-      }
+
       case "va_copy" -> {
         copies.copy(
             state,
@@ -101,7 +100,7 @@ final class Intrinsics {
       default -> {
         Optional<Datum> number = floating(floatName(base), call, arguments);
         if (number.isEmpty()) {
-          throw new Unrepresented("the compiler's llvm." + name, call.where());
+          throw new Unrepresented("the compiler's llvm." + name);
         }
         return number;
       }
@@ -117,8 +116,7 @@ final class Intrinsics {
     };
   }
 
-  private Datum bitFunction(
-      PathState state, BitFunction function, Instruction.Call call, List<Datum> arguments) {
+  private Datum bitFunction(PathState state, BitFunction function, List<Datum> arguments) {
     List<Term> operands =
         arguments.subList(0, function.arity()).stream().map(data::number).toList();
     int width = operands.getFirst().widthBits();
@@ -126,7 +124,7 @@ final class Intrinsics {
         && data.number(arguments.get(function.arity())).isTrue()) {
       long excluded = function == BitFunction.ABSOLUTE ? 1L << width - 1 : 0;
       if (width > 64) {
-        throw new Unrepresented("a compiler intrinsic on more than 64 bits", call.where());
+        throw new Unrepresented("a compiler intrinsic on more than 64 bits");
       }
       Term fine = terms.not(terms.eq(operands.getFirst(), terms.constant(width, excluded)));
       state.guard = terms.and(state.guard, fine);

@@ -90,7 +90,7 @@ record Invariant(
     Optional<Term> r =
         right.register().isPresent()
             ? register(state, right.register().get())
-            : Optional.of(constant(terms, width, right.number()));
+            : Optional.of(terms.constant(width, right.number()));
     if (r.isEmpty() || r.get().widthBits() != width) {
       return Optional.empty();
     }
@@ -111,7 +111,7 @@ record Invariant(
     return register(state, onlyIf.get().register())
         .map(
             c -> {
-              Term value = constant(terms, c.widthBits(), onlyIf.get().value());
+              Term value = terms.constant(c.widthBits(), onlyIf.get().value());
               return terms.or(terms.not(terms.eq(c, value)), holds);
             });
   }
@@ -122,10 +122,6 @@ record Invariant(
       return Optional.empty();
     }
     return Optional.of(Congruence.holds(terms, value, of, right.number()));
-  }
-
-  private static Term constant(TermContext terms, int width, BigInteger value) {
-    return terms.constant(width, value.mod(BigInteger.ONE.shiftLeft(width)));
   }
 
   private static Optional<Term> register(PathState state, int index) {

@@ -3,7 +3,6 @@ package org.farkas.proof.walk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.base.SourceSpan;
 import org.farkas.exec.semantics.ConversionSemantics;
 import org.farkas.exec.semantics.FloatSemantics;
 import org.farkas.exec.semantics.IntegerSemantics;
@@ -223,28 +222,28 @@ final class Operations {
   }
 
   Datum floatBinary(Instruction.FloatBinary i, Datum left, Datum right) {
-    floating(i.result().type(), i.where());
+    floating(i.result().type());
     return new Number(
         FloatSemantics.binary(terms, i.operator(), data.number(left), data.number(right)));
   }
 
   Datum floatCompare(Instruction.FloatCompare i, Datum left, Datum right) {
-    floating(i.left().type(), i.where());
+    floating(i.left().type());
     return new Number(
         FloatSemantics.compare(terms, i.predicate(), data.number(left), data.number(right)));
   }
 
   Datum negate(Instruction.FloatNegate i, Datum operand) {
-    floating(i.result().type(), i.where());
+    floating(i.result().type());
     return new Number(FloatSemantics.negate(terms, data.number(operand)));
   }
 
-  static void floating(Type type, SourceSpan where) {
+  static void floating(Type type) {
     boolean known =
         type instanceof Type.Float floating
             && (floating.format() == Type.Format.SINGLE || floating.format() == Type.Format.DOUBLE);
     if (!known) {
-      throw new Unrepresented("arithmetic on " + type, where);
+      throw new Unrepresented("arithmetic on " + type);
     }
   }
 
@@ -255,9 +254,7 @@ final class Operations {
         if (width == data.pointerBits()) {
           yield operand;
         }
-        yield width < data.pointerBits()
-            ? new Number(terms.extract(data.number(operand), 0, width))
-            : new Number(terms.convert(Operator.ZERO_EXTEND, data.number(operand), width));
+        yield new Number(data.resized(Operator.ZERO_EXTEND, data.number(operand), width));
       }
       case INT_TO_POINTER -> data.pointer(operand);
       case FLOAT_TRUNCATE,
@@ -269,10 +266,10 @@ final class Operations {
         boolean fromFloat = i.operand().type() instanceof Type.Float;
         boolean toFloat = i.result().type() instanceof Type.Float;
         if (fromFloat) {
-          floating(i.operand().type(), i.where());
+          floating(i.operand().type());
         }
         if (toFloat) {
-          floating(i.result().type(), i.where());
+          floating(i.result().type());
         }
         yield plain(state, i, operand);
       }
@@ -297,10 +294,7 @@ final class Operations {
     Term by = data.offset(i.constantBytes());
     for (int k = 0; k < indices.size(); k++) {
       Term index = data.number(indices.get(k));
-      Term wide =
-          index.widthBits() < data.pointerBits()
-              ? terms.convert(Operator.SIGN_EXTEND, index, data.pointerBits())
-              : terms.extract(index, 0, data.pointerBits());
+      Term wide = data.resized(Operator.SIGN_EXTEND, index, data.pointerBits());
       Term scale = data.offset(i.indices().get(k).scaleBytes());
       by = terms.make(Operator.ADD, by, terms.make(Operator.MUL, wide, scale));
     }
@@ -341,6 +335,6 @@ final class Operations {
     if (datum instanceof Datum.Members members) {
       return members.members();
     }
-    throw new Unrepresented("a member of a value that has none", SourceSpan.UNKNOWN);
+    throw new Unrepresented("a member of a value that has none");
   }
 }

@@ -99,9 +99,7 @@ final class PathWalk {
     boolean forced = true;
     for (int i = 0; i < sides.size(); i++) {
       Position side = sides.get(i);
-      List<CodePoint> stack = new ArrayList<>(formula.callers);
-      stack.add(side.point());
-      if (!matters.test(stack)) {
+      if (!matters.test(formula.stack(side.point()))) {
         forced = false;
       } else if ((forced && i == sides.size() - 1)
           || !refutations.refuted(side.state().guard, "path", QUERY_MILLIS)) {
@@ -121,7 +119,7 @@ final class PathWalk {
         return List.of();
       }
       if (path.forks() > MOST_FORKS || formula.callers.size() > MOST_FRAMES) {
-        throw new Unrepresented("a path with too many decisions or nested calls", where);
+        throw new Unrepresented("a path with too many decisions or nested calls");
       }
       return inside ? execute(path, block.instructions().get(path.index())) : leave(path, block);
     } catch (Unrepresented e) {

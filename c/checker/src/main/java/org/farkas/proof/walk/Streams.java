@@ -70,7 +70,7 @@ final class Streams {
         boolean whole = 8 * variable.place().sizeBytes() == data.pointerBits();
         if (variable.place().isObject() && whole) {
           Place stream = Place.stream(name);
-          Pointer leads = data.lead(stream, data.offset(0));
+          Pointer leads = data.start(stream);
           inputs.memory().store(variable.place(), 0, data.pointerBytes(), leads);
           if (name.equals("stdin")) {
             standardInput = Optional.of(stream);
@@ -96,25 +96,23 @@ final class Streams {
 
   /** Where the models keep what was done with a stream; NULL for standard input. */
   Datum state(Pointer stream) {
-    Datum result = data.lead(Place.NULL, data.offset(0));
+    Datum result = data.start(Place.NULL);
     for (Lead lead : stream.leads()) {
       Place state = states.get(lead.place());
       if (state != null) {
-        result = data.choose(lead.when(), data.lead(state, data.offset(0)), result);
+        result = data.choose(lead.when(), data.start(state), result);
       }
     }
     return result;
   }
 
   /** What can be read from standard input. */
-  Datum contents(Instruction.Call call) {
+  Datum contents() {
     return inputs
         .standardInput()
-        .map(place -> data.lead(place, data.offset(0)))
+        .map(data::start)
         .orElseThrow(
-            () ->
-                new Unrepresented(
-                    "standard input, which is not an input of this function", call.where()));
+            () -> new Unrepresented("standard input, which is not an input of this function"));
   }
 
   /** Whether any stream is an input of the unit. */

@@ -2,8 +2,9 @@ package org.farkas.proof.walk;
 
 import java.util.List;
 import java.util.OptionalInt;
-import org.farkas.exec.library.LibraryModels;
+import org.farkas.exec.library.OutputFunctions;
 import org.farkas.exec.library.PlainOutput;
+import org.farkas.exec.library.TextParameters;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.Instruction;
@@ -36,10 +37,10 @@ final class TextArguments {
 
   /** Requires it of a call. */
   void require(PathState state, String name, Instruction.Call call, List<Datum> arguments) {
-    for (int argument : LibraryModels.textArguments(name)) {
+    for (int argument : TextParameters.of(name)) {
       require(state, call, arguments, argument, 1, -1);
     }
-    OptionalInt format = LibraryModels.outputFormat(name);
+    OptionalInt format = OutputFunctions.format(name);
     if (format.isPresent()) {
       require(state, call, arguments, format.getAsInt(), 1, -1);
     }

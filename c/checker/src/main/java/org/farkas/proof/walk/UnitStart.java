@@ -57,7 +57,7 @@ final class UnitStart {
       }
     }
     if (next != function.parameters().size()) {
-      throw new Unrepresented("how parameters are passed", function.where());
+      throw new Unrepresented("how parameters are passed");
     }
     if (!further.isEmpty()) {
       state.passed = passed(state, further);
@@ -79,7 +79,7 @@ final class UnitStart {
   private Pointer fresh(PathState state, String name, long size) {
     Place place = Place.object(Place.Kind.NEW, name, Math.toIntExact(size), false, false);
     state.memory.add(place);
-    return data.lead(place, data.offset(0));
+    return data.start(place);
   }
 
   /** A C parameter is one IR parameter, several, a pointer to a copy, or none. */
@@ -90,12 +90,12 @@ final class UnitStart {
     if (size > 0
         && next < function.parameters().size()
         && function.parameterAttributes().get(next).kind() == ParameterAttribute.Kind.BY_VALUE) {
-      state.registers[next] = data.lead(place, data.offset(0)); // nobody else knows this object
+      state.registers[next] = data.start(place); // nobody else knows this object
       return next + 1;
     }
     for (long at = 0; at < size; next++) {
       if (next >= function.parameters().size()) {
-        throw new Unrepresented("how parameters are passed", function.where());
+        throw new Unrepresented("how parameters are passed");
       }
       Type type = function.parameters().get(next).type();
       state.registers[next] = load(state.memory, place, at, type);

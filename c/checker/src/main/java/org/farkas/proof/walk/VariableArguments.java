@@ -48,9 +48,7 @@ final class VariableArguments {
    */
   static Optional<Place> passed(Data data, PathState state, List<Datum> values, List<Type> types) {
     for (Type type : types) {
-      boolean scalar =
-          type instanceof Type.Pointer || type instanceof Type.Int || type instanceof Type.Float;
-      if (!scalar || data.bits(type) > Long.SIZE) {
+      if (!type.isScalar() || data.bits(type) > Long.SIZE) {
         return Optional.empty();
       }
     }
@@ -91,30 +89,17 @@ final class VariableArguments {
       Pointer list,
       CodePoint here,
       SourceSpan where) {
-    Place area =
-        state.passed.orElseThrow(() -> new Unrepresented("unknown variable arguments", where));
+    Place area = state.passed.orElseThrow(() -> new Unrepresented("unknown variable arguments"));
     if (narrow(data)) {
-      accesses.store(
-          state, list, data.pointerBytes(), data.lead(area, data.offset(0)), here, where);
+      accesses.store(state, list, data.pointerBytes(), data.start(area), here, where);
       return;
     }
     Datum used = new Number(data.terms().constant(32, REGISTERS_USED_UP));
     Datum floatsUsed = new Number(data.terms().constant(32, FLOAT_REGISTERS_USED_UP));
     accesses.store(state, list, 4, used, here, where);
     accesses.store(state, accesses.moved(list, data.offset(4)), 4, floatsUsed, here, where);
+    accesses.store(state, accesses.moved(list, data.offset(8)), 8, data.start(area), here, where);
     accesses.store(
-        state,
-        accesses.moved(list, data.offset(8)),
-        8,
-        data.lead(area, data.offset(0)),
-        here,
-        where);
-    accesses.store(
-        state,
-        accesses.moved(list, data.offset(16)),
-        8,
-        data.lead(Place.NULL, data.offset(0)),
-        here,
-        where);
+        state, accesses.moved(list, data.offset(16)), 8, data.start(Place.NULL), here, where);
   }
 }

@@ -154,7 +154,7 @@ final class Walk {
     Code code = code(function);
     for (Loops.Loop loop : code.loops().loops()) {
       if (!loop.reducible()) {
-        throw new Unrepresented("a loop with several entry points", function.where());
+        throw new Unrepresented("a loop with several entry points");
       }
     }
     SortedSet<Integer> all = new TreeSet<>(code.position().keySet());
@@ -198,9 +198,7 @@ final class Walk {
   }
 
   private boolean matters(Code code, int block) {
-    List<CodePoint> stack = new ArrayList<>(formula.callers);
-    stack.add(new CodePoint(code.function().name(), block, 0));
-    return matters.test(stack);
+    return matters.test(formula.stack(new CodePoint(code.function().name(), block, 0)));
   }
 
   private static void route(
@@ -412,7 +410,7 @@ final class Walk {
         yield edges;
       }
       case Terminator.Unreachable _ -> List.of();
-      case Terminator.Unsupported t -> throw new Unrepresented(t.reason(), t.where());
+      case Terminator.Unsupported t -> throw new Unrepresented(t.reason());
     };
   }
 
@@ -438,36 +436,30 @@ final class Walk {
     Function function = codes.get(here.function()).function();
     boolean unstable = foreign.isUnstable(function, instruction);
     if (unstable && instruction instanceof Instruction.Call call && !call.arguments().isEmpty()) {
-      throw new Unrepresented("a copy of a volatile object", call.where());
+      throw new Unrepresented("a copy of a volatile object");
     }
-    Optional<Datum> result =
+    Datum result =
         switch (instruction) {
           case Instruction.Binary i ->
-              Optional.of(
-                  operations.binary(state, i, value(state, i.left()), value(state, i.right())));
+              operations.binary(state, i, value(state, i.left()), value(state, i.right()));
           case Instruction.Compare i ->
-              Optional.of(operations.compare(i, value(state, i.left()), value(state, i.right())));
+              operations.compare(i, value(state, i.left()), value(state, i.right()));
           case Instruction.FloatBinary i ->
-              Optional.of(
-                  operations.floatBinary(i, value(state, i.left()), value(state, i.right())));
-          case Instruction.FloatNegate i ->
-              Optional.of(operations.negate(i, value(state, i.operand())));
+              operations.floatBinary(i, value(state, i.left()), value(state, i.right()));
+          case Instruction.FloatNegate i -> operations.negate(i, value(state, i.operand()));
           case Instruction.FloatCompare i ->
-              Optional.of(
-                  operations.floatCompare(i, value(state, i.left()), value(state, i.right())));
-          case Instruction.Convert i ->
-              Optional.of(operations.convert(state, i, value(state, i.operand())));
+              operations.floatCompare(i, value(state, i.left()), value(state, i.right()));
+          case Instruction.Convert i -> operations.convert(state, i, value(state, i.operand()));
           case Instruction.Select i ->
-              Optional.of(
-                  data.choose(
-                      data.number(value(state, i.condition())),
-                      value(state, i.whenTrue()),
-                      value(state, i.whenFalse())));
-          case Instruction.Allocate i -> Optional.of(allocate(state, function, i));
+              data.choose(
+                  data.number(value(state, i.condition())),
+                  value(state, i.whenTrue()),
+                  value(state, i.whenFalse()));
+          case Instruction.Allocate i -> allocate(state, function, i);
           case Instruction.Load i -> {
             Pointer address = data.pointer(value(state, i.address()));
             Datum stored = accesses.load(state, address, i.result().type(), here, i.where());
-            yield Optional.of(unstable ? data.anything("volatile", i.result().type()) : stored);
+            yield unstable ? data.anything("volatile", i.result().type()) : stored;
           }
           case Instruction.Store i -> {
             accesses.store(
@@ -477,30 +469,24 @@ final class Walk {
                 value(state, i.value()),
                 here,
                 i.where());
-            yield Optional.empty();
+            yield null;
           }
           case Instruction.PointerAdd i ->
-              Optional.of(
-                  operations.add(
-                      state,
-                      i,
-                      data.pointer(value(state, i.base())),
-                      i.indices().stream().map(x -> value(state, x.index())).toList()));
-          case Instruction.Call i -> call(state, i, here);
+              operations.add(
+                  state,
+                  i,
+                  data.pointer(value(state, i.base())),
+                  i.indices().stream().map(x -> value(state, x.index())).toList());
+          case Instruction.Call i -> call(state, i, here).orElse(null);
           case Instruction.ExtractMember i ->
-              Optional.of(operations.extract(value(state, i.aggregate()), i.path()));
+              operations.extract(value(state, i.aggregate()), i.path());
           case Instruction.InsertMember i ->
-              Optional.of(
-                  operations.insert(
-                      value(state, i.aggregate()), value(state, i.member()), i.path()));
-          case Instruction.Freeze i -> Optional.of(value(state, i.operand()));
-          case Instruction.Uninitialised i ->
-              Optional.of(data.anything("uninitialised", i.result().type()));
-          case Instruction.Unsupported i -> throw new Unrepresented(i.reason(), i.where());
+              operations.insert(value(state, i.aggregate()), value(state, i.member()), i.path());
+          case Instruction.Freeze i -> value(state, i.operand());
+          case Instruction.Uninitialised i -> data.anything("uninitialised", i.result().type());
+          case Instruction.Unsupported i -> throw new Unrepresented(i.reason());
         };
-    instruction
-        .defines()
-        .ifPresent(register -> state.registers[register.index()] = result.orElse(null));
+    instruction.defines().ifPresent(register -> state.registers[register.index()] = result);
     if (foreign.runsAt(function, instruction)) {
       accesses.runForeignCode(state);
     }
@@ -512,7 +498,7 @@ final class Walk {
     int size = known ? Math.toIntExact(count.value() * i.elementBytes()) : 0;
     Place place = Place.object(Place.Kind.NEW, i.variable(), size, !known, false);
     state.memory.add(foreign.isPrivate(function, i.result()) ? place.hide() : place);
-    return data.lead(place, data.offset(0));
+    return data.start(place);
   }
 
   List<Datum> arguments(PathState state, Instruction.Call call, CodePoint here) {
@@ -527,9 +513,8 @@ final class Walk {
 
   private Optional<Datum> call(PathState state, Instruction.Call call, CodePoint here) {
     List<Datum> arguments = arguments(state, call, here);
-    Optional<String> named = Calls.named(call);
-    if (named.isPresent()) {
-      return functions.call(state, named.get(), call, arguments, here);
+    if (call.callee() instanceof Value.FunctionAddress(String name)) {
+      return functions.call(state, name, call, arguments, here);
     }
     List<PathState> ends = new ArrayList<>();
     for (Lead lead : data.pointer(value(state, call.callee())).leads()) {
@@ -558,6 +543,6 @@ final class Walk {
       state.memory.store(place, at, width, value);
       at += width;
     }
-    return data.lead(place, data.offset(0));
+    return data.start(place);
   }
 }

@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
+import org.farkas.exec.library.OutputFunctions;
 import org.farkas.exec.library.PlainOutput;
+import org.farkas.exec.library.TextParameters;
 import org.farkas.exec.memory.Contents;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
@@ -37,10 +38,10 @@ record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
    * Requires what a call of a function of the C library reads, but for what belongs to a format.
    */
   void require(String name, Op.Call op) {
-    for (int argument : LibraryModels.textArguments(name)) {
+    for (int argument : TextParameters.of(name)) {
       require(name, op, argument, 1, -1);
     }
-    OptionalInt format = LibraryModels.outputFormat(name);
+    OptionalInt format = OutputFunctions.format(name);
     if (format.isPresent()) {
       require(name, op, format.getAsInt(), 1, -1);
     }

@@ -4,9 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
+import org.farkas.exec.library.OutputFunctions;
 import org.farkas.exec.library.PlainOutput;
+import org.farkas.exec.library.RequiredArguments;
 import org.farkas.expr.Term;
 import org.farkas.ir.Type;
 
@@ -37,7 +38,7 @@ final class UnmodelledCalls {
 
   /** Requires what C does of the pointers and texts that the function is given. */
   void requireArguments(String name, Op.Call op) {
-    for (int argument : LibraryModels.notNullArguments(name)) {
+    for (int argument : RequiredArguments.of(name)) {
       if (argument < op.arguments().length) {
         pointers.requireNotNull(op.arguments()[argument]);
       }
@@ -50,7 +51,7 @@ final class UnmodelledCalls {
    * reads it.
    */
   private void requireOnlyOutput(String name, Op.Call op) {
-    OptionalInt format = LibraryModels.outputFormat(name);
+    OptionalInt format = OutputFunctions.format(name);
     if (format.isEmpty() || format.getAsInt() >= op.arguments().length) {
       return;
     }
@@ -64,7 +65,7 @@ final class UnmodelledCalls {
       x.decisions.presume(
           "the format of " + LibraryNames.spelled(name) + "() has no conversion %n");
     }
-    if (LibraryModels.takesList(name)) {
+    if (OutputFunctions.takesList(name)) {
       return;
     }
     List<PlainOutput.Text> asked = text.map(PlainOutput::texts).orElse(List.of());

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
+import org.farkas.exec.library.OutputFunctions;
 import org.farkas.exec.library.PlainOutput;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.PassedArguments;
@@ -157,7 +157,7 @@ record VariableArguments(Execution x, Pointers pointers, AccessChecks checks, Me
   }
 
   private Optional<String> format(String name, Op.Call op) {
-    OptionalInt number = LibraryModels.outputFormat(name);
+    OptionalInt number = OutputFunctions.format(name);
     return number.isEmpty() || number.getAsInt() >= op.arguments().length
         ? Optional.empty()
         : ConstantText.of(x, pointers.resolve(op.arguments()[number.getAsInt()], false));

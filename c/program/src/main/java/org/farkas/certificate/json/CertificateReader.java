@@ -1,5 +1,12 @@
 package org.farkas.certificate.json;
 
+import static org.farkas.base.json.JsonMembers.flag;
+import static org.farkas.base.json.JsonMembers.list;
+import static org.farkas.base.json.JsonMembers.member;
+import static org.farkas.base.json.JsonMembers.names;
+import static org.farkas.base.json.JsonMembers.number;
+import static org.farkas.base.json.JsonMembers.string;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -46,7 +53,7 @@ public final class CertificateReader {
 
   /** The format in which a certificate was written. */
   public static int readFormat(String text) {
-    return read(text, root -> JsonMembers.number(root, "format"));
+    return read(text, root -> number(root, "format"));
   }
 
   /**
@@ -79,7 +86,7 @@ public final class CertificateReader {
               : "it is not valid JSON at line %d".formatted(e.getLocation().getLineNr()));
     }
     try {
-      int format = JsonMembers.number(root, "format");
+      int format = number(root, "format");
       if (format < OLDEST_FORMAT || format > CertificateJson.FORMAT) {
         throw new JsonMembers.Damaged(
             "its format is %d, this version reads %d to %d"
@@ -102,9 +109,9 @@ public final class CertificateReader {
 
   private static CertificateBasis basis(JsonNode node) {
     SortedMap<String, ShapeOptions.Range> ranges = new TreeMap<>();
-    JsonNode given = JsonMembers.member(node, "ranges");
-    for (String path : JsonMembers.names(given, "ranges")) {
-      List<String> bounds = JsonMembers.list(given, path, JsonNode::textValue);
+    JsonNode given = member(node, "ranges");
+    for (String path : names(given, "ranges")) {
+      List<String> bounds = strings(given, path);
       if (bounds.size() != 2) {
         throw new JsonMembers.Damaged("the range of '" + path + "' must have two bounds");
       }
@@ -115,35 +122,32 @@ public final class CertificateReader {
       throw new JsonMembers.Damaged("its 'basis' has a NUL character in a file name or flag");
     }
     return new CertificateBasis(
-        JsonMembers.string(node, "version"),
-        JsonMembers.string(node, "programHash"),
-        JsonMembers.string(node, "file"),
-        JsonMembers.string(node, "folder"),
-        JsonMembers.list(node, "others", JsonNode::textValue),
-        JsonMembers.list(node, "flags", JsonNode::textValue),
-        JsonMembers.flag(node, "wrap"),
-        JsonMembers.string(node, "criterion"),
-        node.has("marked")
-            ? Set.copyOf(JsonMembers.list(node, "marked", CertificateReader::mark))
-            : Set.of(),
-        JsonMembers.string(node, "scope"),
+        string(node, "version"),
+        string(node, "programHash"),
+        string(node, "file"),
+        string(node, "folder"),
+        strings(node, "others"),
+        strings(node, "flags"),
+        flag(node, "wrap"),
+        string(node, "criterion"),
+        node.has("marked") ? Set.copyOf(list(node, "marked", CertificateReader::mark)) : Set.of(),
+        string(node, "scope"),
         new ShapeOptions(
             ranges,
             numbers(node, "lengths"),
             numbers(node, "strings"),
-            new TreeSet<>(JsonMembers.list(node, "buffers", JsonNode::textValue)),
-            new TreeSet<>(JsonMembers.list(node, "notNull", JsonNode::textValue)),
-            JsonMembers.flag(node, "globalsAreInputs"),
-            node.has("aliases")
-                ? JsonMembers.list(node, "aliases", CertificateReader::alias)
-                : List.of()),
-        Optional.ofNullable(JsonMembers.member(node, "precondition").textValue()),
+            new TreeSet<>(strings(node, "buffers")),
+            new TreeSet<>(strings(node, "notNull")),
+            flag(node, "globalsAreInputs"),
+            node.has("aliases") ? list(node, "aliases", CertificateReader::alias) : List.of(),
+            false),
+        Optional.ofNullable(member(node, "precondition").textValue()),
         further(node),
         volatileReads(node),
-        JsonMembers.flag(node, "foundWithZ3"),
+        flag(node, "foundWithZ3"),
         node.path("probed").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
         CppOptions.stored(
-            Path.of(JsonMembers.string(node, "file")),
+            Path.of(string(node, "file")),
             node.path("cpp")
                 .propertyStream()
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText()))));
@@ -161,8 +165,8 @@ public final class CertificateReader {
       return FurtherArguments.NONE;
     }
     SortedMap<String, List<String>> own = new TreeMap<>();
-    JsonNode lists = JsonMembers.member(node, "variadicOf");
-    for (String function : JsonMembers.names(lists, "variadicOf")) {
+    JsonNode lists = member(node, "variadicOf");
+    for (String function : names(lists, "variadicOf")) {
       own.put(function, types(lists, function));
     }
     return new FurtherArguments(types(node, "variadic"), own);
@@ -170,43 +174,40 @@ public final class CertificateReader {
 
   /** Checked: they become part of a C text. */
   private static List<String> types(JsonNode node, String name) {
-    List<String> types = JsonMembers.list(node, name, JsonNode::textValue);
+    List<String> types = strings(node, name);
     return types.isEmpty() ? types : FurtherArguments.parse(String.join(",", types));
   }
 
   private static Aliases.Alias alias(JsonNode node) {
-    return new Aliases.Alias(
-        JsonMembers.string(node, "one"),
-        JsonMembers.string(node, "other"),
-        JsonMembers.flag(node, "equal"));
+    return new Aliases.Alias(string(node, "one"), string(node, "other"), flag(node, "equal"));
   }
 
   private static SortedMap<String, Long> numbers(JsonNode node, String name) {
-    JsonNode values = JsonMembers.member(node, name);
+    JsonNode values = member(node, name);
     SortedMap<String, Long> result = new TreeMap<>();
-    for (String path : JsonMembers.names(values, name)) {
+    for (String path : names(values, name)) {
       result.put(path, JsonMembers.wholeNumber(values.get(path), path).longValue());
     }
     return result;
   }
 
   private static Certificate certificate(JsonNode root) {
-    String function = JsonMembers.string(root, "function");
+    String function = string(root, "function");
     String run =
         root.path("anyState").asBoolean(false)
             ? AnyState.nameOf(function)
             : CallSequence.nameOf(function, calls(root));
-    String id = JsonMembers.string(root, "id");
+    String id = string(root, "id");
     if (!id.matches("[\\w-]+")) { // it names the folder of exported questions
       throw new JsonMembers.Damaged("its 'id' is not a plain name");
     }
     return new Certificate(
         id,
-        JsonMembers.string(root, "file"),
+        string(root, "file"),
         root.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
-        JsonMembers.list(root, "claims", CertificateReader::claim),
+        list(root, "claims", CertificateReader::claim),
         argument(root),
-        JsonMembers.list(root, "assumptions", CertificateReader::assumption),
+        list(root, "assumptions", CertificateReader::assumption),
         RecordJson.read(root.path("checked"), Certificate.Checked.class));
   }
 
@@ -230,16 +231,15 @@ public final class CertificateReader {
     if (root.has("unrolling")) {
       JsonNode unrolling = root.get("unrolling");
       return new Certificate.Unrolling(
-          JsonMembers.number(unrolling, "iterations"),
-          JsonMembers.list(unrolling, "loopFacts", JsonNode::textValue));
+          number(unrolling, "iterations"), strings(unrolling, "loopFacts"));
     }
     if (root.has("kInduction")) {
       JsonNode induction = root.get("kInduction");
       return new Certificate.KInduction(
-          JsonMembers.number(induction, "window"),
-          JsonMembers.number(induction, "iterations"),
-          JsonMembers.list(induction, "loops", CertificateReader::havoc),
-          JsonMembers.list(induction, "loopFacts", JsonNode::textValue));
+          number(induction, "window"),
+          number(induction, "iterations"),
+          list(induction, "loops", CertificateReader::havoc),
+          strings(induction, "loopFacts"));
     }
     for (Certificate.Method method : Certificate.Method.values()) {
       if (root.has(method.label())) {
@@ -249,69 +249,56 @@ public final class CertificateReader {
     if (root.has("intervals")) {
       return IntervalsJson.read(root.get("intervals"));
     }
-    JsonNode exhaustion = JsonMembers.member(root, "exhaustion");
+    JsonNode exhaustion = member(root, "exhaustion");
     return new Certificate.Exhaustion(
-        JsonMembers.list(exhaustion, "definitions", JsonNode::textValue),
-        new ExplorationTree<>(JsonMembers.list(exhaustion, "nodes", CertificateReader::node)));
+        strings(exhaustion, "definitions"),
+        new ExplorationTree<>(list(exhaustion, "nodes", CertificateReader::node)));
   }
 
   private static Certificate.Havoc havoc(JsonNode node) {
     return new Certificate.Havoc(
-        JsonMembers.string(node, "loop"),
-        place(node),
-        JsonMembers.list(node, "registers", JsonNode::textValue),
-        JsonMembers.list(node, "memory", JsonNode::textValue));
+        string(node, "loop"), place(node), strings(node, "registers"), strings(node, "memory"));
   }
 
   private static Certificate.Claim claim(JsonNode node) {
     return new Certificate.Claim(
-        JsonMembers.string(node, "target"),
-        place(node),
-        JsonMembers.string(node, "text"),
-        JsonMembers.string(node, "outcome"));
+        string(node, "target"), place(node), string(node, "text"), string(node, "outcome"));
   }
 
   private static Assumption assumption(JsonNode node) {
     Assumption stated =
         new Assumption(
-            Assumption.Kind.valueOf(JsonMembers.string(node, "kind")),
-            JsonMembers.string(node, "subject"),
-            JsonMembers.string(node, "detail"),
-            JsonMembers.flag(node, "fixedByUser"));
+            Assumption.Kind.valueOf(string(node, "kind")),
+            string(node, "subject"),
+            string(node, "detail"),
+            flag(node, "fixedByUser"));
     return stated.in(RecordJson.read(node.path("form"), AssumptionTemplate.Form.class));
   }
 
   private static ExplorationTree.Node<String> node(JsonNode node) {
     ExplorationTree.State state =
-        switch (JsonMembers.string(node, "state")) {
+        switch (string(node, "state")) {
           case "forked" -> new ExplorationTree.Forked(place(node));
-          case "refuted" ->
-              new ExplorationTree.Refuted(JsonMembers.list(node, "core", JsonNode::intValue));
+          case "refuted" -> new ExplorationTree.Refuted(list(node, "core", JsonNode::intValue));
           case "ended" ->
-              new ExplorationTree.Ended(
-                  RunEnd.Kind.valueOf(JsonMembers.string(node, "end")), place(node));
-          case "undefined" ->
-              new ExplorationTree.Undefined(JsonMembers.string(node, "message"), place(node));
-          case "irrelevant" ->
-              new ExplorationTree.Irrelevant(
-                  JsonMembers.list(node, "stack", JsonNode::textValue), place(node));
+              new ExplorationTree.Ended(RunEnd.Kind.valueOf(string(node, "end")), place(node));
+          case "undefined" -> new ExplorationTree.Undefined(string(node, "message"), place(node));
+          case "irrelevant" -> new ExplorationTree.Irrelevant(strings(node, "stack"), place(node));
           case "unexplored" ->
               new ExplorationTree.Unexplored(
-                  OpenReason.Kind.valueOf(JsonMembers.string(node, "reason")),
-                  JsonMembers.string(node, "message"),
+                  OpenReason.Kind.valueOf(string(node, "reason")),
+                  string(node, "message"),
                   place(node));
           default -> throw new JsonMembers.Damaged("a node's 'state' is unknown");
         };
-    return new ExplorationTree.Node<>(
-        JsonMembers.number(node, "parent"),
-        JsonMembers.list(node, "constraints", JsonNode::textValue),
-        state);
+    return new ExplorationTree.Node<>(number(node, "parent"), strings(node, "constraints"), state);
   }
 
   private static SourceSpan place(JsonNode node) {
-    return new SourceSpan(
-        JsonMembers.string(node, "at"),
-        JsonMembers.number(node, "line"),
-        JsonMembers.number(node, "column"));
+    return new SourceSpan(string(node, "at"), number(node, "line"), number(node, "column"));
+  }
+
+  static List<String> strings(JsonNode node, String name) {
+    return list(node, name, JsonNode::textValue);
   }
 }

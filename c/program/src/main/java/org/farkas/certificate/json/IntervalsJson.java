@@ -4,9 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import org.farkas.base.json.JsonMembers;
+import org.farkas.base.json.JsonText;
+import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 
 /**
@@ -17,24 +18,22 @@ final class IntervalsJson {
 
   static void write(JsonGenerator json, Certificate.Intervals intervals) throws IOException {
     json.writeObjectFieldStart("intervals");
-    json.writeArrayFieldStart("ranges");
-    for (Certificate.RangesAt at : intervals.ranges()) {
-      json.writeStartObject();
-      json.writeStringField("function", at.function());
-      json.writeNumberField("block", at.block());
-      json.writeArrayFieldStart("rows");
-      for (List<Certificate.RegisterRange> row : at.rows()) {
-        json.writeStartArray();
-        for (Certificate.RegisterRange range : row) {
-          range(json, range);
-        }
-        json.writeEndArray();
+    JsonText.objects(json, "ranges", intervals.ranges(), at -> at(json, at));
+    json.writeEndObject();
+  }
+
+  private static void at(JsonGenerator json, Certificate.RangesAt at) throws IOException {
+    json.writeStringField("function", at.function());
+    json.writeNumberField("block", at.block());
+    json.writeArrayFieldStart("rows");
+    for (List<Certificate.RegisterRange> row : at.rows()) {
+      json.writeStartArray();
+      for (Certificate.RegisterRange range : row) {
+        range(json, range);
       }
       json.writeEndArray();
-      json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeEndObject();
   }
 
   private static void range(JsonGenerator json, Certificate.RegisterRange range)
@@ -43,19 +42,11 @@ final class IntervalsJson {
     json.writeNumberField("register", range.register());
     json.writeStringField("variable", range.variable());
     json.writeNumberField("bits", range.bits());
-    bounds(json, "signed", range.low(), range.high());
-    bounds(json, "unsigned", range.lowUnsigned(), range.highUnsigned());
+    RecordJson.write(json, "signed", List.of(range.low(), range.high()));
+    RecordJson.write(json, "unsigned", List.of(range.lowUnsigned(), range.highUnsigned()));
     json.writeNumberField("modulus", range.modulus());
     json.writeNumberField("remainder", range.remainder());
     json.writeEndObject();
-  }
-
-  private static void bounds(JsonGenerator json, String name, BigInteger low, BigInteger high)
-      throws IOException {
-    json.writeArrayFieldStart(name);
-    json.writeNumber(low);
-    json.writeNumber(high);
-    json.writeEndArray();
   }
 
   static Certificate.Intervals read(JsonNode node) {
@@ -73,9 +64,7 @@ final class IntervalsJson {
     if (!node.isArray()) {
       throw new JsonMembers.Damaged("a row of ranges is not a list");
     }
-    List<Certificate.RegisterRange> result = new ArrayList<>();
-    node.forEach(each -> result.add(range(each)));
-    return result;
+    return node.valueStream().map(IntervalsJson::range).toList();
   }
 
   private static Certificate.RegisterRange range(JsonNode node) {

@@ -11,6 +11,8 @@ import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.json.JsonMembers;
+import org.farkas.base.json.JsonText;
+import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.StateVariable;
 import org.farkas.ir.CodePoint;
@@ -28,15 +30,15 @@ final class InvariantJson {
       write(json, each.getKey(), each.getValue());
     }
     json.writeEndObject();
-    CertificateJson.strings(json, "definitions", invariant.definitions());
-    json.writeArrayFieldStart("facts");
-    for (Certificate.Fact fact : invariant.facts()) {
-      json.writeStartObject();
-      write(json, "stack", fact.stack());
-      json.writeStringField("holds", fact.holds());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    RecordJson.write(json, "definitions", invariant.definitions());
+    JsonText.objects(
+        json,
+        "facts",
+        invariant.facts(),
+        fact -> {
+          write(json, "stack", fact.stack());
+          json.writeStringField("holds", fact.holds());
+        });
     json.writeEndObject();
   }
 
@@ -63,7 +65,7 @@ final class InvariantJson {
 
   private static void write(JsonGenerator json, String name, List<CodePoint> points)
       throws IOException {
-    CertificateJson.strings(json, name, points.stream().map(CodePoint::toString).toList());
+    RecordJson.write(json, name, points.stream().map(CodePoint::toString).toList());
   }
 
   private static void region(JsonGenerator json, StateVariable.Area area) throws IOException {
@@ -86,7 +88,7 @@ final class InvariantJson {
     return new Certificate.Invariant(
         method,
         variables,
-        JsonMembers.list(node, "definitions", JsonNode::textValue),
+        CertificateReader.strings(node, "definitions"),
         JsonMembers.list(
             node,
             "facts",

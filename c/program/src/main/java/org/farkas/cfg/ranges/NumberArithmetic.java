@@ -100,10 +100,7 @@ final class NumberArithmetic {
       result =
           result.flatMap(r -> Numbers.unsigned(bits, unsigned.low, unsigned.high).flatMap(r::meet));
     }
-    BigInteger divisor = exact ? step : step.gcd(Numbers.size(bits));
-    return divisor.signum() == 0
-        ? result // a single number, found already
-        : result.flatMap(r -> r.congruent(divisor, member));
+    return congruent(result, exact ? step : step.gcd(Numbers.size(bits)), member);
   }
 
   private static Optional<Numbers> signed(int bits, Span span) {
@@ -169,7 +166,7 @@ final class NumberArithmetic {
   /** A remainder is its dividend, but for multiples of a fixed divisor. */
   private static Optional<Numbers> likeDividend(Optional<Numbers> result, Numbers a, Numbers b) {
     BigInteger common = b.constant().map(d -> d.gcd(a.step())).orElse(ONE);
-    return common.signum() == 0 ? result : result.flatMap(r -> r.congruent(common, a.anyMember()));
+    return congruent(result, common, a.anyMember());
   }
 
   private static Optional<Numbers> shifted(Instruction.Binary i, Numbers a, Numbers by) {
@@ -279,9 +276,10 @@ final class NumberArithmetic {
       case ZERO_EXTEND -> {
         Optional<Numbers> result = Numbers.unsigned(bits, a.lowUnsigned(), a.highUnsigned());
         BigInteger divisor = a.nonNegative() ? a.step() : a.step().gcd(Numbers.size(a.bits()));
-        yield congruent(result, divisor, a);
+        yield congruent(result, divisor, a.anyMember());
       }
-      case SIGN_EXTEND -> congruent(Numbers.signed(bits, a.low(), a.high()), a.step(), a);
+      case SIGN_EXTEND ->
+          congruent(Numbers.signed(bits, a.low(), a.high()), a.step(), a.anyMember());
       case TRUNCATE -> {
         Numbers all = Numbers.all(bits);
         Optional<Numbers> result = Optional.of(all);
@@ -291,16 +289,15 @@ final class NumberArithmetic {
         } else if (a.highUnsigned().compareTo(all.highUnsigned()) <= 0) {
           result = Numbers.unsigned(bits, a.lowUnsigned(), a.highUnsigned());
         }
-        yield congruent(result, exact ? a.step() : a.step().gcd(Numbers.size(bits)), a);
+        yield congruent(result, exact ? a.step() : a.step().gcd(Numbers.size(bits)), a.anyMember());
       }
       default -> Optional.of(Numbers.all(bits));
     };
   }
 
+  /** The divisor is zero for a single number, which the bounds have found already. */
   private static Optional<Numbers> congruent(
-      Optional<Numbers> result, BigInteger divisor, Numbers like) {
-    return divisor.signum() == 0
-        ? result
-        : result.flatMap(r -> r.congruent(divisor, like.anyMember()));
+      Optional<Numbers> result, BigInteger divisor, BigInteger member) {
+    return divisor.signum() == 0 ? result : result.flatMap(r -> r.congruent(divisor, member));
   }
 }

@@ -21,7 +21,7 @@ final class NumberComparison {
   static Optional<Both> where(Predicate predicate, Numbers a, Numbers b) {
     return switch (predicate) {
       case EQ -> a.meet(b).map(both -> new Both(both, both));
-      case NE -> without(a, b).flatMap(x -> without(b, a).map(y -> new Both(x, y)));
+      case NE -> both(without(a, b), without(b, a));
       case SLT -> signed(a, b, ONE);
       case SLE -> signed(a, b, BigInteger.ZERO);
       case ULT -> unsigned(a, b, ONE);
@@ -72,22 +72,18 @@ final class NumberComparison {
 
   /** Where the first is at least {@code apart} less than the second. */
   private static Optional<Both> signed(Numbers a, Numbers b, BigInteger apart) {
-    return Numbers.signed(a.bits(), a.low(), b.high().subtract(apart))
-        .flatMap(a::meet)
-        .flatMap(
-            x ->
-                Numbers.signed(a.bits(), a.low().add(apart), b.high())
-                    .flatMap(b::meet)
-                    .map(y -> new Both(x, y)));
+    return both(
+        a.between(a.low(), b.high().subtract(apart), true),
+        b.between(a.low().add(apart), b.high(), true));
   }
 
   private static Optional<Both> unsigned(Numbers a, Numbers b, BigInteger apart) {
-    return Numbers.unsigned(a.bits(), a.lowUnsigned(), b.highUnsigned().subtract(apart))
-        .flatMap(a::meet)
-        .flatMap(
-            x ->
-                Numbers.unsigned(a.bits(), a.lowUnsigned().add(apart), b.highUnsigned())
-                    .flatMap(b::meet)
-                    .map(y -> new Both(x, y)));
+    return both(
+        a.between(a.lowUnsigned(), b.highUnsigned().subtract(apart), false),
+        b.between(a.lowUnsigned().add(apart), b.highUnsigned(), false));
+  }
+
+  private static Optional<Both> both(Optional<Numbers> left, Optional<Numbers> right) {
+    return left.flatMap(x -> right.map(y -> new Both(x, y)));
   }
 }

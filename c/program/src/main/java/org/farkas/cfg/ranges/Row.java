@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
@@ -50,13 +51,9 @@ public final class Row {
     if (value.equals(numbers.get(register)) || !value.limited() && !numbers.containsKey(register)) {
       return this;
     }
-    TreeMap<Integer, Numbers> all = new TreeMap<>(numbers);
-    if (value.limited()) {
-      all.put(register, value);
-    } else {
-      all.remove(register);
-    }
-    return new Row(all);
+    Changing all = changing();
+    all.set(register, value);
+    return all.done();
   }
 
   /** A row to be changed step by step. */
@@ -98,34 +95,24 @@ public final class Row {
 
   /** What holds in either. */
   Row join(Row other) {
-    TreeMap<Integer, Numbers> all = new TreeMap<>();
+    return combined(other, Numbers::join);
+  }
+
+  private Row combined(Row other, BinaryOperator<Numbers> operator) {
+    Changing all = NOTHING.changing();
     numbers.forEach(
         (register, value) -> {
           Numbers theirs = other.numbers.get(register);
           if (theirs != null) {
-            putLimited(all, register, value.join(theirs));
+            all.set(register, operator.apply(value, theirs));
           }
         });
-    return new Row(all);
-  }
-
-  private static void putLimited(Map<Integer, Numbers> all, int register, Numbers value) {
-    if (value.limited()) {
-      all.put(register, value);
-    }
+    return all.done();
   }
 
   /** What holds in this and {@code next}, see {@link Numbers#widen}. */
   Row widen(Row next, Collection<BigInteger> thresholds) {
-    TreeMap<Integer, Numbers> all = new TreeMap<>();
-    numbers.forEach(
-        (register, value) -> {
-          Numbers theirs = next.numbers.get(register);
-          if (theirs != null) {
-            putLimited(all, register, value.widen(theirs, thresholds));
-          }
-        });
-    return new Row(all);
+    return combined(next, (mine, theirs) -> mine.widen(theirs, thresholds));
   }
 
   /** Whether whatever is in the other row is in this one. */

@@ -14,8 +14,6 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
-import org.farkas.ir.Terminator;
-import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
 /** The activations that arise when calls are inlined, made on demand. For one thread. */
@@ -72,7 +70,11 @@ public final class CallTree {
     Site site = new Site(caller, behind);
     if (!entered.containsKey(site) && size < MOST_ACTIVATIONS) {
       callee(call)
-          .filter(each -> !each.variadic() && fits(each, call) && !caller.active(each.name()))
+          .filter(
+              each ->
+                  !each.variadic()
+                      && CallGraph.takes(each, CallGraph.passed(call))
+                      && !caller.active(each.name()))
           .filter(each -> !(hasLocals(each, call) && stackVaries(caller)))
           .ifPresent(
               each ->
@@ -109,16 +111,7 @@ public final class CallTree {
   public boolean mayLeadToBody(Instruction.Call call) {
     return calls.addressTaken().stream()
         .flatMap(name -> body(name).stream())
-        .anyMatch(function -> fits(function, call));
-  }
-
-  private static boolean fits(Function function, Instruction.Call call) {
-    List<Type> types = call.arguments().stream().map(Value::type).toList();
-    List<Type> parameters = function.parameters().stream().map(Value.Register::type).toList();
-    return types.equals(parameters)
-        || function.variadic()
-            && types.size() >= parameters.size()
-            && types.subList(0, parameters.size()).equals(parameters);
+        .anyMatch(function -> CallGraph.takes(function, CallGraph.passed(call)));
   }
 
   /**
@@ -137,17 +130,9 @@ public final class CallTree {
 
   private boolean silentItself(Function function) {
     return !calls.callsIndirectly(function.name())
-        && function.blocks().stream()
-            .noneMatch(block -> block.terminator() instanceof Terminator.Unsupported)
-        && function.blocks().stream()
-            .flatMap(block -> block.instructions().stream())
-            .noneMatch(
-                i ->
-                    MarkCall.of(i).isPresent()
-                        || i instanceof Instruction.Unsupported
-                        || i instanceof Instruction.Call call
-                            && call.callee() instanceof Value.FunctionAddress(String name)
-                            && unsupported.test(name));
+        && !function.holdsUnsupported()
+        && !function.calls(unsupported)
+        && function.instructions().noneMatch(each -> MarkCall.of(each).isPresent());
   }
 
   /** Whether a block is the header of a loop. Every cycle of a function passes such a block. */

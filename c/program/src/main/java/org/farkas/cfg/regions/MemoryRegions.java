@@ -14,7 +14,6 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.NotNull;
 import org.farkas.ir.Operands;
-import org.farkas.ir.Terminator;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.source.FunctionInfo;
@@ -226,18 +225,9 @@ public final class MemoryRegions {
         result.set(register.index());
       }
     }
-    escaping.put(function.name(), holdsUnsupported(function) ? all : result);
+    // An unsupported construct does not list its operands.
+    escaping.put(function.name(), function.holdsUnsupported() ? all : result);
     return escaping.get(function.name());
-  }
-
-  /** Such a construct does not list its operands. */
-  private static boolean holdsUnsupported(Function function) {
-    return function.blocks().stream()
-        .anyMatch(
-            block ->
-                block.terminator() instanceof Terminator.Unsupported
-                    || block.instructions().stream()
-                        .anyMatch(Instruction.Unsupported.class::isInstance));
   }
 
   /** The operands that escape by an instruction. */

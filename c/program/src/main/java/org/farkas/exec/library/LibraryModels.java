@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -179,29 +178,6 @@ public final class LibraryModels {
         || OutputFunctions.contains(functionName)
         || functionName.equals(MAY_CHANGE_ERRNO)
         || NOT_ABOUT_ERRNO.contains(Content.FILE_OF.getOrDefault(functionName, ""));
-  }
-
-  /**
-   * The arguments of a function of the C library without a model that must not be NULL, by their
-   * numbers from 0.
-   */
-  public static List<Integer> notNullArguments(String functionName) {
-    return RequiredArguments.of(functionName);
-  }
-
-  /** The arguments that such a function reads as texts up to their ends, if they are not NULL. */
-  public static List<Integer> textArguments(String functionName) {
-    return TextParameters.of(functionName);
-  }
-
-  /** Whether such a function gets a list of what its format asks for, as {@code vprintf} does. */
-  public static boolean takesList(String functionName) {
-    return OutputFunctions.takesList(functionName);
-  }
-
-  /** The number, from 0, of the argument that tells such a function how to format the others. */
-  public static OptionalInt outputFormat(String functionName) {
-    return OutputFunctions.format(functionName);
   }
 
   /** Read only for a program that needs a model. */

@@ -53,7 +53,7 @@ public final class OpaqueCalls {
       MemoryRegions regions,
       Activation caller,
       Instruction.Call call) {
-    String name = call.callee() instanceof Value.FunctionAddress callee ? callee.name() : "";
+    String name = call.calleeName();
     Function function = module.functions().get(name);
     boolean bodiless = !name.isEmpty() && (function == null || function.declaration());
     if (foreign.onlyReads(name)) {

@@ -4,7 +4,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /** The functions whose only effect is that something is written to the outside. */
-final class OutputFunctions {
+public final class OutputFunctions {
   private static final Set<String> NAMES =
       Set.of(
           "printf",
@@ -49,12 +49,12 @@ final class OutputFunctions {
   }
 
   /** Whether what is behind the format is a list of arguments instead of those. */
-  static boolean takesList(String name) {
+  public static boolean takesList(String name) {
     return name.matches("(__)?v(f|d|sys)?(printf|log)(_chk)?");
   }
 
   /** The number of the argument that is a format of characters, from 0; empty if there is none. */
-  static OptionalInt format(String name) {
+  public static OptionalInt format(String name) {
     return switch (name) {
       case "printf", "vprintf", "warn", "warnx" -> OptionalInt.of(0);
       case "fprintf", "vfprintf", "dprintf", "vdprintf", "syslog", "vsyslog" -> OptionalInt.of(1);

@@ -2,13 +2,12 @@ package org.farkas.exec.library;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.farkas.ir.Global;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.Literals;
 import org.farkas.ir.Module;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
@@ -39,13 +38,13 @@ public final class PlainOutput {
     if (!NAMES.contains(name)) {
       return false;
     }
-    OptionalInt format = LibraryModels.outputFormat(name);
+    OptionalInt format = OutputFunctions.format(name);
     if (format.isEmpty() || format.getAsInt() >= call.arguments().size()) {
       return true;
     }
     List<Value> behind = call.arguments().subList(format.getAsInt() + 1, call.arguments().size());
     return behind.stream().noneMatch(value -> value.type() instanceof Type.Pointer)
-        || text(call.arguments().get(format.getAsInt()), module)
+        || Literals.text(module, call.arguments().get(format.getAsInt()))
             .filter(text -> !writes(text))
             .isPresent();
   }
@@ -55,14 +54,16 @@ public final class PlainOutput {
    * numbered from its first one.
    */
   public static List<Text> texts(String name, Instruction.Call call, Module module) {
-    OptionalInt format = LibraryModels.outputFormat(name);
+    OptionalInt format = OutputFunctions.format(name);
     if (format.isEmpty()
         || format.getAsInt() >= call.arguments().size()
-        || LibraryModels.takesList(name)) {
+        || OutputFunctions.takesList(name)) {
       return List.of();
     }
     int first = format.getAsInt() + 1;
-    return text(call.arguments().get(format.getAsInt()), module).map(PlainOutput::texts).stream()
+    return Literals.text(module, call.arguments().get(format.getAsInt()))
+        .map(PlainOutput::texts)
+        .stream()
         .flatMap(List::stream)
         .map(text -> text.from(first))
         .filter(text -> text.behind() < call.arguments().size())
@@ -139,23 +140,5 @@ public final class PlainOutput {
     }
     // one of so many digits limits nothing
     return precision.isEmpty() ? 0 : precision.length() > 9 ? -1 : Long.parseLong(precision);
-  }
-
-  private static Optional<String> text(Value format, Module module) {
-    if (!(format instanceof Value.GlobalAddress address) || address.offsetBytes() != 0) {
-      return Optional.empty();
-    }
-    Global global = module.globals().get(address.name());
-    if (global == null || !global.constant() || global.initialiser().isEmpty()) {
-      return Optional.empty();
-    }
-    StringBuilder text = new StringBuilder();
-    for (byte next : global.initialiser().get().bytes()) {
-      if (next == 0) {
-        return Optional.of(text.toString());
-      }
-      text.append((char) (next & 0xFF));
-    }
-    return Optional.empty();
   }
 }

@@ -6,11 +6,11 @@ import java.util.List;
  * The arguments that functions of the C library and of POSIX, which have no model, must not be
  * given NULL for (C11 7.1.4p1).
  */
-final class RequiredArguments {
+public final class RequiredArguments {
   private RequiredArguments() {}
 
   /** Their numbers, from 0. */
-  static List<Integer> of(String name) {
+  public static List<Integer> of(String name) {
     return switch (name) {
       case "printf", "vprintf", "wprintf", "puts" -> List.of(0);
       case "fprintf", "vfprintf", "fwprintf", "fputs", "fputs_unlocked" -> List.of(0, 1);

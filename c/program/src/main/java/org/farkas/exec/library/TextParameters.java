@@ -6,11 +6,11 @@ import java.util.List;
  * The parameters through which functions of the C library and of POSIX that have no model read a
  * text up to its end. Formats are named elsewhere, see {@link OutputFunctions#format}.
  */
-final class TextParameters {
+public final class TextParameters {
   private TextParameters() {}
 
   /** Their numbers, from 0. */
-  static List<Integer> of(String name) {
+  public static List<Integer> of(String name) {
     return switch (name) {
       case "puts", "fputs", "fputs_unlocked", "perror" -> List.of(0);
       case "psignal" -> List.of(1);

@@ -6,9 +6,6 @@ import org.farkas.ir.Instruction.FloatPredicate;
 
 /** {@link FloatSemantics} on bit patterns in a {@code long}, zero-extended. No allocation. */
 public final class ConcreteFloats {
-  private static final long CANONICAL_NAN_64 = 0x7ff8_0000_0000_0000L;
-  private static final long CANONICAL_NAN_32 = 0x7fc0_0000L;
-
   private ConcreteFloats() {}
 
   public static double toDouble(long bits) {
@@ -21,12 +18,12 @@ public final class ConcreteFloats {
 
   /** The pattern of a value, NaN in canonical form. */
   public static long bits(double value) {
-    return value != value ? CANONICAL_NAN_64 : Double.doubleToRawLongBits(value);
+    return Double.doubleToLongBits(value);
   }
 
   /** The pattern of a value, NaN in canonical form. */
   public static long bits(float value) {
-    return value != value ? CANONICAL_NAN_32 : Float.floatToRawIntBits(value) & 0xffff_ffffL;
+    return Float.floatToIntBits(value) & 0xffff_ffffL;
   }
 
   /** What an invalid operation on numbers makes on x86-64: negative, quiet, without payload. */

@@ -21,22 +21,8 @@ public final class IrPrinter {
     out.append("target pointer ")
         .append(module.pointerBytes())
         .append(module.littleEndian() ? " little\n" : " big\n");
-    module.globals().values().forEach(global -> print(global, out));
-    module.functions().values().forEach(function -> print(function, out));
-    return out.toString();
-  }
-
-  /** One function. */
-  public static String print(Function function) {
-    StringBuilder out = new StringBuilder();
-    print(function, out);
-    return out.toString();
-  }
-
-  /** One variable. */
-  public static String print(Global global) {
-    StringBuilder out = new StringBuilder();
-    print(global, out);
+    module.globals().values().forEach(global -> out.append(print(global)));
+    module.functions().values().forEach(function -> out.append(print(function)));
     return out.toString();
   }
 
@@ -45,12 +31,14 @@ public final class IrPrinter {
     return InstructionPrinter.instruction(instruction);
   }
 
-  private static void print(Global global, StringBuilder out) {
+  /** One variable. */
+  public static String print(Global global) {
+    StringBuilder out = new StringBuilder();
     out.append("global ").append(name(global.name()));
     out.append(" size ").append(global.sizeBytes()).append(" align ").append(global.alignBytes());
     out.append(global.internal() ? " internal" : "").append(global.constant() ? " constant" : "");
     global.initialiser().ifPresent(initialiser -> print(initialiser, out));
-    out.append('\n');
+    return out.append('\n').toString();
   }
 
   private static void print(Global.Initialiser initialiser, StringBuilder out) {
@@ -73,7 +61,9 @@ public final class IrPrinter {
         .ifPresent(reason -> out.append(" unsupported ").append(ValuePrinter.quoted(reason)));
   }
 
-  private static void print(Function function, StringBuilder out) {
+  /** One function. */
+  public static String print(Function function) {
+    StringBuilder out = new StringBuilder();
     StringJoiner parameters = new StringJoiner(", ", "(", ")");
     for (int i = 0; i < function.parameters().size(); i++) {
       parameters.add(
@@ -91,12 +81,11 @@ public final class IrPrinter {
     out.append(" registers ").append(function.registerCount());
     out.append(ValuePrinter.place(function.where()));
     if (function.declaration()) {
-      out.append('\n');
-      return;
+      return out.append('\n').toString();
     }
     out.append(" {\n");
     function.blocks().forEach(block -> print(block, out));
-    out.append("}\n");
+    return out.append("}\n").toString();
   }
 
   static String word(Function.Promise promise) {

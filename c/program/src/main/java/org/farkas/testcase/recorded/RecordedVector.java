@@ -201,14 +201,16 @@ public final class RecordedVector {
         .stringAt(place.path())
         .map(length -> length + 1)
         .or(() -> unit.options().lengthAt(place.path()))
-        .or(
-            () ->
-                owner.object().origin() instanceof InputObject.Parameter(int index)
-                        && unit.function().parameters().get(index).declaredType()
-                            instanceof CType.Array array
-                        && array.count() > 0
-                    ? Optional.of(array.count())
-                    : Optional.empty());
+        .or(() -> declaredCount(owner));
+  }
+
+  /** The number of elements of a parameter that is declared as an array. */
+  private Optional<Long> declaredCount(Draft owner) {
+    return owner.object().origin() instanceof InputObject.Parameter(int index)
+            && unit.function().parameters().get(index).declaredType() instanceof CType.Array array
+            && array.count() > 0
+        ? Optional.of(array.count())
+        : Optional.empty();
   }
 
   private void finish(Draft draft, List<InputObject> objects, List<ObjectValue> values) {
@@ -236,10 +238,7 @@ public final class RecordedVector {
   }
 
   private boolean isNullable(Draft owner, PointerPlaces.Place place) {
-    return !unit.options().notNullAt(place.path())
-        && !(owner.object().origin() instanceof InputObject.Parameter(int index)
-            && unit.function().parameters().get(index).declaredType() instanceof CType.Array array
-            && array.count() > 0);
+    return !unit.options().notNullAt(place.path()) && declaredCount(owner).isEmpty();
   }
 
   private PointerTarget target(Draft owner, PointerPlaces.Place place) {

@@ -89,7 +89,7 @@ final class ScenarioInputs {
   private InputObject.Contents contents(InputObject object, Optional<ScenarioValue> value)
       throws Misfit {
     if (object.variable().isPresent()) {
-      return SeedFit.contents(SeedFit.variable(source, object.variable().get()));
+      return InputObject.Contents.of(SeedFit.variable(source, object.variable().get()));
     }
     CType element =
         object.origin() instanceof InputObject.Fixed(long address)
