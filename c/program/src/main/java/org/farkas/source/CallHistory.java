@@ -91,6 +91,11 @@ public record CallHistory(Step step, int length, NavigableMap<Integer, CType> ro
     return row(TIMES, length);
   }
 
+  /** Whether a type is that of a row of repetitions. */
+  public static boolean holdsTimes(CType type) {
+    return elements(type).filter(row -> row.element().equals(TIMES)).isPresent();
+  }
+
   /** The array of a row; empty for any other type. */
   public static Optional<CType.Array> elements(CType type) {
     return type instanceof CType.Record row && row.spelling().startsWith(TEMPLATE)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The values of one {@link CallHistory} in an input vector. */
 @NullMarked
-public record HistoryInputs(CallHistory history, InputVector inputs) {
+public record HistoryInputs(CallHistory history, InputVector inputs) implements CallList {
   /**
    * The call at one position.
    *
@@ -38,6 +38,7 @@ public record HistoryInputs(CallHistory history, InputVector inputs) {
   }
 
   /** The number of positions before the end of the sequence. */
+  @Override
   public int size() {
     int size = 0;
     while (size < history.length() && choice(size).isPresent()) {
@@ -92,7 +93,39 @@ public record HistoryInputs(CallHistory history, InputVector inputs) {
     return new HistoryInputs(history, inputs.withValue(object.id(), changed));
   }
 
-  /** The same without the positions of a range; the later ones move up. */
+  @Override
+  public int count(int position) {
+    return Math.max(1, Math.abs(times(position)));
+  }
+
+  /** A call that counts its repetitions in an argument may have to go on doing so. */
+  @Override
+  public List<CallList> repeating(int position, int count) {
+    if (count == 1) {
+      return List.of(withTimes(position, 0));
+    }
+    CallList plain = withTimes(position, count);
+    return times(position) < 0 ? List.of(plain, withTimes(position, -count)) : List.of(plain);
+  }
+
+  /** The last earlier call of the same method gets the repetitions. */
+  @Override
+  public List<CallList> joining(int position) {
+    for (int earlier = position - 1; earlier >= 0; earlier--) {
+      if (choice(earlier).equals(choice(position))) {
+        int both = Math.min(count(earlier) + count(position), CallHistory.MOST_CALLS);
+        HistoryInputs rest = without(position, position + 1);
+        return List.of(rest.withTimes(earlier, both), rest.withTimes(earlier, -both));
+      }
+    }
+    return List.of();
+  }
+
+  private HistoryInputs withTimes(int position, int times) {
+    return with(history.times(), position, times & 0xffff);
+  }
+
+  @Override
   public HistoryInputs without(int from, int to) {
     InputVector result = inputs;
     for (int row :

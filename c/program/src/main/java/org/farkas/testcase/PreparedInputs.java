@@ -46,10 +46,7 @@ public final class PreparedInputs {
   public static Set<Integer> withoutValue(InputVector inputs) {
     Set<Integer> ids = new HashSet<>(unused(inputs));
     inputs.layout().objects().stream()
-        .filter(
-            each ->
-                each.name().startsWith(Preparation.CHOICE + "$")
-                    || each.name().startsWith(Preparation.TIMES + "$"))
+        .filter(each -> inputs.kind().isPrepared() && InputRole.of(each) != InputRole.VALUE)
         .forEach(each -> ids.add(each.id()));
     return ids;
   }
@@ -65,6 +62,31 @@ public final class PreparedInputs {
     return times(inputs, step) == 0 || choice >= step.calls().size()
         ? Optional.empty()
         : Optional.of(step.calls().get((int) choice));
+  }
+
+  /** The operations between the constructors and the unit. */
+  public static CallList operations(InputVector inputs, Preparation preparation) {
+    List<Preparation.Step> steps =
+        preparation.steps().stream().filter(step -> step.times().isPresent()).toList();
+    return new CountedSteps(
+        steps.stream().map(step -> (int) times(inputs, step)).toList(),
+        counts -> {
+          InputVector result = inputs;
+          for (int i = 0; i < steps.size(); i++) {
+            result = with(result, steps.get(i).times(), counts.get(i));
+          }
+          return result;
+        },
+        /* joinable= */ false);
+  }
+
+  /** The inputs with another choice or number of repetitions, if the step has such an input. */
+  public static InputVector with(
+      InputVector inputs, Optional<Preparation.Input> control, long number) {
+    return control
+        .map(Preparation.Input::index)
+        .map(id -> inputs.withValue(id, inputs.values().get(id).withBits(0, Short.SIZE, number)))
+        .orElse(inputs);
   }
 
   private static long control(InputVector inputs, Preparation.Input input) {

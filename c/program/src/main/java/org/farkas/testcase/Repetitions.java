@@ -1,5 +1,6 @@
 package org.farkas.testcase;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.farkas.source.RepeatedCalls;
@@ -31,11 +32,11 @@ public final class Repetitions {
   }
 
   /** The inputs of repeated calls with other numbers. */
-  public static InputVector with(InputVector inputs, int[] times) {
+  public static InputVector with(InputVector inputs, List<Integer> times) {
     InputObject array = array(inputs).orElseThrow();
     ObjectValue value = ObjectValue.zero(array.sizeBytes());
-    for (int step = 0; step < times.length; step++) {
-      value = value.withBits((long) step * Short.SIZE, Short.SIZE, times[step]);
+    for (int step = 0; step < times.size(); step++) {
+      value = value.withBits((long) step * Short.SIZE, Short.SIZE, times.get(step));
     }
     return inputs.with(array, value);
   }

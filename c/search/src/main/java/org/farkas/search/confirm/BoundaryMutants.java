@@ -10,6 +10,7 @@ import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
@@ -35,7 +36,7 @@ public final class BoundaryMutants {
   private final boolean wrap;
   private final Budget budget;
   private final Map<Target, Machine> machines = new HashMap<>();
-  private @Nullable Machine unchanged;
+  private @Nullable MutantRuns unchanged;
 
   public BoundaryMutants(UnitTask task) {
     this(task.module(), task.source(), task.wrap(), task.budget());
@@ -56,7 +57,7 @@ public final class BoundaryMutants {
               .filter(each -> each.kind() == Target.Kind.BOUNDARY)
               .toList();
       if (test.clean() && !boundaries.isEmpty()) {
-        ConcreteRun run = run(test.inputs());
+        ConcreteRun run = run(test.inputs()).run().result();
         boundaries.stream()
             .filter(each -> killed(each, test.inputs(), run))
             .forEach(each -> ledger.prefer(each, test.number()));
@@ -65,17 +66,17 @@ public final class BoundaryMutants {
   }
 
   /** Runs inputs on the unchanged program. */
-  public ConcreteRun run(InputVector inputs) {
+  public MutantRuns.Original run(InputVector inputs) {
     if (unchanged == null) {
-      unchanged = machine(module);
+      unchanged = new MutantRuns(machine(module));
     }
-    return run(unchanged, inputs);
+    MutantRuns.Original original = unchanged.original(inputs, MAX_INSTRUCTIONS);
+    spend(original.run().result());
+    return original;
   }
 
-  private ConcreteRun run(Machine machine, InputVector inputs) {
-    ConcreteRun run = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+  private void spend(ConcreteRun run) {
     budget.spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
-    return run;
   }
 
   /**
@@ -85,7 +86,9 @@ public final class BoundaryMutants {
    * @param run of the inputs on the unchanged program
    */
   public boolean killed(Target target, InputVector inputs, ConcreteRun run) {
-    ConcreteRun mutant = run(machines.computeIfAbsent(target, this::mutant), inputs);
+    ConcreteRun mutant =
+        machines.computeIfAbsent(target, this::mutant).runConcretely(inputs, MAX_INSTRUCTIONS);
+    spend(mutant);
     // What a compiler makes of undefined behaviour is unknown, so no test may rely on it.
     boolean ends = RunComparison.isClean(mutant.end()) || mutant.end() instanceof PathEnd.Aborted;
     return ends && !results(mutant).equals(results(run));

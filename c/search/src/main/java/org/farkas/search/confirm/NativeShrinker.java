@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.farkas.base.reduce.Reducer;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.UnitTask;
+import org.farkas.search.shrink.DistinctNumbers;
 import org.farkas.search.shrink.EntryParameters;
 import org.farkas.search.shrink.EntryShrinker;
 import org.farkas.search.shrink.InputCell;
@@ -33,8 +33,7 @@ public final class NativeShrinker {
   private static final int MOST_TRIALS = 120;
   private static final int MOST_CHECKED_TRIALS = 40;
 
-  /** Strengthening needs the machine, so these tests get their distinct values here. */
-  private static final long[] DISTINCT = {3, 7, 5, 13, 9, 19, 6, 17, 14, 11, 23, 29};
+  private static final int MOST_DISTINCT = 12;
 
   private static final int MOST_ELEMENTS = 4;
 
@@ -71,8 +70,15 @@ public final class NativeShrinker {
         confirmed(shortest(before.inputs(), alike, MOST_TRIALS), before)
             .or(() -> confirmed(shortest(before.inputs(), clean, MOST_CHECKED_TRIALS), before))
             .orElse(before);
-    InputVector inputs = simple.inputs();
-    return confirmed(distinct(inputs, zeros(inputs), allowed(clean)), simple).orElse(simple);
+    return confirmed(distinct(simple.inputs(), allowed(clean)), simple).orElse(simple);
+  }
+
+  /** Strengthening needs the machine, so these tests get their distinct values here. */
+  private InputVector distinct(InputVector inputs, Predicate<InputVector> holds) {
+    List<DistinctNumbers.Group> groups = new ArrayList<>();
+    zeros(inputs)
+        .forEach(zero -> groups.add(new DistinctNumbers.Group(List.of(zero), groups.size())));
+    return DistinctNumbers.of(inputs, groups, new PlainValues(task.options()), holds);
   }
 
   private InputVector shortest(InputVector inputs, Predicate<InputVector> holds, int trials) {
@@ -95,28 +101,8 @@ public final class NativeShrinker {
                         && type.kind() == CType.IntKind.OTHER))
         .flatMap(it -> InputCell.of(it).limit(MOST_ELEMENTS))
         .filter(it -> it.cell().bitWidth() <= Long.SIZE && it.bits(inputs) == 0)
-        .limit(DISTINCT.length)
+        .limit(MOST_DISTINCT)
         .toList();
-  }
-
-  private static InputVector distinct(
-      InputVector inputs, List<InputCell> zeros, Predicate<InputVector> holds) {
-    List<InputVector> kept = new ArrayList<>(List.of(inputs));
-    Reducer.inHalves(
-        zeros,
-        some -> {
-          InputVector changed =
-              InputCell.with(
-                  kept.getLast(),
-                  some,
-                  i -> {
-                    InputCell zero = some.get(i);
-                    long number = DISTINCT[zeros.indexOf(zero)];
-                    return zero.floating() ? zero.encode(number / 2.0) : number;
-                  });
-          return holds.test(changed) && kept.add(changed);
-        });
-    return kept.getLast();
   }
 
   /** A finding with simpler inputs, if a sanitizer reports it; else the same. */

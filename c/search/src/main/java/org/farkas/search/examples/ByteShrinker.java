@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import org.farkas.base.reduce.Reducer;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,36 +64,53 @@ final class ByteShrinker {
   void shrink(Predicate<InputVector> holds, IntPredicate goesOn) {
     for (int pass = 0; pass < MAX_PASSES; pass++) {
       InputVector before = best;
-      parts.forEach(each -> shrink(each, holds, goesOn));
+      parts.forEach(each -> new Cuts(each, holds, goesOn).run());
       if (best.equals(before)) {
         return;
       }
     }
   }
 
-  private void shrink(ByteInput input, Predicate<InputVector> holds, IntPredicate goesOn) {
-    byte[] bytes = input.bytes(best);
-    Set<ByteBuffer> tried = new HashSet<>();
-    for (int part = (bytes.length + 1) / 2;
-        part > 0;
-        part = Math.min(part / 2, (bytes.length + 1) / 2)) {
-      int from = 0;
-      // A buffer of zeros needs only a few trials, and would burden every later step.
-      while (from < bytes.length && (weight(bytes) == 0 || goesOn.test(part))) {
-        InputVector shorter = input.without(best, from, endOfPart(bytes, from, part));
-        byte[] rest = input.bytes(shorter);
-        if (rest.length < bytes.length && tried.add(ByteBuffer.wrap(rest)) && holds.test(shorter)) {
-          best = shorter;
-          bytes = rest;
-        } else {
-          // In a run of equal bytes, all parts are alike.
-          do {
-            from += part;
-          } while (from + part <= bytes.length
-              && Arrays.equals(bytes, from - part, from, bytes, from, from + part));
-          from = weight(bytes) == 0 ? bytes.length : from;
-        }
+  /** The trials on one input. */
+  private final class Cuts {
+    private final ByteInput input;
+    private final Predicate<InputVector> holds;
+    private final IntPredicate goesOn;
+    private final Set<ByteBuffer> tried = new HashSet<>();
+    private byte[] bytes;
+    private boolean stopped;
+
+    Cuts(ByteInput input, Predicate<InputVector> holds, IntPredicate goesOn) {
+      this.input = input;
+      this.holds = holds;
+      this.goesOn = goesOn;
+      this.bytes = input.bytes(best);
+    }
+
+    void run() {
+      Reducer.removeFromStart(
+          () -> stopped ? 0 : bytes.length, (bytes.length + 1) / 2, false, this::attempt);
+    }
+
+    private boolean attempt(int from, int to) {
+      int part = to - from;
+      if (from >= part && Arrays.equals(bytes, from - part, from, bytes, from, to)) {
+        return false; // in a run of equal bytes, all parts are alike
       }
+      // A buffer of zeros needs only a few trials, and would burden every later step.
+      stopped = weight(bytes) > 0 && !goesOn.test(part);
+      if (stopped) {
+        return false;
+      }
+      InputVector shorter = input.without(best, from, endOfPart(bytes, from, part));
+      byte[] rest = input.bytes(shorter);
+      boolean better =
+          rest.length < bytes.length && tried.add(ByteBuffer.wrap(rest)) && holds.test(shorter);
+      if (better) {
+        best = shorter;
+        bytes = rest;
+      }
+      return better;
     }
   }
 

@@ -3,12 +3,11 @@ package org.farkas.search.shrink;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.LongStream;
+import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
@@ -17,10 +16,12 @@ import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputRole;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,8 +43,8 @@ public final class EntryParameters {
   private final Map<Integer, BitSet> positions = new HashMap<>();
   private final Map<Integer, List<Long>> choices = new HashMap<>();
 
-  /** All that the entry reads, also those without a choice. */
-  private final Set<Integer> selectors = new HashSet<>();
+  /** The selectors, counts and lengths that the entry reads, also those without a choice. */
+  private final Map<Integer, InputRole> roles = new HashMap<>();
 
   private final List<Integer> pointless = new ArrayList<>();
 
@@ -83,6 +84,19 @@ public final class EntryParameters {
     return Optional.ofNullable(positions.get(id));
   }
 
+  /** The role of a number. Entries build the results of stubs from selectors too. */
+  public InputRole role(InputCell cell) {
+    InputObject object = inputs.object(cell.object());
+    if (object.origin() instanceof InputObject.StubResult result) {
+      boolean built =
+          CppStub.makesChoice(result.function()) || !(object.elementType() instanceof CType.Int);
+      return built && cell.cell().type().equals(CppArgument.SELECTOR)
+          ? InputRole.SELECTOR
+          : InputRole.VALUE;
+    }
+    return roles.getOrDefault(object.id(), InputRole.of(object));
+  }
+
   /** Whether an input is a value that the test shows: no selector, row or unused parameter. */
   public boolean isArgument(InputObject object) {
     return switch (object.origin()) {
@@ -100,7 +114,7 @@ public final class EntryParameters {
     return switch (object.origin()) {
       case InputObject.Pointee pointee -> isIdle(inputs.object(pointee.owner()));
       case InputObject.Parameter _ ->
-          isEntry() && !used.contains(object.id()) && !selectors.contains(object.id());
+          isEntry() && !used.contains(object.id()) && !roles.containsKey(object.id());
       default -> false;
     };
   }
@@ -128,6 +142,9 @@ public final class EntryParameters {
         argument
             .parts(select(argument.selector(), upTo(argument.alternatives() - 1)))
             .forEach(this::add);
+        if (argument instanceof CppArgument.Length || argument instanceof CppArgument.Listed) {
+          roles.replace(objects.get(argument.selector()), InputRole.LENGTH);
+        }
       }
     }
   }
@@ -161,7 +178,7 @@ public final class EntryParameters {
   /** A short sequence may get one more call. */
   private void add(HistoryInputs given) {
     CallHistory history = given.history();
-    selectors.add(objects.get(history.times()));
+    roles.put(objects.get(history.times()), InputRole.COUNT);
     for (int position = 0; position <= Math.min(given.size(), VARIED_CALLS - 1); position++) {
       use(history.calls(), position);
     }
@@ -192,7 +209,7 @@ public final class EntryParameters {
     if (object == null) {
       return 0;
     }
-    selectors.add(object);
+    roles.put(object, InputRole.SELECTOR);
     if (values.size() > 1 && choices.put(object, values) == null) {
       used.add(object);
     }

@@ -28,7 +28,7 @@ public final class EntryShrinker {
   public InputVector withFewerCalls(InputVector inputs) {
     List<CallHistory> histories =
         source.function(inputs.layout().function()).map(CallHistory::of).orElse(List.of());
-    return withoutIdleValues(HistoryShrinker.shortened(histories, inputs, holds));
+    return withoutIdleValues(CallShrinker.shortened(histories, inputs, holds));
   }
 
   /** An entry has hundreds of such values, so they go in one step. */

@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
-import org.farkas.source.CppArgument;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -109,18 +107,5 @@ public record InputCell(int object, ScalarCell cell) {
   public boolean isHidden(InputVector inputs) {
     ObjectValue contents = inputs.values().get(object);
     return inputs.object(object).slots().stream().anyMatch(slot -> slot.hides(cell, contents));
-  }
-
-  /**
-   * Whether it may tell a C++ entry which calls to make. The bytes that a {@code void *} points to
-   * have the same type, but are neither parameters nor results.
-   */
-  public boolean mayBeSelector(InputVector inputs) {
-    InputObject owner = inputs.object(object);
-    boolean passed =
-        owner.origin() instanceof InputObject.Parameter
-            || owner.origin() instanceof InputObject.StubResult;
-    return CallHistory.firstGiven(owner.elementType()).isPresent()
-        || (passed && cell.type().equals(CppArgument.SELECTOR));
   }
 }

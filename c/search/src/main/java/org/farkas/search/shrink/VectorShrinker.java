@@ -246,7 +246,7 @@ public final class VectorShrinker {
     List<InputCell> all = new ArrayList<>();
     for (int id = 0; id < best.objectCount(); id++) {
       InputObject object = best.object(id);
-      boolean calls = CallHistory.firstGiven(object.elementType()).isPresent(); // HistoryShrinker
+      boolean calls = CallHistory.firstGiven(object.elementType()).isPresent(); // CallShrinker
       if (!calls && !(object.origin() instanceof InputObject.InitialVariable)) {
         InputCell.of(object)
             .filter(it -> it.cell().bitWidth() <= Long.SIZE || it.cell().extended())

@@ -3,7 +3,7 @@ package org.farkas.strategy.calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.farkas.exec.library.BufferLengths;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputObject;
@@ -19,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record BufferArguments(int pointer, int length) {
-  private static final Pattern LENGTH = Pattern.compile("(?i).*(len|length|size|sz|bytes)|n");
 
   /**
    * The pairs of one call.
@@ -32,7 +31,11 @@ record BufferArguments(int pointer, int length) {
     for (int i = 0; i + 1 < parameters.size(); i++) {
       if (parameters.get(i).declaredType() instanceof CType.Pointer pointer
           && (pointer.pointee() instanceof CType.Int || pointer.pointee() instanceof CType.Void)
-          && isLength(parameters.get(i + 1))
+          && isNumber(parameters.get(i + 1))
+          && BufferLengths.belong(
+              parameters.get(i).name(),
+              parameters.get(i + 1).name(),
+              pointer.pointee() instanceof CType.Void || pointer.pointee().sizeBytes() == 1)
           && Math.min(ids.get(i), ids.get(i + 1)) >= 0) {
         pairs.add(new BufferArguments(ids.get(i), ids.get(i + 1)));
       }
@@ -40,10 +43,8 @@ record BufferArguments(int pointer, int length) {
     return pairs;
   }
 
-  static boolean isLength(FunctionInfo.Parameter parameter) {
-    return parameter.declaredType() instanceof CType.Int type
-        && type.widthBits() <= Long.SIZE
-        && LENGTH.matcher(parameter.name()).matches();
+  static boolean isNumber(FunctionInfo.Parameter parameter) {
+    return parameter.declaredType() instanceof CType.Int type && type.widthBits() <= Long.SIZE;
   }
 
   /** The array of numbers to whose start the pointer points. */

@@ -80,7 +80,10 @@ final class CallMutations {
     InputVector inputs =
         InputVector.of(layout, donor().values().subList(0, layout.objects().size()));
     for (Step step : preparation.steps()) {
-      inputs = step.times().isPresent() ? withTimes(inputs, step, 0) : chosen(inputs, step);
+      inputs =
+          step.times().isPresent()
+              ? PreparedInputs.with(inputs, step.times(), 0)
+              : chosen(inputs, step);
     }
     return withArguments(inputs, preparation.last());
   }
@@ -101,7 +104,7 @@ final class CallMutations {
       return chosen(inputs, step);
     }
     if (choice == 3 && step.times().isPresent()) {
-      return withTimes(inputs, step, random.nextInt(4) == 0 ? 0 : any(TIMES));
+      return PreparedInputs.with(inputs, step.times(), random.nextInt(4) == 0 ? 0 : any(TIMES));
     }
     if (choice == 4 && !inputs.dynamicObjects().isEmpty()) {
       return withOtherResults(inputs);
@@ -171,22 +174,14 @@ final class CallMutations {
     return inputs.withValues(values);
   }
 
-  static InputVector withTimes(InputVector inputs, Step step, long times) {
-    return step.times().map(each -> withNumber(inputs, each, times)).orElse(inputs);
-  }
-
-  private static InputVector withNumber(InputVector inputs, Input control, long number) {
-    return inputs.withValue(
-        control.index(), inputs.values().get(control.index()).withBits(0, Short.SIZE, number));
-  }
-
   /** A step with a new call. The first functions insert, and are chosen more often. */
   private InputVector chosen(InputVector inputs, Step step) {
     int choice =
         random.nextInt(
             random.nextInt(3) == 0 ? Math.min(2, step.calls().size()) : step.calls().size());
-    InputVector result = step.choice().map(each -> withNumber(inputs, each, choice)).orElse(inputs);
-    return withArguments(withTimes(result, step, any(TIMES)), step.calls().get(choice));
+    InputVector result = PreparedInputs.with(inputs, step.choice(), choice);
+    return withArguments(
+        PreparedInputs.with(result, step.times(), any(TIMES)), step.calls().get(choice));
   }
 
   private InputVector withArguments(InputVector inputs, Call call) {

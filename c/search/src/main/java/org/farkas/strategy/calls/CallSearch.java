@@ -19,6 +19,7 @@ import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.shrink.CallShrinker;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.ContractWalk;
@@ -256,17 +257,9 @@ public final class CallSearch {
 
   /** The inputs without the operations and repetitions that a run can do without. */
   private InputVector shortened(InputVector given, Predicate<Machine.Course> good) {
-    InputVector inputs = given;
-    for (Preparation.Step step : preparation.steps().reversed()) {
-      long times = step.times().isPresent() ? PreparedInputs.times(inputs, step) : 0;
-      for (long fewer = 0; fewer < times; fewer = Math.max(fewer + 1, 2 * fewer)) {
-        InputVector shorter = CallMutations.withTimes(inputs, step, fewer);
-        if (good.test(course(shorter))) {
-          inputs = shorter;
-          break;
-        }
-      }
-    }
+    InputVector inputs =
+        CallShrinker.shortened(
+            PreparedInputs.operations(given, preparation), each -> good.test(course(each)));
     InputVector plain = mutations.withoutUnused(inputs);
     return isAllowed(plain) ? plain : inputs;
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.farkas.base.Budget;
+import org.farkas.exec.library.BufferLengths;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
@@ -91,7 +92,10 @@ public final class FaultProbes {
   }
 
   private void vary(InputVector test) {
-    List<BufferArguments> pairs = BufferArguments.of(unit, ids);
+    List<BufferArguments> pairs =
+        BufferArguments.of(unit, ids).stream()
+            .filter(pair -> isSize(ids.indexOf(pair.length())))
+            .toList();
     pairs.forEach(pair -> cutBuffer(test, pair));
     for (int i = 0; i < ids.size(); i++) {
       int id = ids.get(i);
@@ -100,7 +104,7 @@ public final class FaultProbes {
       }
       boolean paired = pairs.stream().anyMatch(each -> each.pointer() == id || each.length() == id);
       InputObject argument = test.object(id);
-      if (!paired && BufferArguments.isLength(unit.parameters().get(i))) {
+      if (!paired && isSize(i)) {
         ScalarCell cell = ScalarCell.of(argument).getFirst();
         ObjectValue greatest =
             test.values().get(id).withBits(0, cell.bitWidth(), cell.greatest().longValue());
@@ -119,6 +123,11 @@ public final class FaultProbes {
         }
       }
     }
+  }
+
+  private boolean isSize(int position) {
+    FunctionInfo.Parameter parameter = unit.parameters().get(position);
+    return BufferArguments.isNumber(parameter) && BufferLengths.isSize(parameter.name());
   }
 
   /** Each length up to the test's own, with a buffer that ends there. */

@@ -8,7 +8,7 @@ import org.farkas.model.RunEnd;
 import org.farkas.search.OpenLabels;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
-import org.farkas.search.shrink.HistoryShrinker;
+import org.farkas.search.shrink.CallShrinker;
 import org.farkas.source.CallHistory;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputVector;
@@ -62,7 +62,7 @@ final class FuzzedHistories {
     if (wanted.isEmpty() || run.end().kind() == RunEnd.Kind.TIMEOUT) {
       return test;
     }
-    return HistoryShrinker.shortened(
+    return CallShrinker.shortened(
         histories,
         test,
         shorter -> {

@@ -7,16 +7,18 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.base.Bisection;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.random.ProgramConstants;
 import org.farkas.search.random.SeedVectors;
+import org.farkas.search.shrink.CallShrinker;
 import org.farkas.source.CType;
 import org.farkas.source.RepeatedCalls;
+import org.farkas.testcase.CallList;
 import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.CountedSteps;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -108,38 +110,13 @@ public final class RepeatSearch {
         || !confirmer.meant(steps.arguments())) {
       return false;
     }
-    int[] times = drawnTimes();
-    int gain = gain(steps.times(times));
+    CallList calls = new CountedSteps(drawnTimes(), steps::times, /* joinable= */ true);
+    int gain = gain(calls.inputs());
     if (gain == 0) {
       return false;
     }
     fruitful.add(steps);
-    joinSteps(steps, times, gain);
-    for (int step = STEPS - 1; step >= 0; step--) {
-      int shortened = step;
-      int[] tried = times.clone();
-      times[step] =
-          Bisection.least(
-                  times[step] + 1,
-                  count -> {
-                    tried[shortened] = count - 1;
-                    return gain(steps.times(tried)) >= gain;
-                  })
-              - 1;
-    }
-    return confirmer.confirm(steps.times(times));
-  }
-
-  /** Gives the calls of a step to the step before, where that covers as much. */
-  private void joinSteps(Steps steps, int[] times, int gain) {
-    for (int step = STEPS - 1; step > 0; step--) {
-      int[] joined = times.clone();
-      joined[step - 1] += joined[step];
-      joined[step] = 0;
-      if (times[step] > 0 && gain(steps.times(joined)) >= gain) {
-        System.arraycopy(joined, 0, times, 0, STEPS);
-      }
-    }
+    return confirmer.confirm(CallShrinker.shortened(calls, each -> gain(each) >= gain));
   }
 
   private int gain(InputVector inputs) {
@@ -149,15 +126,15 @@ public final class RepeatSearch {
   }
 
   /** The steps of a random subset share all calls; the others make one. */
-  private int[] drawnTimes() {
+  private List<Integer> drawnTimes() {
     int total = random.nextInt(6) == 0 ? most : Math.min(most, USUAL_CALLS);
     int repeated = 1 + random.nextInt((1 << STEPS) - 1);
     int count = Integer.bitCount(repeated);
     int others = random.nextBoolean() ? 1 : 0;
     int share = (total - others * (STEPS - count)) / count;
     return IntStream.range(0, STEPS)
-        .map(step -> (repeated >> step & 1) == 1 ? share : others)
-        .toArray();
+        .mapToObj(step -> (repeated >> step & 1) == 1 ? share : others)
+        .toList();
   }
 
   /** Steps that reach the same state, and then go on differently. */

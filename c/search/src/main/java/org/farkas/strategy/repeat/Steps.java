@@ -34,14 +34,14 @@ record Steps(InputVector arguments, List<Answer> answers) {
   }
 
   /** The inputs. All planned calls of one answer share its objects. */
-  InputVector times(int[] times) {
+  InputVector times(List<Integer> times) {
     InputLayout layout = arguments.layout();
     List<InputObject> objects = new ArrayList<>();
     List<ObjectValue> values =
         new ArrayList<>(arguments.values().subList(0, layout.objects().size()));
     List<StubCall> plan = new ArrayList<>();
     Map<String, Integer> planned = new HashMap<>();
-    for (Answer answer : answers.stream().filter(each -> times[each.step()] > 0).toList()) {
+    for (Answer answer : answers.stream().filter(each -> times.get(each.step()) > 0).toList()) {
       Map<Integer, Integer> ids = new HashMap<>();
       answer
           .objects()
@@ -63,7 +63,7 @@ record Steps(InputVector arguments, List<Answer> answers) {
                 values.add(answer.test().values().get(id));
               });
       StubCall call = new Renumbering(ids).of(answer.call());
-      for (int i = 0; i < times[answer.step()] * answer.perCall(); i++) {
+      for (int i = 0; i < times.get(answer.step()) * answer.perCall(); i++) {
         plan.add(
             new StubCall(
                 call.function(),

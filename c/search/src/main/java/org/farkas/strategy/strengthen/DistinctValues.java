@@ -11,6 +11,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.search.shrink.DistinctNumbers;
+import org.farkas.search.shrink.DistinctNumbers.Group;
 import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
@@ -28,18 +30,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class DistinctValues {
-  /** None is the sum, the product or the double of its neighbours. */
-  private static final long[] NUMBERS = {3, 7, 5, 13, 9, 19, 6, 17, 14, 11, 23, 29, 21, 31, 37, 26};
-
-  private static final long[] SECOND_CHOICES = {2, 3, 1};
 
   /** Each round may reach inputs that the last did not, such as the next character of a string. */
   private static final int ROUNDS = 3;
-
-  /**
-   * A byte that a stub writes is often a register, whose upper bits matter as much as the lower.
-   */
-  private static final long HIGH_BITS = 0xb0;
 
   private static final int SMALL = 127;
   private static final int ROOM = 8;
@@ -57,9 +50,6 @@ final class DistinctValues {
   private InputVector best;
   private int values;
   private boolean changed;
-
-  /** Cells that get the same value. */
-  private record Group(List<InputCell> cells, int number) {}
 
   private DistinctValues(
       Judge judge, UsedInputs used, Entry entry, Predicate<InputVector> holds, InputVector start) {
@@ -139,12 +129,11 @@ final class DistinctValues {
       return false;
     }
     InputVector planned = test.get().original.planned();
+    EntryChoices choices = used.choices(planned);
     SequencedMap<Object, List<InputCell>> fresh = new LinkedHashMap<>();
-    for (InputCell cell : used.cells(test.get())) {
+    for (InputCell cell : used.cells(test.get().original)) {
       Object key = key(cell, planned, test.get());
-      if (!done.contains(key)
-          && !used.isSelector(cell, planned)
-          && !isInWrittenStructure(cell, planned)) {
+      if (!done.contains(key) && !choices.steers(cell) && !isInWrittenStructure(cell, planned)) {
         fresh.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);
       }
     }
@@ -159,9 +148,14 @@ final class DistinctValues {
       }
     }
     InputVector before = best;
-    best = planned;
-    assign(dull);
-    best = best.equals(planned) ? before : best;
+    InputVector distinct =
+        DistinctNumbers.of(
+            planned,
+            dull,
+            entry.plain,
+            each -> !entry.task.budget().exhausted() && holds.test(each));
+    best = distinct.equals(planned) ? before : distinct;
+    changed |= !distinct.equals(planned);
     return !best.equals(before);
   }
 
@@ -196,63 +190,6 @@ final class DistinctValues {
       return value == 0 && !cell.truth();
     }
     return value == 0 || Math.abs(value) == 1 || !(Math.abs(value) <= SMALL) || !taken.add(value);
-  }
-
-  /** All at once, or each half by itself. */
-  private void assign(List<Group> groups) {
-    if (groups.isEmpty()) {
-      return;
-    }
-    InputVector all = best;
-    for (Group group : groups) {
-      all = with(all, group, first(group));
-    }
-    if (attempt(all)) {
-      return;
-    }
-    if (groups.size() > 1) {
-      assign(groups.subList(0, groups.size() / 2));
-      assign(groups.subList(groups.size() / 2, groups.size()));
-      return;
-    }
-    Group group = groups.getFirst();
-    InputCell cell = group.cells().getFirst();
-    if (!cell.character() && cell.enumerators().isEmpty()) {
-      double now = cell.real(best);
-      for (long value : SECOND_CHOICES) {
-        double next = cell.floating() && value == 1 ? 0.25 : now < 0 ? -value : value;
-        if (next != now && attempt(with(best, group, cell.encode(next)))) {
-          return;
-        }
-      }
-    }
-  }
-
-  private long first(Group group) {
-    InputCell cell = group.cells().getFirst();
-    int index = group.number();
-    List<Long> named = cell.enumerators().stream().filter(value -> value != 0).toList();
-    if (!cell.enumerators().isEmpty()) {
-      return named.isEmpty() ? 0 : cell.encode(named.get(index % named.size()));
-    }
-    if (cell.character()) {
-      return 'a' + cell.cell().bitOffset() / Byte.SIZE % 26;
-    }
-    if (cell.cell().valueBits() == Byte.SIZE
-        && best.object(cell.object()).origin() instanceof InputObject.StubOutput) {
-      return cell.encode(HIGH_BITS + NUMBERS[index % NUMBERS.length]);
-    }
-    double value = NUMBERS[index % NUMBERS.length] + 40L * (index / NUMBERS.length);
-    value = cell.real(best) < 0 ? -value : value;
-    return cell.encode(cell.floating() ? value / 2 : value);
-  }
-
-  private InputVector with(InputVector inputs, Group group, long bits) {
-    InputVector result = inputs;
-    for (InputCell cell : group.cells()) {
-      result = entry.plain.allowed(cell.cell(), bits) ? cell.with(result, bits) : result;
-    }
-    return result;
   }
 
   private boolean attempt(InputVector candidate) {

@@ -6,10 +6,9 @@ import java.util.Set;
 import org.farkas.search.shrink.EntryParameters;
 import org.farkas.search.shrink.InputCell;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
-import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputRole;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
@@ -34,15 +33,9 @@ final class EntryChoices {
     return parameters.choices(cell.object());
   }
 
-  /** Whether a cell is an argument, or a plain result of a stub, whatever its type. */
-  boolean isValue(InputCell cell) {
-    InputObject object = inputs.object(cell.object());
-    return parameters.isEntry()
-        && (object.origin() instanceof InputObject.StubResult result
-            ? object.elementType() instanceof CType.Int && !CppStub.makesChoice(result.function())
-            : parameters.isArgument(object)
-                || (parameters.positions(object.id()).isPresent()
-                    && CallHistory.firstGiven(object.elementType()).isEmpty()));
+  /** Whether a cell tells a C++ entry which calls to make, unlike a user's {@code uint8_t}. */
+  boolean steers(InputCell cell) {
+    return parameters.isEntry() && parameters.role(cell) != InputRole.VALUE;
   }
 
   /** The cells without those of unused parameters, the most important first. */

@@ -173,10 +173,10 @@ final class SurvivorSearch {
     Entry entry = parent.entry();
     Variation variation =
         variations
-            .computeIfAbsent(entry, _ -> new Variations(used, entry, random))
+            .computeIfAbsent(entry, _ -> new Variations(used, entry.task, random))
             .of(
-                parent.run(),
-                cells.computeIfAbsent(parent.run(), used::cells),
+                parent.run().original,
+                cells.computeIfAbsent(parent.run(), run -> used.cells(run.original)),
                 any(survivor.parents).run().inputs);
     Optional<Sample> child = sample(entry, variation.inputs(), parent.root());
     if (child.isPresent()) {

@@ -5,6 +5,8 @@ import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
+import org.farkas.exec.machine.MutantRuns;
 import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
@@ -41,18 +43,23 @@ final class UsedInputs {
     return new EntryChoices(source, inputs);
   }
 
-  /** Whether a cell tells a C++ entry which calls to make, unlike a user's {@code uint8_t}. */
-  boolean isSelector(InputCell cell, InputVector inputs) {
-    return cell.mayBeSelector(inputs) && !choices(inputs).isValue(cell);
+  /** The numbers, parameters first. They include the results of calls that had no plan. */
+  List<InputCell> cells(MutantRuns.Original test) {
+    return cells(test.planned(), id -> accessed(test, id));
   }
 
-  /** The numbers, parameters first. They include the results of calls that had no plan. */
-  List<InputCell> cells(Baseline test) {
-    InputVector inputs = test.original.planned();
+  /** Also the numbers that only a mutant may read. */
+  List<InputCell> allCells(InputVector inputs) {
+    BitSet all = new BitSet();
+    all.set(0, MAX_OBJECT_BYTES);
+    return cells(inputs, _ -> all);
+  }
+
+  private List<InputCell> cells(InputVector inputs, IntFunction<BitSet> bytesOf) {
     List<InputCell> used = new ArrayList<>();
     for (int id = 0; id < inputs.objectCount(); id++) {
       InputObject object = inputs.object(id);
-      BitSet accessed = accessed(test, id);
+      BitSet accessed = bytesOf.apply(id);
       if (!varies(object) || (accessed.isEmpty() && !isPassed(object))) {
         continue;
       }
@@ -95,7 +102,7 @@ final class UsedInputs {
     InputVector inputs = test.inputs;
     for (InputCell cell : changed(inputs, earlier)) {
       if (!isPassed(inputs.object(cell.object()))
-          && !overlaps(accessed(test, cell.object()), cell.cell())) {
+          && !overlaps(accessed(test.original, cell.object()), cell.cell())) {
         inputs = cell.with(inputs, cell.isAlike(inputs, earlier) ? cell.bits(earlier) : 0);
       }
     }
@@ -103,8 +110,8 @@ final class UsedInputs {
   }
 
   /** The pointers that have a choice. */
-  List<InputPointer> pointers(Baseline test) {
-    InputVector inputs = test.original.planned();
+  List<InputPointer> pointers(MutantRuns.Original test) {
+    InputVector inputs = test.planned();
     List<InputPointer> used = new ArrayList<>();
     Set<Integer> unused = PreparedInputs.unused(inputs);
     for (int id = 0; id < inputs.objectCount(); id++) {
@@ -123,7 +130,7 @@ final class UsedInputs {
 
   /** The used pointers that are NULL, and could lead to an object of their own or to a function. */
   List<InputPointer> nullPointers(Baseline test) {
-    return pointers(test).stream()
+    return pointers(test.original).stream()
         .filter(each -> each.isNull(test.original.planned()))
         .filter(each -> !(each.slot().choices().get(1) instanceof PointerTarget.Beyond))
         .toList();
@@ -160,7 +167,7 @@ final class UsedInputs {
       InputObject object = trimmed.object(id);
       if (object.count() > earlier.object(id).count()) {
         long size = object.elementType().sizeBytes();
-        long used = Math.ceilDiv(accessed(test, id).length(), size);
+        long used = Math.ceilDiv(accessed(test.original, id).length(), size);
         long filled =
             Math.ceilDiv(BitSet.valueOf(trimmed.values().get(id).bytes()).length(), 8 * size);
         long count =
@@ -186,8 +193,8 @@ final class UsedInputs {
     return type instanceof CType.Int || type instanceof CType.Floating;
   }
 
-  private static BitSet accessed(Baseline test, int id) {
-    List<BitSet> all = test.original.accessed();
+  private static BitSet accessed(MutantRuns.Original test, int id) {
+    List<BitSet> all = test.accessed();
     return id < all.size() ? all.get(id) : new BitSet();
   }
 

@@ -5,10 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.farkas.exec.machine.MutantRuns;
+import org.farkas.search.UnitTask;
 import org.farkas.search.random.ProgramConstants;
 import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.InputPointer;
-import org.farkas.strategy.strengthen.Judge.Baseline;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
@@ -48,25 +50,38 @@ final class Variations {
   record Variation(InputVector inputs, Optional<InputCell> only) {}
 
   private final UsedInputs used;
-  private final Entry entry;
+  private final PlainValues plain;
   private final SplittableRandom random;
   private final List<Long> integers = new ArrayList<>();
   private final List<Double> reals;
 
-  Variations(UsedInputs used, Entry entry, SplittableRandom random) {
+  Variations(UsedInputs used, UnitTask task, SplittableRandom random) {
     this.used = used;
-    this.entry = entry;
+    this.plain = new PlainValues(task.options());
     this.random = random;
-    ProgramConstants constants = ProgramConstants.of(entry.task.module(), entry.task.functions());
+    ProgramConstants constants = ProgramConstants.of(task.module(), task.functions());
     constants
         .integers()
         .forEach((width, all) -> all.forEach(bits -> integers.add(bits << -width >> -width)));
     this.reals = constants.reals();
   }
 
+  /** Changes many numbers at once: most become those of other inputs. */
+  InputVector crossed(InputVector parent, List<InputCell> cells, InputVector other) {
+    double share = random.nextDouble(0.1, 0.9);
+    List<InputCell> some = cells.stream().filter(_ -> random.nextDouble() < share).toList();
+    return InputCell.with(
+        parent,
+        some,
+        i ->
+            some.get(i).isAlike(parent, other) && random.nextInt(4) > 0
+                ? some.get(i).bits(other)
+                : value(some.get(i), parent, cells, other));
+  }
+
   /** Changes one input as a rule, and sometimes several. */
-  Variation of(Baseline test, List<InputCell> cells, InputVector other) {
-    InputVector inputs = test.original.planned();
+  Variation of(MutantRuns.Original test, List<InputCell> cells, InputVector other) {
+    InputVector inputs = test.planned();
     List<InputCell> changed = new ArrayList<>();
     int steps = 0;
     do {
@@ -82,15 +97,15 @@ final class Variations {
         int among = random.nextBoolean() ? cells.size() : 1 + random.nextInt(cells.size());
         InputCell cell = cells.get(random.nextInt(among));
         long bits = value(cell, inputs, cells, other);
-        if (entry.plain.allowed(cell.cell(), bits)) {
+        if (plain.allowed(cell.cell(), bits)) {
           inputs = cell.with(inputs, bits);
           changed.add(cell);
         }
       }
     } while (random.nextInt(5) < 2);
-    if (changed.stream().anyMatch(cell -> used.isSelector(cell, test.original.planned()))) {
-      return new Variation(
-          used.choices(inputs).withArgumentsSince(used.choices(test.inputs)), Optional.empty());
+    EntryChoices before = used.choices(test.planned());
+    if (changed.stream().anyMatch(before::steers)) {
+      return new Variation(used.choices(inputs).withArgumentsSince(before), Optional.empty());
     }
     return new Variation(inputs, steps == 1 ? changed.stream().findFirst() : Optional.empty());
   }
@@ -112,8 +127,9 @@ final class Variations {
     if (!cell.enumerators().isEmpty()) {
       return cell.encode(any(cell.enumerators()));
     }
-    if (used.isSelector(cell, inputs)) {
-      List<Long> choices = used.choices(inputs).of(cell);
+    EntryChoices entry = used.choices(inputs);
+    if (entry.steers(cell)) {
+      List<Long> choices = entry.of(cell);
       return choices.isEmpty() ? random.nextInt(SELECTOR_CHOICES) : any(choices);
     }
     int kind = random.nextInt(10);

@@ -8,12 +8,12 @@ import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.exec.library.BufferLengths;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -41,12 +41,6 @@ final class BufferPlan {
   private static final String BEGIN = "(?i).*(begin|beg|first|start|from|cur|pos|ptr|data|buf).*";
   private static final String END =
       "_*(last|stop|limit)_?|(.*_|p)?end(_?(?i:doc|ptr|pos|buf|data|text|input|str|p)\\w*|_)?|.*End_?";
-
-  /** The words of a length's name that do not say what it is the length of. */
-  private static final Pattern LENGTH_WORDS =
-      Pattern.compile(
-          "length|len|size|sz|count|cnt|bytes|capacity|cap|elements|items|number|num|max|buffer"
-              + "|buf|data|of|^_*n|_|^argument\\d+");
 
   private static final Pattern PARAMETER =
       Pattern.compile("(const )?type-parameter-\\d+-\\d+( \\*)?");
@@ -143,7 +137,6 @@ final class BufferPlan {
     return file.types().read(type).filter(it -> !(it instanceof CType.Array)).isPresent();
   }
 
-  /** After a name or a structure, {@code queue_size} is the size of something else. */
   private boolean isLength(CXType owner, CXType type, String name, CXType element, String array) {
     if (!(file.types().number(CppTypes.within(owner, type)).orElse(null) instanceof CType.Int it)
         || it.kind() == CType.IntKind.BOOL) {
@@ -152,10 +145,9 @@ final class BufferPlan {
     if (name.matches("argument\\d+")) {
       return !it.signed() && it.sizeBytes() == file.types().characters().sizeBytes();
     }
-    String subject = LENGTH_WORDS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+
     boolean bytes = CppNames.unqualified(element).matches("void|unsigned char|std::byte");
-    return LengthNames.isLength(name)
-        && (bytes || array.toLowerCase(Locale.ROOT).replace("_", "").contains(subject));
+    return BufferLengths.belong(array, name, bytes);
   }
 
   private List<CppArgument> withLength(CXType element, String type, String name, Place place) {
