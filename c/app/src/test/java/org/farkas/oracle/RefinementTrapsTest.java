@@ -29,6 +29,7 @@ import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.portfolio.Portfolio;
+import org.farkas.search.portfolio.Strategy;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.strategy.refine.RefineSearch;
 import org.farkas.testcase.ShapeOptions;
@@ -88,7 +89,9 @@ class RefinementTrapsTest {
             new BranchCriterion(),
             millis,
             false,
-            task -> new Portfolio(task, List.of(RefineSearch::new), 1).runSearchesFirst());
+            task ->
+                new Portfolio(task, List.of(RefineSearch::new), 1)
+                    .run(Strategy.RandomUse.ON_STALL));
     List<Target> marked = MarkedConditions.whenTrue(unit.ledger().targets(), function, "R(");
     assertThat(marked)
         .allSatisfy(

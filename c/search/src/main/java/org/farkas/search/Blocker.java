@@ -29,13 +29,10 @@ public record Blocker(
     SourceSpan where,
     Optional<Assumption> assumption) {
   private static final Blocker UNCONFIRMED =
-      new Blocker(
-          List.of(),
+      everywhere(
           new OpenReason.UndefinedBehaviour(
               "reached only after undefined behaviour, or by a run that the real program did not"
-                  + " confirm"),
-          SourceSpan.UNKNOWN,
-          Optional.empty());
+                  + " confirm"));
 
   public Blocker {
     stack = List.copyOf(stack);
@@ -46,6 +43,11 @@ public record Blocker(
   public Blocker(
       List<CodePoint> stack, OpenReason reason, SourceSpan where, Optional<Assumption> assumption) {
     this(stack, Optional.empty(), reason, where, assumption);
+  }
+
+  /** A blocker that no larger guess lifts. */
+  public Blocker(List<CodePoint> stack, OpenReason reason, SourceSpan where) {
+    this(stack, reason, where, Optional.empty());
   }
 
   /** Why a target that a path should reach has no native run that does. */
@@ -74,6 +76,6 @@ public record Blocker(
 
   /** One that has no place in the code. */
   public static Blocker everywhere(OpenReason reason) {
-    return new Blocker(List.of(), reason, SourceSpan.UNKNOWN, Optional.empty());
+    return new Blocker(List.of(), reason, SourceSpan.UNKNOWN);
   }
 }

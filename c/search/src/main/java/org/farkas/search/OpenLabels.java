@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.PairTarget;
@@ -42,6 +43,15 @@ public final class OpenLabels {
         .filter(row -> !seen.contains(row))
         .<Label>map(Label.Row::new)
         .toList();
+  }
+
+  /** Both outcomes of all conditions of the decision that a label is about. */
+  public static Stream<Label.ConditionOutcome> conditionOutcomes(
+      DecisionModel source, Label label) {
+    return decision(source, label).stream()
+        .boxed()
+        .flatMap(id -> source.decisions().get(id).conditions().stream())
+        .flatMap(id -> Stream.of(true, false).map(it -> new Label.ConditionOutcome(id, it, false)));
   }
 
   /** The decision that a label is about, if it is about one. */

@@ -87,8 +87,7 @@ public record UnitCode(
     functions.stream()
         .map(module.functions()::get)
         .filter(Objects::nonNull)
-        .flatMap(each -> each.blocks().stream())
-        .flatMap(block -> block.instructions().stream())
+        .flatMap(each -> each.instructions())
         .forEach(
             each -> {
               if (each instanceof Instruction.Call call

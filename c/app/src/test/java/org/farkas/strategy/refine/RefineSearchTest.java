@@ -11,6 +11,7 @@ import org.farkas.criteria.Criterion;
 import org.farkas.criteria.MaskingMcdcCriterion;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.portfolio.Portfolio;
+import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.spi.LateSearch;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
@@ -42,7 +43,7 @@ class RefineSearchTest {
                         task,
                         List.of(RefineSearch::new, LateSearch.after(1_000, InvariantSearch::new)),
                         1)
-                    .runSearchesFirst());
+                    .run(Strategy.RandomUse.ON_STALL));
     assertThat(unit.result().mismatches()).isEmpty();
     return unit;
   }

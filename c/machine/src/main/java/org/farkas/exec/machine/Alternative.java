@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.WorkLimit;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
+import org.farkas.solve.Query;
 import org.farkas.trace.Trace;
 
 /** A side of a decision that the state's model did not take. Immutable; may be resumed often. */
@@ -173,5 +175,13 @@ public final class Alternative {
     state.extend(constraint, why);
     state.adopt(model);
     return state;
+  }
+
+  /** Asks for inputs that take this side, starting from those that came here. */
+  public Query query(WorkLimit limit) {
+    List<Term> constraints = new ArrayList<>();
+    pathCondition().forEach(each -> constraints.add(each.term()));
+    constraints.add(constraint());
+    return new Query(constraints, Optional.of(model()), limit);
   }
 }

@@ -3,7 +3,6 @@ package org.farkas.search.assume;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Function.Promise;
 import org.farkas.ir.Instruction;
@@ -45,21 +44,19 @@ final class BrokenPromises {
   }
 
   private boolean doesMore() {
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        boolean more =
-            switch (instruction) {
-              case Instruction.Allocate local -> !own.add(local.result());
-              case Instruction.PointerAdd add -> own.contains(add.base()) && !own.add(add.result());
-              case Instruction.Store store -> !own.contains(store.address());
-              case Instruction.Load load ->
-                  function.promises().contains(Promise.CONST) && !fixed(load.address());
-              case Instruction.Call call -> mayDoMore(call);
-              default -> false;
-            };
-        if (more) {
-          return true;
-        }
+    for (Instruction instruction : function.instructions().toList()) {
+      boolean more =
+          switch (instruction) {
+            case Instruction.Allocate local -> !own.add(local.result());
+            case Instruction.PointerAdd add -> own.contains(add.base()) && !own.add(add.result());
+            case Instruction.Store store -> !own.contains(store.address());
+            case Instruction.Load load ->
+                function.promises().contains(Promise.CONST) && !fixed(load.address());
+            case Instruction.Call call -> mayDoMore(call);
+            default -> false;
+          };
+      if (more) {
+        return true;
       }
     }
     return false;

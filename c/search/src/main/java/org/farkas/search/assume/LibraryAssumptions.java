@@ -75,20 +75,18 @@ final class LibraryAssumptions {
   }
 
   private void add(Function function) {
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        Optional<Value.FunctionAddress> callee = Optional.empty();
-        if (instruction instanceof Instruction.Call call
-            && call.callee() instanceof Value.FunctionAddress address) {
-          callee = Optional.of(address);
-          called(function, address.name(), call);
-        }
-        for (Value operand : Operands.of(instruction)) {
-          if (operand instanceof Value.FunctionAddress address
-              && !callee.filter(each -> each == address).isPresent()) {
-            used(address.name());
-            LeftOpen.result(address.name()).ifPresent(what -> noteResult(what, address.name()));
-          }
+    for (Instruction instruction : function.instructions().toList()) {
+      Optional<Value.FunctionAddress> callee = Optional.empty();
+      if (instruction instanceof Instruction.Call call
+          && call.callee() instanceof Value.FunctionAddress address) {
+        callee = Optional.of(address);
+        called(function, address.name(), call);
+      }
+      for (Value operand : Operands.of(instruction)) {
+        if (operand instanceof Value.FunctionAddress address
+            && !callee.filter(each -> each == address).isPresent()) {
+          used(address.name());
+          LeftOpen.result(address.name()).ifPresent(what -> noteResult(what, address.name()));
         }
       }
     }

@@ -54,15 +54,13 @@ final class OtherStreams {
 
   private void add(Function function) {
     Set<Value> outputs = new HashSet<>();
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Load load
-            && load.address() instanceof Value.GlobalAddress address
-            && OUTPUTS.contains(address.name())) {
-          outputs.add(load.result());
-        } else {
-          standardInput |= Operands.of(instruction).stream().anyMatch(OtherStreams::isInput);
-        }
+    for (Instruction instruction : function.instructions().toList()) {
+      if (instruction instanceof Instruction.Load load
+          && load.address() instanceof Value.GlobalAddress address
+          && OUTPUTS.contains(address.name())) {
+        outputs.add(load.result());
+      } else {
+        standardInput |= Operands.of(instruction).stream().anyMatch(OtherStreams::isInput);
       }
     }
     for (Block block : function.blocks()) {

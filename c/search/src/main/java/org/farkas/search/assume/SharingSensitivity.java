@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
@@ -27,36 +26,34 @@ public final class SharingSensitivity {
 
   private static boolean sensitive(Function function) {
     Set<Integer> local = localAddresses(function);
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        boolean tells =
-            switch (instruction) {
-              case Instruction.Store store -> !isLocal(store.address(), local);
-              case Instruction.Compare compare ->
-                  compare.left().type() instanceof Type.Pointer
-                      && !(compare.left() instanceof Value.Null)
-                      && !(compare.right() instanceof Value.Null);
-              case Instruction.Convert convert ->
-                  convert.conversion() == Instruction.Conversion.POINTER_TO_INT;
-              case Instruction.Call call -> writesThroughArgument(call, local);
-              case Instruction.Unsupported _ -> true;
-              case Instruction.Binary _,
-                  Instruction.FloatBinary _,
-                  Instruction.FloatNegate _,
-                  Instruction.FloatCompare _,
-                  Instruction.Select _,
-                  Instruction.Allocate _,
-                  Instruction.Load _,
-                  Instruction.PointerAdd _,
-                  Instruction.ExtractMember _,
-                  Instruction.InsertMember _,
-                  Instruction.Freeze _,
-                  Instruction.Uninitialised _ ->
-                  false;
-            };
-        if (tells) {
-          return true;
-        }
+    for (Instruction instruction : function.instructions().toList()) {
+      boolean tells =
+          switch (instruction) {
+            case Instruction.Store store -> !isLocal(store.address(), local);
+            case Instruction.Compare compare ->
+                compare.left().type() instanceof Type.Pointer
+                    && !(compare.left() instanceof Value.Null)
+                    && !(compare.right() instanceof Value.Null);
+            case Instruction.Convert convert ->
+                convert.conversion() == Instruction.Conversion.POINTER_TO_INT;
+            case Instruction.Call call -> writesThroughArgument(call, local);
+            case Instruction.Unsupported _ -> true;
+            case Instruction.Binary _,
+                Instruction.FloatBinary _,
+                Instruction.FloatNegate _,
+                Instruction.FloatCompare _,
+                Instruction.Select _,
+                Instruction.Allocate _,
+                Instruction.Load _,
+                Instruction.PointerAdd _,
+                Instruction.ExtractMember _,
+                Instruction.InsertMember _,
+                Instruction.Freeze _,
+                Instruction.Uninitialised _ ->
+                false;
+          };
+      if (tells) {
+        return true;
       }
     }
     return false;
@@ -82,13 +79,11 @@ public final class SharingSensitivity {
   private static Set<Integer> localAddresses(Function function) {
     Map<Integer, Value> bases = new HashMap<>();
     Set<Integer> local = new HashSet<>();
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Allocate allocate) {
-          local.add(allocate.result().index());
-        } else if (instruction instanceof Instruction.PointerAdd add) {
-          bases.put(add.result().index(), add.base());
-        }
+    for (Instruction instruction : function.instructions().toList()) {
+      if (instruction instanceof Instruction.Allocate allocate) {
+        local.add(allocate.result().index());
+      } else if (instruction instanceof Instruction.PointerAdd add) {
+        bases.put(add.result().index(), add.base());
       }
     }
     boolean changed = true;

@@ -148,13 +148,8 @@ public final class BranchFlipper {
       if (label instanceof Label.SwitchCase each) {
         words.add(TraceWord.switchOn(each.switchId()));
       }
-      OpenLabels.decision(task.source(), label).stream()
-          .boxed()
-          .flatMap(id -> task.source().decisions().get(id).conditions().stream())
-          .forEach(
-              id ->
-                  words.addAll(
-                      List.of(TraceWord.condition(id, true), TraceWord.condition(id, false))));
+      OpenLabels.conditionOutcomes(task.source(), label)
+          .forEach(each -> words.add(TraceWord.condition(each.condition(), each.outcome())));
     }
     Map<Integer, Integer> places = new LinkedHashMap<>();
     for (int i = 0;

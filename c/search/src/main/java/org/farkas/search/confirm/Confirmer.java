@@ -124,16 +124,12 @@ public final class Confirmer {
 
   /** A confirmer with a machine of its own. */
   public static Confirmer of(UnitTask task) {
-    return new Confirmer(task, machine(task));
+    return new Confirmer(task, task.machine(Simplifications.newContext()));
   }
 
   /** One that looks for faults alone: for whoever makes the tests itself. */
   public static Confirmer ofFaults(UnitTask task) {
-    return new Confirmer(task, machine(task), false);
-  }
-
-  private static Machine machine(UnitTask task) {
-    return task.machine(Simplifications.newContext());
+    return new Confirmer(task, task.machine(Simplifications.newContext()), false);
   }
 
   /**

@@ -6,19 +6,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
-import org.farkas.base.WorkLimit;
 import org.farkas.exec.machine.Alternative;
-import org.farkas.exec.machine.PathConstraint;
-import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.model.Assumption;
 import org.farkas.solve.Answer;
-import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.testcase.InputVector;
 
@@ -91,11 +86,7 @@ public final class SideQuestions {
   }
 
   private boolean resolve(Alternative alternative, Budget budget) {
-    List<Term> constraints =
-        new ArrayList<>(alternative.pathCondition().stream().map(PathConstraint::term).toList());
-    constraints.add(alternative.constraint());
-    WorkLimit limit = budget.work(timeoutMillis);
-    Answer answer = solver.check(new Query(constraints, Optional.of(alternative.model()), limit));
+    Answer answer = solver.check(alternative.query(budget.work(timeoutMillis)));
     if (answer instanceof Answer.Unknown) {
       timeoutMillis = Math.max(LEAST_TIMEOUT_MILLIS, timeoutMillis / 2);
     }

@@ -77,18 +77,10 @@ public final class FirstGuess {
     this.task = task;
     this.layout = task.layout(guess);
     for (InputObject object : layout.objects()) {
-      switch (object.origin()) {
-        case InputObject.Pointee(int owner, long offset) ->
-            pointees.put(Place.at(owner, offset), object.id());
-        case InputObject.Global(String name, boolean _) -> variables.put(name, object.id());
-        case InputObject.InitialVariable(String name) -> variables.put(name, object.id());
-        case InputObject.Parameter _,
-            InputObject.Fixed _,
-            InputObject.StandardInput _,
-            InputObject.EnvironmentVariable _,
-            InputObject.StubResult _,
-            InputObject.StubOutput _ -> {}
+      if (object.origin() instanceof InputObject.Pointee(int owner, long offset)) {
+        pointees.put(Place.at(owner, offset), object.id());
       }
+      object.variable().ifPresent(name -> variables.put(name, object.id()));
     }
   }
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.InputModels;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathConstraint;
@@ -129,12 +128,7 @@ public final class UnitEntrance {
     precondition.ifPresent(
         each -> {
           result.addAll(each.sharing());
-          each.obstacle()
-              .ifPresent(
-                  why ->
-                      result.add(
-                          new Blocker(
-                              List.of(), notMerged(why), SourceSpan.UNKNOWN, Optional.empty())));
+          each.obstacle().ifPresent(why -> result.add(Blocker.everywhere(notMerged(why))));
         });
     return result;
   }

@@ -1,7 +1,6 @@
 package org.farkas.search.graph;
 
 import java.util.List;
-import java.util.Optional;
 import org.farkas.base.SourceSpan;
 import org.farkas.cfg.regions.Activation;
 import org.farkas.criteria.Target;
@@ -46,10 +45,7 @@ public sealed interface Place {
 
     public Blocker blocker() {
       return new Blocker(
-          stack,
-          new OpenReason.Unsupported("refinement does not support " + why),
-          where,
-          Optional.empty());
+          stack, new OpenReason.Unsupported("refinement does not support " + why), where);
     }
 
     @Override

@@ -67,12 +67,7 @@ public final class Portfolio {
     return run(Strategy.RandomUse.FIRST);
   }
 
-  /** The same, but random inputs are tried only when the searches stall. */
-  public StrategyResult runSearchesFirst() {
-    return run(Strategy.RandomUse.ON_STALL);
-  }
-
-  StrategyResult run(Strategy.RandomUse use) {
+  public StrategyResult run(Strategy.RandomUse use) {
     return run(use, (_, _) -> {});
   }
 

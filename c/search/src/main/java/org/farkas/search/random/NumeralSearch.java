@@ -18,7 +18,6 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.State;
 import org.farkas.exec.machine.StepResult;
-import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.expr.simplify.Simplifications;
@@ -29,7 +28,6 @@ import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.entry.UnitEntrance;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.Answer;
-import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
@@ -136,12 +134,7 @@ public final class NumeralSearch implements Search {
       sides.remove(side);
       tried.merge(side.target(), 1, Integer::sum);
       queries++;
-      List<Term> constraints = new ArrayList<>();
-      side.pathCondition().forEach(each -> constraints.add(each.term()));
-      constraints.add(side.constraint());
-      Query query =
-          new Query(constraints, Optional.of(side.model()), task.budget().work(QUERY_MILLIS));
-      if (solver.check(query) instanceof Answer.Sat sat) {
+      if (solver.check(side.query(task.budget().work(QUERY_MILLIS))) instanceof Answer.Sat sat) {
         follow(side.resume(side.model().overriddenBy(sat.model())));
       }
     }

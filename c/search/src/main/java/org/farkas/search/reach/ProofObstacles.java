@@ -93,19 +93,7 @@ public final class ProofObstacles {
   private List<Blocker> unwatched(InputLayout layout) {
     Set<String> known = new HashSet<>();
 
-    for (InputObject object : layout.objects()) {
-      switch (object.origin()) {
-        case InputObject.Global global -> known.add(global.irName());
-        case InputObject.InitialVariable variable -> known.add(variable.irName());
-        case InputObject.Parameter _,
-            InputObject.Pointee _,
-            InputObject.Fixed _,
-            InputObject.StandardInput _,
-            InputObject.EnvironmentVariable _,
-            InputObject.StubResult _,
-            InputObject.StubOutput _ -> {}
-      }
-    }
+    layout.objects().forEach(object -> object.variable().ifPresent(known::add));
     List<Blocker> result = new ArrayList<>();
     for (String name : task.source().hiddenVariables()) {
       if (task.variables().contains(name)) {
@@ -139,9 +127,7 @@ public final class ProofObstacles {
                 path,
                 "a register address; only one value is tried (choose it with --range)",
                 false);
-        result.add(
-            new Blocker(
-                List.of(), new OpenReason.InputBound(one), SourceSpan.UNKNOWN, Optional.empty()));
+        result.add(Blocker.everywhere(new OpenReason.InputBound(one)));
       }
     }
     for (VariableInfo variable : task.source().variables()) {
@@ -165,7 +151,7 @@ public final class ProofObstacles {
 
   private static Blocker initialState(String variable, String why, SourceSpan where) {
     Assumption assumption = new Assumption(Assumption.Kind.INITIAL_STATE, variable, why, false);
-    return new Blocker(List.of(), new OpenReason.InputBound(assumption), where, Optional.empty());
+    return new Blocker(List.of(), new OpenReason.InputBound(assumption), where);
   }
 
   /** A layout with shared objects that could not list all ways of sharing them. */
@@ -175,12 +161,7 @@ public final class ProofObstacles {
         || !SharingSensitivity.of(task.module(), task.functions())) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Blocker(
-            List.of(),
-            new OpenReason.InputBound(Assumption.NO_SHARING),
-            SourceSpan.UNKNOWN,
-            Optional.empty()));
+    return Optional.of(Blocker.everywhere(new OpenReason.InputBound(Assumption.NO_SHARING)));
   }
 
   /**

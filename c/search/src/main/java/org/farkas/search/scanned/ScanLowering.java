@@ -1,5 +1,7 @@
 package org.farkas.search.scanned;
 
+import static org.farkas.search.scanned.StraightCode.constant;
+
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -196,10 +198,6 @@ final class ScanLowering {
         code.store(value, code.element(new Value.GlobalAddress(LOG, 0), count(1), Long.BYTES));
       }
     }
-  }
-
-  private static Value constant(Type type, long value) {
-    return StraightCode.constant(type, value);
   }
 
   private static Value values(long offsetBytes) {

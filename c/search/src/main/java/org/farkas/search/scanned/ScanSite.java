@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.cfg.FunctionGraph;
 import org.farkas.cfg.Loops;
 import org.farkas.exec.library.LibraryNames;
@@ -55,7 +54,7 @@ record ScanSite(
     Set<Instruction> once = runOnce(functions, code.function().name());
     List<ScanSite> sites = new ArrayList<>();
     for (Function function : functions) {
-      for (Instruction each : instructions(function).toList()) {
+      for (Instruction each : function.instructions().toList()) {
         if (each instanceof Instruction.Call call) {
           of(code.module(), function, call, once.contains(call)).ifPresent(sites::add);
         }
@@ -89,7 +88,8 @@ record ScanSite(
   }
 
   private static boolean isStandardInput(Function function, Value stream) {
-    return instructions(function)
+    return function
+        .instructions()
         .anyMatch(
             each ->
                 each instanceof Instruction.Load load
@@ -98,7 +98,7 @@ record ScanSite(
   }
 
   private static boolean uses(Function function, Value result) {
-    return instructions(function).anyMatch(each -> Operands.of(each).contains(result))
+    return function.instructions().anyMatch(each -> Operands.of(each).contains(result))
         || function.blocks().stream()
             .anyMatch(
                 block ->
@@ -111,7 +111,7 @@ record ScanSite(
   private static Set<Instruction> runOnce(List<Function> functions, String entry) {
     Map<String, Long> callers =
         functions.stream()
-            .flatMap(ScanSite::instructions)
+            .flatMap(Function::instructions)
             .collect(Collectors.groupingBy(ScanSite::callee, Collectors.counting()));
     Map<String, Function> left =
         functions.stream().collect(Collectors.toMap(Function::name, each -> each));
@@ -142,9 +142,5 @@ record ScanSite(
             && call.callee() instanceof Value.FunctionAddress callee
         ? callee.name()
         : "";
-  }
-
-  private static Stream<Instruction> instructions(Function function) {
-    return function.blocks().stream().flatMap(block -> block.instructions().stream());
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.cfg.SwitchBlocks;
@@ -36,6 +37,7 @@ import org.farkas.source.SourceModel;
  */
 final class DiamondMerging {
   private static final int MAX_ARM = 40;
+  private static final int GONE = -1;
 
   private final Map<Integer, Block> blocks = new LinkedHashMap<>();
   private final Function function;
@@ -136,16 +138,19 @@ final class DiamondMerging {
     if (block == null) {
       return;
     }
-    List<Block.Phi> phis =
-        block.phis().stream()
-            .map(
-                phi -> {
-                  Map<Integer, Value> incoming = new HashMap<>(phi.incoming());
-                  incoming.remove(predecessor);
-                  return new Block.Phi(phi.result(), incoming);
-                })
-            .toList();
-    put(index, block.withPhis(phis));
+    put(index, block.withPhis(phis(block, from -> from == predecessor ? GONE : from)));
+  }
+
+  /** The phis of a block whose predecessors get other numbers, or {@link #GONE}. */
+  private static List<Block.Phi> phis(Block block, IntUnaryOperator number) {
+    List<Block.Phi> phis = new ArrayList<>();
+    for (Block.Phi phi : block.phis()) {
+      Map<Integer, Value> incoming = new HashMap<>();
+      phi.incoming().forEach((from, value) -> incoming.put(number.applyAsInt(from), value));
+      incoming.remove(GONE);
+      phis.add(new Block.Phi(phi.result(), incoming));
+    }
+    return phis;
   }
 
   /** {@code if (c) {small} else {small}}: both arms move up, phis become selections. */
@@ -271,19 +276,10 @@ final class DiamondMerging {
     remove(next.index());
     for (int successor : Set.copyOf(next.terminator().successors())) {
       Block after = blocks.get(successor);
-      List<Block.Phi> phis =
-          after.phis().stream()
-              .map(
-                  phi -> {
-                    Map<Integer, Value> incoming = new HashMap<>(phi.incoming());
-                    Value value = incoming.remove(next.index());
-                    if (value != null) {
-                      incoming.put(index, value);
-                    }
-                    return new Block.Phi(phi.result(), incoming);
-                  })
-              .toList();
-      put(successor, after.withPhis(phis));
+      put(
+          successor,
+          after.withPhis(
+              phis(after, from -> from == next.index() ? index : from == index ? GONE : from)));
     }
     return true;
   }
@@ -315,21 +311,7 @@ final class DiamondMerging {
     blocks.keySet().forEach(old -> numbers.put(old, numbers.size()));
     List<Block> result = new ArrayList<>();
     for (Block block : blocks.values()) {
-      List<Block.Phi> phis =
-          block.phis().stream()
-              .map(
-                  phi -> {
-                    Map<Integer, Value> incoming = new HashMap<>();
-                    phi.incoming()
-                        .forEach(
-                            (from, value) -> {
-                              if (numbers.containsKey(from)) {
-                                incoming.put(numbers.get(from), value);
-                              }
-                            });
-                    return new Block.Phi(phi.result(), incoming);
-                  })
-              .toList();
+      List<Block.Phi> phis = phis(block, from -> numbers.getOrDefault(from, GONE));
       result.add(
           new Block(
               numbers.get(block.index()),

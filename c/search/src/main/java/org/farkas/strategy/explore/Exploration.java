@@ -217,10 +217,9 @@ final class Exploration {
       }
       Alternative alternative = pending.alternative().orElseThrow();
       List<PathConstraint> path = alternative.pathCondition();
-      List<Term> constraints = new ArrayList<>(terms(path));
-      constraints.add(alternative.constraint());
+
       WorkLimit limit = budget.work(HARD_TIMEOUT_MILLIS);
-      switch (solver.check(new Query(constraints, Optional.of(alternative.model()), limit))) {
+      switch (solver.check(alternative.query(limit))) {
         case Answer.Unsat unsat -> refuted(pending, path, unsat.core());
         case Answer.Sat _, Answer.Unknown _ -> record.blocked(pending.node(), blocker);
       }
@@ -328,11 +327,10 @@ final class Exploration {
   private void solve(Pending pending, long timeoutMillis, boolean last) {
     Alternative alternative = pending.alternative().orElseThrow();
     List<PathConstraint> path = alternative.pathCondition();
-    List<Term> constraints = new ArrayList<>(terms(path));
-    constraints.add(alternative.constraint());
+
     // A question has its time even if the turn is over by then: cut short, it would be asked anew.
     WorkLimit limit = task.budget().work(timeoutMillis);
-    switch (solver.check(new Query(constraints, Optional.of(alternative.model()), limit))) {
+    switch (solver.check(alternative.query(limit))) {
       case Answer.Sat sat ->
           follow(alternative.resume(alternative.model().overriddenBy(sat.model())), pending.node());
       case Answer.Unsat unsat -> refuted(pending, path, unsat.core());
@@ -535,13 +533,7 @@ final class Exploration {
       case PathEnd.Aborted aborted ->
           aborted.failedAssertion()
               && !confirmer.faults().knowsFinding(Faults.FAILING_ASSERTION, aborted.where());
-      case PathEnd.Returned _,
-          PathEnd.Exited _,
-          PathEnd.Unsupported _,
-          PathEnd.Bound _,
-          PathEnd.Approximate _,
-          PathEnd.Cut _ ->
-          false;
+      default -> false;
     };
   }
 
@@ -594,8 +586,7 @@ final class Exploration {
     return new Blocker(
         stack,
         new OpenReason.UndefinedBehaviour("a branch depends on an indeterminate value"),
-        where,
-        Optional.empty());
+        where);
   }
 
   private static Blocker guessBlocker(
@@ -605,7 +596,7 @@ final class Exploration {
   }
 
   private void block(int node, List<CodePoint> stack, OpenReason reason, SourceSpan where) {
-    block(node, new Blocker(stack, reason, where, Optional.empty()));
+    block(node, new Blocker(stack, reason, where));
   }
 
   private void block(int node, Blocker blocker) {

@@ -4,7 +4,6 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Value;
@@ -20,9 +19,7 @@ final class KnownConditions {
     int before;
     do { // a use may stand in a block before its definition's
       before = values.size();
-      for (Block block : function.blocks()) {
-        block.instructions().forEach(this::note);
-      }
+      function.instructions().forEach(this::note);
     } while (values.size() > before);
   }
 
@@ -47,21 +44,7 @@ final class KnownConditions {
                           same == equality ? BigInteger.ONE : BigInteger.ZERO));
         }
       }
-      case Instruction.FloatBinary _,
-          Instruction.FloatNegate _,
-          Instruction.FloatCompare _,
-          Instruction.Convert _,
-          Instruction.Select _,
-          Instruction.Allocate _,
-          Instruction.Load _,
-          Instruction.Store _,
-          Instruction.PointerAdd _,
-          Instruction.Call _,
-          Instruction.ExtractMember _,
-          Instruction.InsertMember _,
-          Instruction.Freeze _,
-          Instruction.Uninitialised _,
-          Instruction.Unsupported _ -> {}
+      default -> {}
     }
   }
 
@@ -70,13 +53,7 @@ final class KnownConditions {
     return switch (value) {
       case Value.IntConstant constant -> Optional.of(constant.value());
       case Value.Register register -> Optional.ofNullable(values.get(register.index()));
-      case Value.FloatConstant _,
-          Value.Null _,
-          Value.GlobalAddress _,
-          Value.FunctionAddress _,
-          Value.Undefined _,
-          Value.AggregateConstant _ ->
-          Optional.empty();
+      default -> Optional.empty();
     };
   }
 }

@@ -77,7 +77,7 @@ final class PathStops {
             .guessedSubject()
             .map(input -> invalid(input, text))
             .orElseGet(() -> new OpenReason.UndefinedBehaviour(text));
-    stopped(new Blocker(stack, reason, fault.where(), Optional.empty()));
+    stopped(new Blocker(stack, reason, fault.where()));
   }
 
   private static OpenReason invalid(String input, String text) {

@@ -40,14 +40,7 @@ final class FuzzedHistories {
   SequencedSet<Label> goalsForStates() {
     SequencedSet<Label> goals = OpenLabels.of(task.ledger());
     for (Label label : List.copyOf(goals)) {
-      OpenLabels.decision(task.source(), label).stream()
-          .boxed()
-          .flatMap(id -> task.source().decisions().get(id).conditions().stream())
-          .forEach(
-              id -> {
-                goals.add(new Label.ConditionOutcome(id, true, false));
-                goals.add(new Label.ConditionOutcome(id, false, false));
-              });
+      OpenLabels.conditionOutcomes(task.source(), label).forEach(goals::add);
     }
     return goals;
   }
