@@ -16,7 +16,6 @@ import org.farkas.base.Category;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.WrittenVariables;
-import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeOutline;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
@@ -35,6 +34,7 @@ import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CType;
+import org.farkas.source.CppEntry;
 import org.farkas.source.Edition.Feature;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
@@ -266,11 +266,7 @@ final class CppFrontEnd {
             .toList();
     Set<String> hidden = new LinkedHashSet<>();
     module.globals().values().stream()
-        .filter(
-            each ->
-                !each.constant()
-                    && !LibraryModels.owns(each.name())
-                    && !each.name().contains("__farkas_"))
+        .filter(Startup::isMutable)
         .forEach(each -> hidden.add(each.name()));
     Set<String> files =
         model.functions().stream()

@@ -148,48 +148,28 @@ public final class PointeeUses {
   /** The enclosing expression that still has the pointer's value, if there is one. */
   private Optional<AstNode> carriedOn(AstNode node, Uses uses) {
     AstNode parent = node.parent();
-    switch (parent.kind()) {
-      case CXCursor_ParenExpr -> {
-        return Optional.of(parent);
-      }
-      case CXCursor_UnexposedExpr -> {
-        return Expressions.implicitCast(parent)
-            ? converted(node, parent, uses)
-            : notUnderstood(uses);
-      }
-      case CXCursor_CStyleCastExpr -> {
-        return parent.canonicalTypeKind() == CXType_Void
-            ? Optional.empty()
-            : converted(node, parent, uses);
-      }
-      case CXCursor_ArraySubscriptExpr -> {
-        boolean element = node.index() == 0 && untyped(parent.type());
-        return element ? Optional.of(parent) : notUnderstood(uses);
-      }
-      case CXCursor_ConditionalOperator -> {
-        return node.index() == 0 ? Optional.empty() : Optional.of(parent);
-      }
-      case CXCursor_BinaryOperator -> {
-        return operand(node, parent, uses);
-      }
-      case CXCursor_UnaryOperator -> {
-        return Expressions.not(parent) ? Optional.empty() : notUnderstood(uses);
-      }
-      case CXCursor_CallExpr -> {
-        return argument(node, parent, uses);
-      }
-      case CXCursor_VarDecl -> {
-        return passedTo(parent.cursor(), uses);
-      }
-      case CXCursor_ReturnStmt -> {
-        return returned(parent, uses);
-      }
-      case CXCursor_UnaryExpr -> {
-        return Optional.empty(); // sizeof and the like
-      }
+    return switch (parent.kind()) {
+      case CXCursor_ParenExpr -> Optional.of(parent);
+      case CXCursor_UnexposedExpr ->
+          Expressions.implicitCast(parent) ? converted(node, parent, uses) : notUnderstood(uses);
+      case CXCursor_CStyleCastExpr ->
+          parent.canonicalTypeKind() == CXType_Void
+              ? Optional.empty()
+              : converted(node, parent, uses);
+      case CXCursor_ArraySubscriptExpr ->
+          node.index() == 0 && untyped(parent.type()) ? Optional.of(parent) : notUnderstood(uses);
+      case CXCursor_ConditionalOperator ->
+          node.index() == 0 ? Optional.empty() : Optional.of(parent);
+      case CXCursor_BinaryOperator -> operand(node, parent, uses);
+      case CXCursor_UnaryOperator ->
+          Expressions.not(parent) ? Optional.empty() : notUnderstood(uses);
+      case CXCursor_CallExpr -> argument(node, parent, uses);
+      case CXCursor_VarDecl -> passedTo(parent.cursor(), uses);
+      case CXCursor_ReturnStmt -> returned(parent, uses);
+      case CXCursor_UnaryExpr -> Optional.empty(); // sizeof and the like
       case CXCursor_CompoundStmt -> {
         boolean value = parent.parent() != null && parent.parent().kind() == CXCursor_StmtExpr;
-        return value ? notUnderstood(uses) : Optional.empty();
+        yield value ? notUnderstood(uses) : Optional.empty();
       }
       case CXCursor_IfStmt,
           CXCursor_WhileStmt,
@@ -197,13 +177,10 @@ public final class PointeeUses {
           CXCursor_ForStmt,
           CXCursor_CaseStmt,
           CXCursor_DefaultStmt,
-          CXCursor_LabelStmt -> {
-        return Optional.empty();
-      }
-      default -> {
-        return notUnderstood(uses);
-      }
-    }
+          CXCursor_LabelStmt ->
+          Optional.empty();
+      default -> notUnderstood(uses);
+    };
   }
 
   private static Optional<AstNode> notUnderstood(Uses uses) {
@@ -312,22 +289,20 @@ public final class PointeeUses {
 
   /** What is known once all functions have been added. */
   public PointeeTypes types(ContainerUses containers, WrittenArguments written) {
-    Map<PointeeTypes.Parameter, CType> ofParameters = new LinkedHashMap<>();
-    parameters.forEach((key, name) -> type(key).ifPresent(type -> ofParameters.put(name, type)));
-    Map<String, CType> ofVariables = new LinkedHashMap<>();
-    variables.forEach((key, name) -> type(key).ifPresent(type -> ofVariables.put(name, type)));
-    Map<PointeeTypes.Member, CType> ofMembers = new LinkedHashMap<>();
-    members.forEach((key, name) -> type(key).ifPresent(type -> ofMembers.put(name, type)));
-    Map<String, CType> ofResults = new LinkedHashMap<>();
-    results.forEach((key, name) -> type(key).ifPresent(type -> ofResults.put(name, type)));
     return new PointeeTypes(
-        ofParameters,
-        ofVariables,
-        ofMembers,
-        ofResults,
+        typed(parameters),
+        typed(variables),
+        typed(members),
+        typed(results),
         whole ? written.all() : Map.of(),
         containers.all(),
         casts.all());
+  }
+
+  private <N> Map<N, CType> typed(Map<Long, N> names) {
+    Map<N, CType> typed = new LinkedHashMap<>();
+    names.forEach((key, name) -> type(key).ifPresent(type -> typed.put(name, type)));
+    return typed;
   }
 
   private Optional<CType> type(long key) {

@@ -83,10 +83,14 @@ public final class Startup {
 
   private boolean isMutable(String name) {
     Global global = module.globals().get(name);
-    return global != null
-        && !global.constant()
-        && !LibraryModels.owns(name)
-        && !name.contains("__farkas_");
+    return global != null && isMutable(global);
+  }
+
+  /** Whether it is a variable of the program, and no constant. */
+  public static boolean isMutable(Global global) {
+    return !global.constant()
+        && !LibraryModels.owns(global.name())
+        && !global.name().contains("__farkas_");
   }
 
   public Module module() {
@@ -204,7 +208,7 @@ public final class Startup {
     change(
         reach(initialiser),
         each ->
-            each.constant() || LibraryModels.owns(each.name()) || each.name().contains("__farkas_")
+            !isMutable(each)
                 ? each
                 : unknown(
                     each,

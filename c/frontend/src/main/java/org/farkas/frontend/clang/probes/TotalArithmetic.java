@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.Expressions;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,20 +39,15 @@ final class TotalArithmetic {
     /** The type of a node, if it is an integer one of at most 64 bits. */
     static Optional<IntegerType> of(AstNode node) {
       CXType type = Cursors.underlying(node.type());
+      int bits = Expressions.integer(node) ? Byte.SIZE * (int) clang_Type_getSizeOf(type) : 0;
       return switch (type.kind()) {
         case CXType_Bool -> Optional.of(new IntegerType(1, false));
-        case CXType_Char_U,
-            CXType_UChar,
-            CXType_Char16,
-            CXType_Char32,
-            CXType_UShort,
-            CXType_UInt,
-            CXType_ULong,
-            CXType_ULongLong ->
-            Optional.of(new IntegerType(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
         case CXType_Char_S, CXType_SChar, CXType_Short, CXType_Int, CXType_Long, CXType_LongLong ->
-            Optional.of(new IntegerType(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
-        default -> Optional.empty();
+            Optional.of(new IntegerType(bits, true));
+        default ->
+            Expressions.unsigned(type) && bits <= Long.SIZE
+                ? Optional.of(new IntegerType(bits, false))
+                : Optional.empty();
       };
     }
 

@@ -4,7 +4,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.clang_getFileLocation;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -49,12 +48,11 @@ final class UnmarkedCopies {
             names.put(node.start(), node.spelling());
           }
         });
-    int[] offset = new int[1];
-    clang_getFileLocation(function.location(), null, null, null, offset);
-    names.put(offset[0], function.spelling());
+    int offset = function.unit().fileLocation(function.location()).offset();
+    names.put(offset, function.spelling());
     SourceSpan named = OriginalText.presumed(function.location());
     int lines =
-        (int) text.substring(function.start(), offset[0]).chars().filter(c -> c == '\n').count();
+        (int) text.substring(function.start(), offset).chars().filter(c -> c == '\n').count();
     definitions.put(
         function.spelling(),
         new Definition(

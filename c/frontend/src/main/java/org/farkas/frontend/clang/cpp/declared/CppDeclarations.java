@@ -140,9 +140,7 @@ public final class CppDeclarations {
         .computeIfAbsent(CppNames.qualified(node.cursor()), _ -> new HashMap<>())
         .putIfAbsent(clang_getCursorUSR(node.cursor()).getString(), node);
     taken.add(symbol(node));
-    node.children().stream()
-        .filter(each -> each.kind() == CXCursor_ParmDecl)
-        .forEach(initialised::add);
+    initialised.addAll(parameters(node));
     boolean body =
         node.children().stream()
             .anyMatch(
@@ -242,16 +240,18 @@ public final class CppDeclarations {
   }
 
   private String entryName(String stem, int namesakes) {
-    boolean reserved =
-        stem.isEmpty()
-            || stem.equals("main")
-            || Linker.nativeLinker().defaultLookup().find(stem).isPresent()
-            || LibraryModels.treatment(stem) != LibraryModels.Treatment.STUB;
+    boolean reserved = stem.isEmpty() || stem.equals("main") || isOfCLibrary(stem);
     String name = reserved || namesakes > 1 ? stem + "_1" : stem;
     for (int number = 1; !taken.add(name); number++) {
       name = stem + "_" + number;
     }
     return name;
+  }
+
+  /** Whether the C library of this machine, or a model, defines a symbol. */
+  public static boolean isOfCLibrary(String symbol) {
+    return LibraryModels.treatment(symbol) != LibraryModels.Treatment.STUB
+        || Linker.nativeLinker().defaultLookup().find(symbol).isPresent();
   }
 
   /** Whether a declaration is a template, a specialisation, or a part of one. */

@@ -3,7 +3,6 @@ package org.farkas.frontend.clang.cpp.stubs;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXFinalAttr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
@@ -20,6 +19,7 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
+import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.InnerMember;
@@ -161,8 +161,7 @@ public final class StubInstances {
   /** The number of parameters without a default value. */
   int required(AstNode function) {
     return (int)
-        function.written().children().stream()
-            .filter(each -> each.kind() == CXCursor_ParmDecl)
+        CppDeclarations.parameters(function.written()).stream()
             .takeWhile(each -> !file.hasInitialiser(each))
             .count();
   }

@@ -13,7 +13,6 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
-import java.lang.foreign.Linker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +26,6 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Resources;
-import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
@@ -128,10 +126,7 @@ public final class StubPlan {
   void declared(AstNode function) {
     CXCursor cursor = function.cursor();
     String symbol = CppDeclarations.symbol(function);
-    boolean library =
-        !symbol.isEmpty()
-            && (LibraryModels.treatment(symbol) != LibraryModels.Treatment.STUB
-                || Linker.nativeLinker().defaultLookup().find(symbol).isPresent());
+    boolean library = !symbol.isEmpty() && CppDeclarations.isOfCLibrary(symbol);
     StubShape shape = StubShape.of(CppNames.qualified(cursor), function);
     boolean implicit =
         clang_CXXMethod_isVirtual(cursor) != 0
@@ -168,10 +163,7 @@ public final class StubPlan {
     }
     String simple = Cursors.name(clang_getTypeDeclaration(type));
     boolean unique = namesakes.getOrDefault(simple, Set.of()).equals(Set.of(base));
-    String stem =
-        unique || !file.options().has(Feature.INDEPENDENT_ENTRIES)
-            ? simple
-            : simple + "_" + hash(base);
+    String stem = unique ? simple : simple + suffix(base);
     String name =
         fresh((withHooks ? "Stubbed" : CppClasses.isAbstract(type) ? "Fake" : "Testable") + stem);
     fakes.put(key, name);
@@ -204,10 +196,7 @@ public final class StubPlan {
     String key = CppNames.of(type);
     CppStub stub = callbacks.get(key);
     if (stub == null) {
-      String name =
-          fresh(
-              "fake_callback"
-                  + (file.options().has(Feature.INDEPENDENT_ENTRIES) ? "_" + hash(key) : ""));
+      String name = fresh("fake_callback" + suffix(key));
       declarations.put(name, "");
       stub = add(new StubShape(name, type, Optional.empty()), name);
       callbacks.put(key, stub);
@@ -215,8 +204,10 @@ public final class StubPlan {
     return stub;
   }
 
-  private static String hash(String type) {
-    return new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
+  /** Tells the fakes and callbacks of different types apart, whichever is planned first. */
+  private String suffix(String type) {
+    String hash = new ContentHash().add(type).toString().substring(0, HASH_DIGITS);
+    return file.options().has(Feature.INDEPENDENT_ENTRIES) ? "_" + hash : "";
   }
 
   /** An identifier that the file does not use. */
