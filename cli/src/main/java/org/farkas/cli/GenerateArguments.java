@@ -66,15 +66,7 @@ final class GenerateArguments {
             samples(settings),
             CallArguments.variadic(settings),
             AcceptedAssumptions.of(settings)),
-        assertsAllCalls(settings.get(Options.ASSERT_CALLS)));
-  }
-
-  private static boolean assertsAllCalls(String name) {
-    return switch (name) {
-      case "all" -> true;
-      case "commands" -> false;
-      default -> throw bad("there is no --assert-calls '" + name + "'", "use commands or all");
-    };
+        RunOptions.assertsAllCalls(settings));
   }
 
   /** The postcondition of the only function that is chosen. */

@@ -1,11 +1,11 @@
 package org.farkas.criteria;
 
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
 import java.util.function.Function;
+import org.farkas.base.Reachable;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SourceFunction;
 
@@ -26,15 +26,7 @@ public enum Scope {
    */
   public SequencedSet<String> functions(
       DecisionModel source, String root, Function<String, ? extends Collection<String>> callees) {
-    SequencedSet<String> reached = new LinkedHashSet<>();
-    Deque<String> pending = new ArrayDeque<>();
-    pending.add(root);
-    while (!pending.isEmpty()) {
-      String function = pending.poll();
-      if (reached.add(function) && this != FUNCTION) {
-        pending.addAll(callees.apply(function));
-      }
-    }
+    List<String> reached = this == FUNCTION ? List.of(root) : Reachable.from(root, callees);
     String file = source.function(root).map(info -> info.where().file()).orElse("");
     SequencedSet<String> result = new LinkedHashSet<>();
     for (String name : reached) {

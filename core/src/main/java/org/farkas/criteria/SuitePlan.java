@@ -68,30 +68,6 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
   }
 
   /**
-   * Plans a suite.
-   *
-   * @param ledger with all candidates credited
-   * @param unclean numbers of tests whose runs go wrong
-   * @param decisions whose unique-cause pairs are kept
-   * @param cost of a test by its number; among tests that do the same the cheapest is taken
-   * @param findingKinds the kinds of the findings that have tests of their own
-   */
-  public static SuitePlan of(
-      Ledger ledger,
-      Set<Integer> unclean,
-      List<Decision> decisions,
-      IntToLongFunction cost,
-      List<String> findingKinds) {
-    return of(
-        ledger,
-        new Sets(unclean, Set.of(), Set.of(), Map.of()),
-        decisions,
-        cost,
-        findingKinds,
-        Optional.empty());
-  }
-
-  /**
    * Numbers of tests of which there is something to be said.
    *
    * @param unclean their runs go wrong
@@ -107,8 +83,12 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
       Map<Integer, Integer> drawbacks) {}
 
   /**
-   * Plans a suite of tests of different kinds.
+   * Plans a suite.
    *
+   * @param ledger with all candidates credited
+   * @param decisions whose unique-cause pairs are kept
+   * @param cost of a test by its number; among tests that do the same the cheapest is taken
+   * @param findingKinds the kinds of the findings that have tests of their own
    * @param exact the budget for a minimum cover; empty for a greedy one
    */
   public static SuitePlan of(

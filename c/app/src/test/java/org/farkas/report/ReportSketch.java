@@ -133,10 +133,11 @@ public final class ReportSketch {
     SuitePlan plan =
         SuitePlan.of(
             ledger,
-            Set.of(),
+            new SuitePlan.Sets(Set.of(), Set.of(), Set.of(), Map.of()),
             source.decisions(),
             _ -> 1,
-            findings.stream().map(Finding::kind).toList());
+            findings.stream().map(Finding::kind).toList(),
+            Optional.empty());
     return ReportBuilder.build(
         new Report.Header(
             "0.1.0",

@@ -25,7 +25,13 @@ class SuitePlanTest {
   }
 
   private static SuitePlan plan(Ledger ledger, Integer... unclean) {
-    return SuitePlan.of(ledger, Set.of(unclean), ledger.source().decisions(), _ -> 1, List.of());
+    return SuitePlan.of(
+        ledger,
+        new SuitePlan.Sets(Set.of(unclean), Set.of(), Set.of(), Map.of()),
+        ledger.source().decisions(),
+        _ -> 1,
+        List.of(),
+        Optional.empty());
   }
 
   @Test
@@ -134,10 +140,11 @@ class SuitePlanTest {
     SuitePlan plan =
         SuitePlan.of(
             ledger("a"),
-            Set.of(),
+            new SuitePlan.Sets(Set.of(), Set.of(), Set.of(), Map.of()),
             List.of(),
             _ -> 1,
-            List.of("signed overflow", "failing assertion"));
+            List.of("signed overflow", "failing assertion"),
+            Optional.empty());
     assertThat(plan.findings())
         .containsExactly("finding_01_signed_overflow", "finding_02_failing_assertion");
   }

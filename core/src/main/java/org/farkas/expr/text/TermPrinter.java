@@ -4,13 +4,12 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
+import org.farkas.expr.Terms;
 
 /**
  * Prints terms. A document declares the variables, defines every term that is used more than once
@@ -79,15 +78,7 @@ public final class TermPrinter {
   }
 
   private static List<Term> reachable(List<Term> roots) {
-    Set<Term> seen = new HashSet<>();
-    List<Term> open = new ArrayList<>(roots);
-    while (!open.isEmpty()) {
-      Term term = open.removeLast();
-      if (seen.add(term)) {
-        open.addAll(term.operands());
-      }
-    }
-    List<Term> ordered = new ArrayList<>(seen);
+    List<Term> ordered = new ArrayList<>(Terms.reachable(roots, Term::operands));
     ordered.sort(Comparator.comparingInt(Term::id));
     return ordered;
   }

@@ -46,7 +46,7 @@ public final class JavaSettings {
         settings.convert(JavaSettings::criterion),
         strategy,
         work.alone(work.seed(), work.minimisation()),
-        settings.convert(JavaSettings::assertsAllCalls),
+        settings.convert(RunOptions::assertsAllCalls),
         settings.convert(JavaSettings::framework),
         settings.get(Options.INSTALL),
         settings.get(Options.OUT),
@@ -65,14 +65,6 @@ public final class JavaSettings {
                             bad(
                                 "Java has no framework '" + name + "'",
                                 "the choices are junit4, junit5 and junit6")));
-  }
-
-  private static boolean assertsAllCalls(Settings settings) {
-    String name = settings.get(Options.ASSERT_CALLS);
-    if (!name.matches("commands|all")) {
-      throw bad("there is no --assert-calls '" + name + "'", "use commands or all");
-    }
-    return name.equals("all");
   }
 
   /** A criterion that is required is searched for too. */

@@ -1,9 +1,7 @@
 package org.farkas.jvm.classes;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +10,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.cfg.ControlDependence;
 import org.farkas.cfg.DirectedGraph;
 import org.jspecify.annotations.NullMarked;
@@ -44,14 +43,7 @@ final class GoalFinder {
     this.firstEdges = facts.code().firstEdges();
     DirectedGraph graph = facts.code().graph();
     this.dependence = ControlDependence.of(graph);
-    Deque<Integer> pending = new ArrayDeque<>(List.of(0));
-    while (!pending.isEmpty()) {
-      int node = pending.pop();
-      if (!reachable.get(node)) {
-        reachable.set(node);
-        pending.addAll(graph.successors(node));
-      }
-    }
+    Reachable.from(0, graph::successors).forEach(reachable::set);
   }
 
   /** Where an instruction lies: the edges that lead to it, and the start of its handler or -1. */

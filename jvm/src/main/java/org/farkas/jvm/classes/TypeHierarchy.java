@@ -1,7 +1,5 @@
 package org.farkas.jvm.classes;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -56,17 +55,9 @@ public final class TypeHierarchy {
   private Set<String> supertypes(String type) {
     return supertypes.computeIfAbsent(
         type,
-        _ -> {
-          Set<String> all = new HashSet<>();
-          Deque<String> pending = new ArrayDeque<>(List.of(type));
-          while (!pending.isEmpty()) {
-            String next = pending.pop();
-            if (all.add(next)) {
-              header(next).ifPresent(each -> pending.addAll(each.parents()));
-            }
-          }
-          return all;
-        });
+        _ ->
+            new HashSet<>(
+                Reachable.from(type, each -> header(each).map(Header::parents).orElse(List.of()))));
   }
 
   private Optional<Header> header(String type) {

@@ -1,9 +1,7 @@
 package org.farkas.jvm.sequence;
 
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodFacts;
@@ -182,13 +181,7 @@ public final class EntryPoints {
       MethodFacts start,
       Map<MethodFacts, Set<MethodFacts>> edges,
       Predicate<MethodFacts> passable) {
-    List<MethodFacts> found = new ArrayList<>(List.of(start));
-    Set<MethodFacts> seen = new HashSet<>(found);
-    for (int i = 0; i < found.size(); i++) {
-      if (passable.test(found.get(i))) {
-        edges.getOrDefault(found.get(i), Set.of()).stream().filter(seen::add).forEach(found::add);
-      }
-    }
-    return found;
+    return Reachable.from(
+        start, each -> passable.test(each) ? edges.getOrDefault(each, Set.of()) : Set.of());
   }
 }

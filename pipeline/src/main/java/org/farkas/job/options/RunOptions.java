@@ -158,4 +158,13 @@ public final class RunOptions {
                     "%s has no value '%s'".formatted(option, name),
                     "take one of " + all.stream().map(label).collect(Collectors.joining(", "))));
   }
+
+  /** Whether the tests count all calls of stubs, and not only commands. */
+  public static boolean assertsAllCalls(Settings settings) {
+    String name = settings.get(Options.ASSERT_CALLS);
+    if (!name.matches("commands|all")) {
+      throw bad("there is no --assert-calls '" + name + "'", "use commands or all");
+    }
+    return name.equals("all");
+  }
 }

@@ -34,53 +34,33 @@ public record MachineOptions(
   }
 
   public MachineOptions withWrap(boolean newWrap) {
-    return new MachineOptions(
-        newWrap,
-        maxCallDepth,
-        maxObjectBytes,
-        maxSymbolicElements,
-        allocationsMayFail,
-        enumerateOffsets,
-        presume,
-        quietStubs);
+    return with(newWrap, enumerateOffsets, presume, quietStubs);
   }
 
   /** The same with offsets that are fixed where they are met. */
   public MachineOptions withEnumeratedOffsets() {
-    return new MachineOptions(
-        wrap,
-        maxCallDepth,
-        maxObjectBytes,
-        maxSymbolicElements,
-        allocationsMayFail,
-        true,
-        presume,
-        quietStubs);
+    return with(wrap, true, presume, quietStubs);
   }
 
   /** The same for paths that are to depend on nothing but the inputs. */
   public MachineOptions withoutPresumptions() {
-    return new MachineOptions(
-        wrap,
-        maxCallDepth,
-        maxObjectBytes,
-        maxSymbolicElements,
-        allocationsMayFail,
-        enumerateOffsets,
-        false,
-        quietStubs);
+    return with(wrap, enumerateOffsets, false, quietStubs);
   }
 
   /** The same with a second kind of path, on which stubs write only what tests can plan. */
   public MachineOptions withQuietStubs() {
+    return with(wrap, enumerateOffsets, presume, true);
+  }
+
+  private MachineOptions with(boolean wraps, boolean enumerates, boolean presumes, boolean quiet) {
     return new MachineOptions(
-        wrap,
+        wraps,
         maxCallDepth,
         maxObjectBytes,
         maxSymbolicElements,
         allocationsMayFail,
-        enumerateOffsets,
-        presume,
-        true);
+        enumerates,
+        presumes,
+        quiet);
   }
 }
