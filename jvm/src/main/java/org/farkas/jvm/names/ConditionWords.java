@@ -21,7 +21,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /** Says in words what holds on a branch, such as {@code AmountIsAboveMaxAmount}. */
 @NullMarked
-public final class ConditionWords {
+public record ConditionWords(NamedConstants constants) {
   private static final int MAX_LENGTH = 44;
   private static final String LITERAL = "'\\\\?.'|\"[^\"]*\"|-?\\d[\\d.]*[Lf]?|null";
   private static final String PATH = "[a-zA-Z_]\\w*(?:\\(\\))?(?:\\.\\w+(?:\\(\\))?)*";
@@ -55,12 +55,6 @@ public final class ConditionWords {
       List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
   private static final List<String> SIGNS =
       List.of("IsZero", "IsNotZero", "IsNegative", "IsNotNegative", "IsPositive", "IsNotPositive");
-
-  private final NamedConstants constants;
-
-  public ConditionWords(NamedConstants constants) {
-    this.constants = constants;
-  }
 
   /** Empty if the condition is too complex for a name. */
   public Optional<String> of(Goal branch) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Replaces the strings of a test with ones that suit the names of their parameters. */
 @NullMarked
-public final class SuitableStrings {
+public record SuitableStrings(ParameterNames parameters) {
   private static final int MAX_ATTEMPTS = 2;
   private static final Pattern REPETITION = Pattern.compile("(\\w)\\1{3,}");
   private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz";
@@ -65,12 +65,6 @@ public final class SuitableStrings {
           Map.entry(
               "message|msg|text|description|desc|comment|reason|body|content|line|title|subject",
               "Hello world|Good morning|See you"));
-
-  private final ParameterNames parameters;
-
-  public SuitableStrings(ParameterNames parameters) {
-    this.parameters = parameters;
-  }
 
   /**
    * The test with as many suitable strings as possible, and with different ones for different

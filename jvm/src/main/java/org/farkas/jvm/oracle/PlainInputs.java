@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Rewrites parts of a test that would puzzle a reader, if the test then runs the same code. */
 @NullMarked
-public final class PlainInputs {
+public record PlainInputs(Catalog catalog, Observation.Runs runs) {
   /** For classes of {@code java.time}, what stands for {@code MIN} and for {@code MAX}. */
   private static final Map<String, List<String>> DATES =
       Map.of(
@@ -28,14 +28,6 @@ public final class PlainInputs {
           "java.time.LocalDateTime", List.of("2001-02-03T04:05", "2100-11-12T13:14"),
           "java.time.OffsetDateTime", List.of("2001-02-03T04:05Z", "2100-11-12T13:14Z"),
           "java.time.Instant", List.of("2001-02-03T04:05:06Z", "2100-11-12T13:14:15Z"));
-
-  private final Catalog catalog;
-  private final Observation.Runs runs;
-
-  public PlainInputs(Catalog catalog, Observation.Runs runs) {
-    this.catalog = catalog;
-    this.runs = runs;
-  }
 
   /** The plainer test with its run. */
   public Candidate of(Candidate test) {

@@ -21,20 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses type arguments, and gives the parameter and result types of an operation under them. */
 @NullMarked
-public final class Signatures {
+public record Signatures(Catalog catalog, RandomGenerator random) {
   private static final List<Class<?>> USUAL_ARGUMENTS =
       List.of(String.class, Integer.class, Double.class, java.util.concurrent.TimeUnit.class);
 
-  private final Catalog catalog;
-  private final RandomGenerator random;
-
   /** The types of one use of an operation; a receiver is the first parameter. */
   public record Signature(List<JavaType> parameters, JavaType result) {}
-
-  public Signatures(Catalog catalog, RandomGenerator random) {
-    this.catalog = catalog;
-    this.random = random;
-  }
 
   /** A type for a variable of this class, which may be assigned to {@code wanted} if possible. */
   public JavaType instantiate(Class<?> raw, @Nullable JavaType wanted) {

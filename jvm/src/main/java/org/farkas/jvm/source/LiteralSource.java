@@ -14,19 +14,9 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes a literal as its author would: as the subject's constant, or as a character. */
 @NullMarked
-public final class LiteralSource {
+public record LiteralSource(TypeNames types, ParameterNames parameters, NamedConstants constants) {
   private static final Pattern CHARACTER_RESULT =
       Pattern.compile("read|peek|(.*C|c)(har|haracter|odePoint)(At)?");
-
-  private final TypeNames types;
-  private final ParameterNames parameters;
-  private final NamedConstants constants;
-
-  public LiteralSource(TypeNames types, ParameterNames parameters, NamedConstants constants) {
-    this.types = types;
-    this.parameters = parameters;
-    this.constants = constants;
-  }
 
   /** With {@code overloaded}, the text has exactly the type of the value. */
   public String argument(Step step, int position, boolean overloaded) {

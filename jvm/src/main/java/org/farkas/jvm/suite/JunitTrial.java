@@ -31,18 +31,8 @@ import org.objectweb.asm.tree.ClassNode;
  * test reads of these. If the project has another JDK, the suite runs on that too.
  */
 @NullMarked
-public final class JunitTrial {
+public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
   private static final long FUEL = 200_000_000;
-
-  private final ClassUnit unit;
-  private final Goals goals;
-  private final Launcher launcher;
-
-  public JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
-    this.unit = unit;
-    this.goals = goals;
-    this.launcher = launcher;
-  }
 
   /** Runs a stored suite. */
   public Suite of(Map<String, String> sources) {

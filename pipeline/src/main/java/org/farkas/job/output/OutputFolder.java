@@ -27,22 +27,12 @@ import org.farkas.base.ProjectFiles;
  * The folder of one unit's results. A file that was changed since Farkas wrote it is never
  * overwritten or deleted unless that is forced; files of an earlier run that are not needed any
  * more are deleted. Each file appears complete or not at all.
+ *
+ * @param unit what the results are about, as seen from the folder: {@code
+ *     ../../src/pump.c:pump_step}
+ * @param force whether edited files are overwritten
  */
-public final class OutputFolder {
-  private final Path folder;
-  private final String unit;
-  private final boolean force;
-
-  /**
-   * @param unit what the results are about, as seen from the folder: {@code
-   *     ../../src/pump.c:pump_step}
-   * @param force whether edited files are overwritten
-   */
-  public OutputFolder(Path folder, String unit, boolean force) {
-    this.folder = folder;
-    this.unit = unit;
-    this.force = force;
-  }
+public record OutputFolder(Path folder, String unit, boolean force) {
 
   public Path path() {
     return folder;
