@@ -8,12 +8,7 @@ import org.farkas.trace.DecisionRow;
 /**
  * Masking MC/DC: the condition is unmasked in both rows (see {@link Masking}), with both values.
  */
-public final class MaskingPairing implements Pairing {
-  private final Masking masking;
-
-  public MaskingPairing(Masking masking) {
-    this.masking = masking;
-  }
+public record MaskingPairing(Masking masking) implements Pairing {
 
   @Override
   public Optional<RowPair> pair(SequencedCollection<DecisionRow> rows, int position) {

@@ -24,28 +24,6 @@ public record Decision(
     boolean constant,
     Optional<Probe> probe,
     Evaluation evaluation) {
-  /** A decision that is no probe. */
-  public Decision(
-      int id,
-      String function,
-      Kind kind,
-      SourceSpan where,
-      String text,
-      DecisionTree tree,
-      List<Integer> conditions,
-      boolean constant) {
-    this(
-        id,
-        function,
-        kind,
-        where,
-        text,
-        tree,
-        conditions,
-        constant,
-        Optional.empty(),
-        Evaluation.RUN_TIME);
-  }
 
   public Decision with(Evaluation other) {
     return new Decision(id, function, kind, where, text, tree, conditions, constant, probe, other);

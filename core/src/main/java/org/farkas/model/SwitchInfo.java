@@ -27,18 +27,6 @@ public record SwitchInfo(
     cases = List.copyOf(cases);
   }
 
-  /** A switch that only the program evaluates. */
-  public SwitchInfo(
-      int id,
-      String function,
-      SourceSpan where,
-      String text,
-      int widthBits,
-      boolean signed,
-      List<CaseLabel> cases) {
-    this(id, function, where, text, widthBits, signed, cases, Evaluation.RUN_TIME);
-  }
-
   public SwitchInfo with(Evaluation other) {
     return new SwitchInfo(id, function, where, text, widthBits, signed, cases, other);
   }

@@ -99,12 +99,10 @@ final class Turns<T> {
     return contenders.isEmpty();
   }
 
-  /** Who is next; empty if all who have something to do are at it. The turn must be taken. */
-  Optional<Turn<T>> next() {
-    return next(_ -> true);
-  }
-
-  /** The same, without those who have had no turn yet and may not begin. */
+  /**
+   * Who is next; empty if all who have something to do are at it. The turn must be taken. Those who
+   * have had no turn yet count only if they may begin.
+   */
   synchronized Optional<Turn<T>> next(Predicate<T> mayBegin) {
     boolean opening = !opened;
     opened = true;

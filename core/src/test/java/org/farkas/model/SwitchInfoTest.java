@@ -23,7 +23,8 @@ class SwitchInfoTest {
   private static SwitchInfo info(int widthBits, boolean signed, List<SwitchInfo.CaseLabel> labels) {
     List<SwitchInfo.CaseLabel> cases = new ArrayList<>(labels);
     cases.add(new SwitchInfo.CaseLabel(SourceSpan.UNKNOWN, "default", true, true, 0, 0));
-    return new SwitchInfo(0, "f", SourceSpan.UNKNOWN, "x", widthBits, signed, cases);
+    return new SwitchInfo(
+        0, "f", SourceSpan.UNKNOWN, "x", widthBits, signed, cases, Evaluation.RUN_TIME);
   }
 
   /** Labels for random stretches of a small type's values. */

@@ -13,7 +13,7 @@ class TurnsTest {
     Turns<String> turns = new Turns<>(List.of("slow", "punctual"), _ -> 0, _ -> 1);
     Map<String, Long> used = new TreeMap<>(Map.of("slow", 0L, "punctual", 0L));
     while (used.get("slow") + used.get("punctual") < 60_000) {
-      Turns.Turn<String> turn = turns.next().orElseThrow();
+      Turns.Turn<String> turn = turns.next(_ -> true).orElseThrow();
       long millis = turn.who().equals("slow") ? 3 * turn.millis() : turn.millis();
       turns.taken(turn.who(), millis, 1_000, 0, true);
       used.merge(turn.who(), millis, Long::sum);
@@ -26,7 +26,7 @@ class TurnsTest {
     Turns<String> turns = new Turns<>(List.of("fruitful", "fruitless"), _ -> 0, _ -> 1);
     Map<String, Long> used = new TreeMap<>(Map.of("fruitful", 0L, "fruitless", 0L));
     while (used.get("fruitful") + used.get("fruitless") < 200_000) {
-      Turns.Turn<String> turn = turns.next().orElseThrow();
+      Turns.Turn<String> turn = turns.next(_ -> true).orElseThrow();
       turns.taken(turn.who(), turn.millis(), 1_000, turn.who().equals("fruitful") ? 5 : 0, true);
       used.merge(turn.who(), turn.millis(), Long::sum);
     }
@@ -38,7 +38,7 @@ class TurnsTest {
     Turns<String> turns = new Turns<>(List.of("first", "second"), _ -> 0, _ -> 1);
     Map<String, Long> used = new TreeMap<>(Map.of("first", 0L, "second", 0L));
     while (used.get("first") + used.get("second") < 200_000) {
-      Turns.Turn<String> turn = turns.next().orElseThrow();
+      Turns.Turn<String> turn = turns.next(_ -> true).orElseThrow();
       boolean second = turn.who().equals("second");
       int atFirst = used.get("first") == 0 ? 100 : 0;
       turns.taken(turn.who(), turn.millis(), 1_000, second ? 1 : atFirst, true);
@@ -52,7 +52,7 @@ class TurnsTest {
     Turns<String> turns = new Turns<>(List.of("first", "second"), _ -> 0, _ -> 1);
     Map<String, Long> used = new TreeMap<>(Map.of("first", 0L, "second", 0L));
     while (used.get("first") + used.get("second") < 200_000) {
-      Turns.Turn<String> turn = turns.next().orElseThrow();
+      Turns.Turn<String> turn = turns.next(_ -> true).orElseThrow();
       turns.taken(turn.who(), turn.millis(), 1_000, used.get("first") == 0 ? 100 : 0, true);
       used.merge(turn.who(), turn.millis(), Long::sum);
     }
@@ -65,7 +65,7 @@ class TurnsTest {
         new Turns<>(List.of("first", "second"), _ -> 0, who -> who.equals("second") ? 0.5 : 1);
     Map<String, Long> used = new TreeMap<>(Map.of("first", 0L, "second", 0L));
     while (used.get("first") + used.get("second") < 300_000) {
-      Turns.Turn<String> turn = turns.next().orElseThrow();
+      Turns.Turn<String> turn = turns.next(_ -> true).orElseThrow();
       turns.taken(turn.who(), turn.millis(), 1_000, 0, true);
       used.merge(turn.who(), turn.millis(), Long::sum);
     }
@@ -75,16 +75,16 @@ class TurnsTest {
   @Test
   void firstTurnsAreShort() {
     Turns<String> turns = new Turns<>(List.of("first", "second"), _ -> 0, _ -> 1);
-    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("first", 300));
+    assertThat(turns.next(_ -> true).orElseThrow()).isEqualTo(new Turns.Turn<>("first", 300));
     turns.taken("first", 300, 1_000, 0, true);
-    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("second", 150));
+    assertThat(turns.next(_ -> true).orElseThrow()).isEqualTo(new Turns.Turn<>("second", 150));
   }
 
   @Test
   void whoIsDoneTakesNoMoreTurns() {
     Turns<String> turns = new Turns<>(List.of("first", "second"), _ -> 0, _ -> 1);
-    turns.taken(turns.next().orElseThrow().who(), 1, 1_000, 0, false);
-    assertThat(turns.next().orElseThrow().who()).isEqualTo("second");
+    turns.taken(turns.next(_ -> true).orElseThrow().who(), 1, 1_000, 0, false);
+    assertThat(turns.next(_ -> true).orElseThrow().who()).isEqualTo("second");
     turns.taken("second", 1, 1_000, 0, false);
     assertThat(turns.isEmpty()).isTrue();
   }
@@ -92,11 +92,11 @@ class TurnsTest {
   @Test
   void nobodyTakesTwoTurnsAtOnce() {
     Turns<String> turns = new Turns<>(List.of("first", "second"), _ -> 0, _ -> 1);
-    assertThat(turns.next().orElseThrow().who()).isEqualTo("first");
-    assertThat(turns.next().orElseThrow().who()).isEqualTo("second");
-    assertThat(turns.next()).isEmpty();
+    assertThat(turns.next(_ -> true).orElseThrow().who()).isEqualTo("first");
+    assertThat(turns.next(_ -> true).orElseThrow().who()).isEqualTo("second");
+    assertThat(turns.next(_ -> true)).isEmpty();
     turns.taken("second", 1, 1_000, 0, true);
-    assertThat(turns.next().orElseThrow().who()).isEqualTo("second");
+    assertThat(turns.next(_ -> true).orElseThrow().who()).isEqualTo("second");
   }
 
   @Test
@@ -104,15 +104,16 @@ class TurnsTest {
     Turns<String> turns =
         new Turns<>(List.of("first", "late"), who -> who.equals("late") ? 1_000 : 0, _ -> 1);
     long used = 0;
-    for (Turns.Turn<String> turn = turns.next().orElseThrow();
+    for (Turns.Turn<String> turn = turns.next(_ -> true).orElseThrow();
         turn.who().equals("first");
-        turn = turns.next().orElseThrow()) {
+        turn = turns.next(_ -> true).orElseThrow()) {
       turns.taken("first", turn.millis(), 1_000, 0, true);
       used += turn.millis();
     }
     assertThat(used).isBetween(1_000L, 2_000L);
     turns.taken("late", 300, 1_000, 0, true);
-    assertThat(turns.next().orElseThrow().who()).isEqualTo(used > 1_300 ? "late" : "first");
+    assertThat(turns.next(_ -> true).orElseThrow().who())
+        .isEqualTo(used > 1_300 ? "late" : "first");
   }
 
   @Test
@@ -138,9 +139,9 @@ class TurnsTest {
     Turns<String> turns =
         new Turns<>(List.of("first", "late"), who -> who.equals("late") ? 1_000 : 0, _ -> 1);
     long used = 0;
-    for (Turns.Turn<String> turn = turns.next().orElseThrow();
+    for (Turns.Turn<String> turn = turns.next(_ -> true).orElseThrow();
         turn.who().equals("first");
-        turn = turns.next().orElseThrow()) {
+        turn = turns.next(_ -> true).orElseThrow()) {
       turns.taken("first", turn.millis(), 1_000, used < until ? decided : 0, true);
       used += turn.millis();
     }

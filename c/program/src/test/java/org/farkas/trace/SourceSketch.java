@@ -8,6 +8,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
+import org.farkas.model.Evaluation;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
@@ -56,7 +57,18 @@ public final class SourceSketch {
       boolean constant,
       DecisionTree tree,
       List<Integer> own) {
-    decisions.add(new Decision(decisions.size(), function, kind, at(1), text, tree, own, constant));
+    decisions.add(
+        new Decision(
+            decisions.size(),
+            function,
+            kind,
+            at(1),
+            text,
+            tree,
+            own,
+            constant,
+            Optional.empty(),
+            Evaluation.RUN_TIME));
   }
 
   private SourceSpan at(int column) {
@@ -74,7 +86,8 @@ public final class SourceSketch {
     }
     SourceSpan where = new SourceSpan("sketch.c", line, 1);
     cases.add(new SwitchInfo.CaseLabel(where, "default", true, true, 0, 0));
-    switches.add(new SwitchInfo(switches.size(), "f", where, text, 32, signed, cases));
+    switches.add(
+        new SwitchInfo(switches.size(), "f", where, text, 32, signed, cases, Evaluation.RUN_TIME));
     return this;
   }
 

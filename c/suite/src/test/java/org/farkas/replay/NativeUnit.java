@@ -15,6 +15,7 @@ import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
+import org.farkas.model.Evaluation;
 import org.farkas.model.SwitchInfo;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.NativeProgram;
@@ -148,12 +149,15 @@ public final class NativeUnit {
               "c" + i,
               new DecisionTree.Leaf(i),
               List.of(i),
-              false));
+              false,
+              Optional.empty(),
+              Evaluation.RUN_TIME));
     }
     SwitchInfo.CaseLabel fallback =
         new SwitchInfo.CaseLabel(SourceSpan.UNKNOWN, "default", true, true, 0, 0);
     SwitchInfo choice =
-        new SwitchInfo(0, "f", SourceSpan.UNKNOWN, "s", 64, true, List.of(fallback));
+        new SwitchInfo(
+            0, "f", SourceSpan.UNKNOWN, "s", 64, true, List.of(fallback), Evaluation.RUN_TIME);
     return new SourceModel(
         Path.of("unit.c"), functions, variables, decisions, conditions, List.of(choice), 8);
   }

@@ -22,6 +22,7 @@ import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.DecisionTree;
 import org.farkas.model.EdgeLabel;
+import org.farkas.model.Evaluation;
 import org.farkas.model.Mutant;
 import org.farkas.model.SourceFunction;
 import org.farkas.model.SwitchInfo;
@@ -121,7 +122,9 @@ public final class ClassModel implements DecisionModel {
             goal.text(),
             new DecisionTree.Leaf(id),
             List.of(id),
-            false));
+            false,
+            Optional.empty(),
+            Evaluation.RUN_TIME));
   }
 
   /** The labels are numbered by their positions, whatever their keys. */
@@ -148,7 +151,8 @@ public final class ClassModel implements DecisionModel {
             head.text(),
             Integer.SIZE,
             true,
-            cases));
+            cases,
+            Evaluation.RUN_TIME));
   }
 
   public SourceSpan at(int line) {

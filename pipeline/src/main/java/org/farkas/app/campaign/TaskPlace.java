@@ -36,10 +36,10 @@ public record TaskPlace(Path mirror, TaskOrder order, UserInterface user) {
   public SearchTime time(ProjectOptions options) {
     Budget whole = Budget.ofMillis(Long.MAX_VALUE);
     if (options.deterministic() || options.totalMillis().isEmpty()) {
-      return SearchTime.ofTask(options, whole, order.totalWeight());
+      return new SearchTime(options, whole, order.totalWeight());
     }
     double share = (double) weight() / Math.max(1, order.totalWeight());
-    return SearchTime.ofTask(
+    return new SearchTime(
         options.withTotalMillis((long) (share * options.totalMillis().getAsLong())),
         whole,
         weight());

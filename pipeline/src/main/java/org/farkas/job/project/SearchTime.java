@@ -57,7 +57,7 @@ public final class SearchTime {
   /** Without a total budget: the default one, which each module extends by its functions. */
   private Budget byDefault;
 
-  SearchTime(ProjectOptions options, Budget whole, long totalWeight) {
+  public SearchTime(ProjectOptions options, Budget whole, long totalWeight) {
     long total = options.totalMillis().orElse(0);
     long millis =
         Math.min((long) (SEARCH_SHARE * total), total - Math.min(SUITE_MILLIS, total / 4));
@@ -73,11 +73,6 @@ public final class SearchTime {
     this.totalWeight = Math.max(1, totalWeight);
     this.weightLeft = this.totalWeight;
     this.millisLeft = millis * options.cores();
-  }
-
-  /** The time of one module that runs by itself, as a task of a {@link Cluster}. */
-  public static SearchTime ofTask(ProjectOptions options, Budget whole, long totalWeight) {
-    return new SearchTime(options, whole, totalWeight);
   }
 
   /** The budget of the whole run; it is cancelled when the user interrupts. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.farkas.expr.BottomUp;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Operator;
@@ -52,46 +53,22 @@ final class RemainderCuts extends ChainLayer {
 
   private final BottomUp<Term> images = new BottomUp<>(_ -> true, this::image);
 
-  private RemainderCuts(
+  /**
+   * Puts the cuts before a solver.
+   *
+   * @param trial makes the {@link SmallDomains} that try the remainders, of the solver behind them
+   * @param inner asked about what remainders do not refute
+   */
+  RemainderCuts(
       TermContext terms,
       Footprints footprints,
-      Solver trial,
+      UnaryOperator<Solver> trial,
       Solver inner,
       SolverStatistics statistics) {
     super(inner);
     this.terms = terms;
     this.footprints = footprints;
-    this.trial = new ValueSets(footprints, trial, statistics);
-  }
-
-  /**
-   * For all queries; see {@link SmallDomains#adaptive}.
-   *
-   * @param inner asked about what remainders do not refute
-   */
-  static Solver adaptive(
-      TermContext terms,
-      Footprints footprints,
-      long maxEvaluations,
-      Solver inner,
-      SolverStatistics statistics) {
-    Solver trial = SmallDomains.adaptive(footprints, maxEvaluations, new Undecided(), statistics);
-    return new RemainderCuts(terms, footprints, trial, inner, statistics);
-  }
-
-  /**
-   * For queries that others have given up; see {@link SmallDomains#patient}.
-   *
-   * @param inner asked about what remainders do not refute
-   */
-  static Solver patient(
-      TermContext terms,
-      Footprints footprints,
-      long maxEvaluations,
-      Solver inner,
-      SolverStatistics statistics) {
-    Solver trial = SmallDomains.patient(footprints, maxEvaluations, new Undecided(), statistics);
-    return new RemainderCuts(terms, footprints, trial, inner, statistics);
+    this.trial = new ValueSets(footprints, trial.apply(new Undecided()), statistics);
   }
 
   /** Stands where the trial would ask others. */

@@ -47,10 +47,22 @@ public final class SolverChain {
             new Validated(primary, statistics, SolverStatistics.Layer.PRIMARY));
     Solver second = new Validated(fallback, statistics, SolverStatistics.Layer.FALLBACK);
     second = new FloatSearch(footprints, LONG_SEARCH, second, statistics);
-    second = RemainderCuts.patient(terms, footprints, MAX_TRIAL, second, statistics);
+    second =
+        new RemainderCuts(
+            terms,
+            footprints,
+            rest -> SmallDomains.patient(footprints, MAX_TRIAL, rest, statistics),
+            second,
+            statistics);
     second = SmallDomains.patient(footprints, MAX_TRIAL, second, statistics);
     Solver solver = new Fallback(first, second);
-    solver = RemainderCuts.adaptive(terms, footprints, MAX_TRIAL, solver, statistics);
+    solver =
+        new RemainderCuts(
+            terms,
+            footprints,
+            rest -> SmallDomains.adaptive(footprints, MAX_TRIAL, rest, statistics),
+            solver,
+            statistics);
     solver = SmallDomains.adaptive(footprints, MAX_TRIAL, solver, statistics);
     solver = new ReadsAsInputs(terms, validated, solver);
     solver = new Glance(validated, GLANCE_MILLIS, solver);

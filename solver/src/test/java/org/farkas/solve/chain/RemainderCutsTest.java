@@ -24,7 +24,13 @@ class RemainderCutsTest extends SolverContract {
   }
 
   private Solver cutting(Solver inner) {
-    return RemainderCuts.patient(terms, new Footprints(), 2_000_000_000, inner, statistics);
+    Footprints footprints = new Footprints();
+    return new RemainderCuts(
+        terms,
+        footprints,
+        rest -> SmallDomains.patient(footprints, 2_000_000_000, rest, statistics),
+        inner,
+        statistics);
   }
 
   private static Query query(Term... constraints) {

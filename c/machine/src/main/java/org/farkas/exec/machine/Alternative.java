@@ -54,18 +54,9 @@ public final class Alternative {
       CodePoint target,
       Optional<Assumption> assumption,
       Optional<Long> switchValue) {
-    Side(
-        Kind kind,
-        String label,
-        String message,
-        Optional<String> guessedSubject,
-        CodePoint target,
-        Optional<Assumption> assumption) {
-      this(kind, label, message, guessedSubject, target, assumption, Optional.empty());
-    }
 
     static Side branch(CodePoint target) {
-      return new Side(Kind.BRANCH, "", "", Optional.empty(), target, Optional.empty());
+      return switchCase(target, Optional.empty());
     }
 
     /** A case of a switch, or where it goes if there is none. */

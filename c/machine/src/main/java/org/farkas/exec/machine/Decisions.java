@@ -54,13 +54,14 @@ record Decisions(Execution x) {
 
   static Side undefinedSide(
       UndefinedKind kind, String message, Optional<String> guess, CodePoint here) {
-    return new Side(Kind.UNDEFINED, kind.label(), message, guess, here, Optional.empty());
+    return new Side(
+        Kind.UNDEFINED, kind.label(), message, guess, here, Optional.empty(), Optional.empty());
   }
 
   /** Ends the path as bound where the condition does not hold. */
   void bound(Term holds, Assumption assumption, String message) {
     CodePoint here = x.frame.codePoint();
-    Side inside = new Side(Kind.BRANCH, "", "", Optional.empty(), here, Optional.of(assumption));
+    Side inside = Side.branch(here).assuming(assumption);
     if (!decide(holds, inside, boundSide(assumption, message, here))) {
       throw x.bound(assumption);
     }
@@ -91,7 +92,8 @@ record Decisions(Execution x) {
         assumption.fixedByUser() || assumption.subject().isEmpty()
             ? Optional.empty()
             : Optional.of(assumption.subject());
-    return new Side(Kind.BOUND, "", message, subject, here, Optional.of(assumption));
+    return new Side(
+        Kind.BOUND, "", message, subject, here, Optional.of(assumption), Optional.empty());
   }
 
   private boolean decide(Term condition, Side whenTrue, Side whenFalse) {

@@ -53,14 +53,7 @@ record NumberedMemory(Execution x) {
         for (Option option : choice.options()) {
           Option one = placed(numbered, option.guard(), option.bits(), option.reference());
           changed |= one.reference() != option.reference();
-          if (one.reference() instanceof ChoicePointer inner) {
-            for (Option each : inner.options()) {
-              Term both = x.terms.and(option.guard(), each.guard());
-              options.add(new Option(both, each.bits(), each.reference()));
-            }
-          } else {
-            options.add(one);
-          }
+          addFlat(one, options);
         }
         yield new Option(guard, bits, changed ? new ChoicePointer(options) : reference);
       }
@@ -113,9 +106,14 @@ record NumberedMemory(Execution x) {
         number.isConstant()
             ? placed(numbered, guard, number.value(), absolute)
             : placed(numbered, guard, 0, new SymbolicPointer(absolute, number));
+    addFlat(option, options);
+  }
+
+  /** Adds an option; of one that is a choice itself, each of its options. */
+  private void addFlat(Option option, List<Option> options) {
     if (option.reference() instanceof ChoicePointer inner) {
       for (Option each : inner.options()) {
-        Term both = x.terms.and(guard, each.guard());
+        Term both = x.terms.and(option.guard(), each.guard());
         options.add(new Option(both, each.bits(), each.reference()));
       }
     } else {

@@ -21,6 +21,7 @@ import org.farkas.frontend.clang.ast.Statements;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
+import org.farkas.model.Evaluation;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.UnmarkedCode;
 
@@ -426,7 +427,16 @@ public final class DecisionFinder {
     decisions.set(
         id,
         new Decision(
-            id, function, kind, original.where(top), original.ownText(top), tree, ids, constant));
+            id,
+            function,
+            kind,
+            original.where(top),
+            original.ownText(top),
+            tree,
+            ids,
+            constant,
+            Optional.empty(),
+            Evaluation.RUN_TIME));
     if (!constant) {
       AstNode first = leaves.getFirst();
       decisionsByFirstCondition.put(first.extent(), decisions.get(id));

@@ -11,6 +11,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
+import org.farkas.model.Evaluation;
 
 /**
  * What is marked on request besides decisions. It is numbered last, so that decisions have the same
@@ -90,7 +91,9 @@ final class RequestedMarks {
             mark.text(),
             tree,
             List.of(condition),
-            false));
+            false,
+            Optional.empty(),
+            Evaluation.RUN_TIME));
     return condition;
   }
 }

@@ -13,6 +13,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.model.Evaluation;
 import org.farkas.model.SwitchInfo;
 import org.farkas.model.SwitchInfo.CaseLabel;
 
@@ -40,7 +41,8 @@ final class SwitchReader {
       labels.add(new CaseLabel(original.where(statement), "default", true, true, 0, 0));
     }
     String text = original.text(Expressions.withoutParentheses(operand));
-    return new SwitchInfo(id, function, where, text, widthBits, signed, List.copyOf(labels));
+    return new SwitchInfo(
+        id, function, where, text, widthBits, signed, List.copyOf(labels), Evaluation.RUN_TIME);
   }
 
   private static boolean signed(CXType canonical) {

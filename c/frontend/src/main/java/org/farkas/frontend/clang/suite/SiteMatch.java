@@ -18,6 +18,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.model.Decision;
+import org.farkas.model.Evaluation;
 import org.farkas.model.FlatDecision;
 import org.farkas.model.SwitchInfo;
 import org.jspecify.annotations.NullMarked;
@@ -129,7 +130,8 @@ final class SiteMatch {
             own.text(),
             other.widthBits(),
             other.signed(),
-            other.cases()));
+            other.cases(),
+            Evaluation.RUN_TIME));
     return true;
   }
 
