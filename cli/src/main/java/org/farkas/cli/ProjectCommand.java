@@ -27,7 +27,6 @@ import org.jspecify.annotations.NullMarked;
 /** {@code farkas generate} for C and C++: runs a project or single functions. */
 @NullMarked
 record ProjectCommand(Session session, CRunOptions options) {
-
   ExitStatus call() {
     String callees = options.configuration().given().get(Options.CALLEES);
     if (options.isSourceFile() && Set.of("auto", "real").contains(callees)) {

@@ -9,7 +9,6 @@ import org.farkas.trace.DecisionRow;
  * Masking MC/DC: the condition is unmasked in both rows (see {@link Masking}), with both values.
  */
 public record MaskingPairing(Masking masking) implements Pairing {
-
   @Override
   public Optional<RowPair> pair(SequencedCollection<DecisionRow> rows, int position) {
     Optional<DecisionRow> whenTrue = first(rows, position, ConditionValue.TRUE);

@@ -8,7 +8,6 @@ import java.util.Arrays;
  * is the canonical one. What is computed with floats has no circuit.
  */
 record Floats(Circuit circuit, Words words) {
-
   /**
    * A format.
    *

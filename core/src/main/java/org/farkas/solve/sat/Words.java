@@ -12,7 +12,6 @@ import java.util.Arrays;
  * <em>significant</em>, and no gates are made for more of a result than its operands can matter to.
  */
 record Words(Circuit circuit) {
-
   /** A quotient and a remainder. */
   record Division(int[] quotient, int[] remainder) {}
 

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Adds, removes and replaces the answers of fakes and the properties of objects. */
 @NullMarked
 record PartMutator(Catalog catalog, GuidedChoices choices) {
-
   /** Mostly the same test; the more of its steps can have parts, the more often one changes. */
   Sequence change(Sequence test) {
     List<Step> steps = test.steps().stream().filter(this::hasChoice).toList();

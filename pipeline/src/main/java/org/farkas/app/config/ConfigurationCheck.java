@@ -24,7 +24,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record ConfigurationCheck(ConfigurationFile configuration) {
-
   void check(YamlNode.Mapping top) {
     check(top, Level.PROJECT);
     configuration.boards(); // checks their keys and values

@@ -33,7 +33,6 @@ import org.farkas.base.ProjectFiles;
  * @param force whether edited files are overwritten
  */
 public record OutputFolder(Path folder, String unit, boolean force) {
-
   public Path path() {
     return folder;
   }

@@ -11,7 +11,6 @@ import org.farkas.solve.Solver;
  * on where it stopped.
  */
 record QuickFirst(Solver quick, long millis, Solver thorough) implements Solver {
-
   @Override
   public Answer check(Query query) {
     Answer answer = quick.check(query.within(query.limit().atMostMillis(millis)));

@@ -14,7 +14,6 @@ import org.farkas.expr.Operator;
 
 /** Makes Z3's terms; they live as long as the context. */
 record Z3Terms(Context context) implements NativeTerms<Expr<?>> {
-
   @Override
   public Expr<?> bool(boolean value) {
     return context.mkBool(value);

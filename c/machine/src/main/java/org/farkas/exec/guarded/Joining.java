@@ -11,7 +11,6 @@ import org.farkas.exec.machine.State;
 
 /** Makes as few strands as possible of those that stand at the same place. */
 record Joining(Machine machine) {
-
   /** As few strands as possible for those that stand at the same place. */
   List<Strand> joined(List<Strand> met, BooleanSupplier stop) {
     if (met.size() == 1) {

@@ -17,7 +17,6 @@ import org.farkas.ir.Type;
 
 /** Scalar instructions with an operand that is no plain bits. */
 record Arithmetic(Execution x, AddressArithmetic addresses) {
-
   void binary(Op.Binary op) {
     if (Addresses.isPointer(x.reference(op.left()))
         || Addresses.isPointer(x.reference(op.right()))) {

@@ -20,7 +20,6 @@ import org.farkas.testcase.StubNames;
  * question.
  */
 record Decisions(Execution x) {
-
   /** Which way a branch of the program goes. */
   boolean branch(Term condition, CodePoint whenTrue, CodePoint whenFalse) {
     if (condition.isConstant()) {

@@ -19,7 +19,6 @@ import org.farkas.ir.Value;
 
 /** Turns functions of the module into {@link Code}. */
 record Decoder(ProgramImage program) {
-
   Code decode(Function function) {
     return new OneFunction(function).decode();
   }

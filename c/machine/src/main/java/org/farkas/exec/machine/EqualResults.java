@@ -22,7 +22,6 @@ import org.farkas.testcase.ScalarCell;
  * never tried, and stays open.
  */
 record EqualResults(Execution x) {
-
   /**
    * A call with its result.
    *

@@ -10,7 +10,6 @@ import org.farkas.ir.Type;
 
 /** Exact functions of floats: compiler intrinsics and math.h. */
 record FloatFunctions(Execution x) {
-
   /** Calls an intrinsic by its name without type; false if it is none of these. */
   boolean intrinsic(String base, Op.Call op) {
     return switch (base) {

@@ -18,7 +18,6 @@ import org.farkas.testcase.StubNames;
  * fault nor impossible, but not supported.
  */
 record FunctionsOfInputs(Execution x) {
-
   /** Refuses to use as data what is a function only since the pointer has such a type. */
   void usedAsData(String function) {
     if (mayBeInput(function)) {

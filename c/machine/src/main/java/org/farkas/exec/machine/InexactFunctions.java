@@ -17,7 +17,6 @@ import org.farkas.ir.Type;
  * decides is approximate; the value that Java computes for the model's arguments is the likely one.
  */
 record InexactFunctions(Execution x) {
-
   /** Calls a function; false if it is none of these. */
   boolean call(String name, Op.Call op) {
     if (!(op.resultType() instanceof Type.Float type)) {

@@ -8,7 +8,6 @@ import org.farkas.ir.Value;
 
 /** Decodes single instructions; operands become frame indices. */
 record InstructionDecoder(ProgramImage program, Decoder.OperandIndex operands, UseOfPointers uses) {
-
   Op decode(Instruction instruction) {
     if (instruction instanceof Instruction.Unsupported u) {
       return new Op.Unsupported(u.reason());

@@ -21,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
 /** What C guarantees of the library's functions that are stubs. Proofs may rely on it. */
 @NullMarked
 record LibraryStubs(Execution x, Pointers pointers, UnknownEffects effects) {
-
   /** Gives the value of an environment variable that is an input; whether it is one. */
   boolean environment(Op.Call op) {
     int operand = pointers.resolve(op.arguments()[0], true);

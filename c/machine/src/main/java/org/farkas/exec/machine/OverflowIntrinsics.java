@@ -11,7 +11,6 @@ import org.farkas.ir.Instruction.BinaryOperator;
 
 /** Arithmetic that reports overflow, or saturates. */
 record OverflowIntrinsics(Execution x) {
-
   static boolean handles(String name) {
     return name.matches("[su](add|sub|mul)\\.with\\.overflow\\..*");
   }

@@ -12,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
 /** Stubs that allocate, free or abort. They use the models of the C library's functions. */
 @NullMarked
 record StubActions(Execution x, Allocations allocations) {
-
   /** Makes a call that no test plans. */
   void perform(StubSite site) {
     if (site.summary().has(new FailsAssertion())) {

@@ -7,7 +7,6 @@ import org.farkas.expr.TermContext;
 
 /** When a switch goes to a group of its cases. */
 record SwitchTerms(TermContext terms) {
-
   Term guard(Op.Switch op, int group, Term operand) {
     Term listed = among(op.groups().get(group).values(), operand, op.width());
     return group == op.defaultGroup() ? terms.not(listed) : listed;

@@ -13,7 +13,6 @@ import org.farkas.testcase.ScalarCell;
  * share bytes become one value together, with zeros where no field lies.
  */
 record SymbolicCells(Execution x) {
-
   /**
    * @param cells in order of offset, not overlapping
    */

@@ -19,7 +19,6 @@ import org.farkas.testcase.InputObject;
  * va_start}.
  */
 record UnitEntry(Execution x) {
-
   void enter(State state, Code code) {
     Function function = code.function();
     Frame frame = state.push(code);
