@@ -22,7 +22,7 @@ class ErrorPageTest {
   /** Where a code stands in the source: behind a factory, a category, or clang's messages' kind. */
   private static final Pattern CODE =
       Pattern.compile(
-          "(?:\\.(?:user|internal|resources)\\(|Category\\.[A-Z]+,|new Kind\\()"
+          "(?:\\.(?:user|unsupported|internal|resources)\\(|Category\\.[A-Z]+,|new Kind\\()"
               + "\\s*\"([a-z0-9]+(?:-[a-z0-9]+)*)\"");
 
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z0-9-]+)` \\|");

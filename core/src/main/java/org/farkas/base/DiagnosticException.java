@@ -26,6 +26,22 @@ public final class DiagnosticException extends RuntimeException {
     return new DiagnosticException(Diagnostic.of(Category.USER, code, message, advice));
   }
 
+  public static DiagnosticException user(
+      String code, SourceSpan where, String message, String advice) {
+    return new DiagnosticException(new Diagnostic(Category.USER, code, where, message, advice));
+  }
+
+  /** Valid input that Farkas cannot handle. */
+  public static DiagnosticException unsupported(String code, String message, String advice) {
+    return unsupported(code, SourceSpan.UNKNOWN, message, advice);
+  }
+
+  public static DiagnosticException unsupported(
+      String code, SourceSpan where, String message, String advice) {
+    return new DiagnosticException(
+        new Diagnostic(Category.UNSUPPORTED, code, where, message, advice));
+  }
+
   /** A resource that ran out or is missing. */
   public static DiagnosticException resources(String code, String message, String advice) {
     return new DiagnosticException(Diagnostic.of(Category.RESOURCES, code, message, advice));

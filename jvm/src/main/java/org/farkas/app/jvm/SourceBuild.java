@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.farkas.base.Category;
 import org.farkas.base.DecodedSource;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.output.OutputFile;
@@ -59,15 +57,13 @@ final class SourceBuild {
       }
       if (release == RELEASES.getLast()) {
         Javac.Problem first = output.problems().getFirst();
-        throw new DiagnosticException(
-            new Diagnostic(
-                Category.USER,
-                "compile-error",
-                new SourceSpan(first.path(), (int) Math.max(0, first.line()), 0),
-                first.message(),
-                first.message().matches(".*(does not exist|cannot find symbol).*")
-                    ? "give the libraries that it needs with --class-path"
-                    : "correct the source"));
+        throw DiagnosticException.user(
+            "compile-error",
+            new SourceSpan(first.path(), (int) Math.max(0, first.line()), 0),
+            first.message(),
+            first.message().matches(".*(does not exist|cannot find symbol).*")
+                ? "give the libraries that it needs with --class-path"
+                : "correct the source");
       }
     }
   }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
@@ -201,7 +199,6 @@ public final class ConfigurationFile {
 
   /** Something wrong at a place of such a file. */
   public static DiagnosticException wrong(SourceSpan where, String message, String advice) {
-    return new DiagnosticException(
-        new Diagnostic(Category.USER, "bad-configuration", where, message, advice));
+    return DiagnosticException.user("bad-configuration", where, message, advice);
   }
 }

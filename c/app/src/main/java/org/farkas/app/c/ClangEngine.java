@@ -34,9 +34,7 @@ import org.farkas.app.search.ScopeCallees;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.app.search.UnitSearches;
 import org.farkas.base.Budget;
-import org.farkas.base.Category;
 import org.farkas.base.ContentHash;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.Certificate;
 import org.farkas.cfg.CallGraph;
@@ -409,9 +407,8 @@ public final class ClangEngine implements UnitEngine {
     loaded.requireEntries(task.function(), request.entries());
     String obstacle = built().unsupported().get(task.function());
     if (obstacle != null) {
-      throw new DiagnosticException(
-          new Diagnostic(
-              Category.UNSUPPORTED, "function-not-callable", function.where(), obstacle, ""));
+      throw DiagnosticException.unsupported(
+          "function-not-callable", function.where(), obstacle, "");
     }
     try (NativeRunner runner = runner()) {
       Outcome outcome = new UnitSearches(units, request, solvers, task, runner).run();

@@ -17,8 +17,6 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.MutantRun;
 import org.farkas.emit.SharedRuntimeStyle;
@@ -189,7 +187,6 @@ final class SuiteMutants {
   }
 
   private static DiagnosticException unsupported(String message) {
-    return new DiagnosticException(
-        Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
+    return DiagnosticException.unsupported("mutants-not-run", message, "");
   }
 }

@@ -245,15 +245,13 @@ final class CSuiteTrials {
     if (refusal.byGcc()) {
       return whole.compilers().clangAlone(refusal.why());
     }
-    throw new DiagnosticException(
-        Diagnostic.of(
-            Category.UNSUPPORTED,
-            "source-not-compilable",
-            "Farkas cannot build a test program for this file with gcc or clang: " + refusal.why(),
-            "the tests are stored as data; run them with 'farkas replay'"
-                + (ASSEMBLER_ERROR.matcher(refusal.why()).find()
-                    ? ". If the file has assembly for a microcontroller, name it: --"
-                        + " -mcpu=cortex-m4"
-                    : "")));
+    throw DiagnosticException.unsupported(
+        "source-not-compilable",
+        "Farkas cannot build a test program for this file with gcc or clang: " + refusal.why(),
+        "the tests are stored as data; run them with 'farkas replay'"
+            + (ASSEMBLER_ERROR.matcher(refusal.why()).find()
+                ? ". If the file has assembly for a microcontroller, name it: --"
+                    + " -mcpu=cortex-m4"
+                : ""));
   }
 }

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.frameworks.TestFramework;
@@ -59,12 +57,10 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
   }
 
   private DiagnosticException refused(String name, String what) {
-    return new DiagnosticException(
-        Diagnostic.of(
-            Category.UNSUPPORTED,
-            "suite-refused-by-framework",
-            "%s was not written, because it does not work with %s: %s"
-                .formatted(name, framework.title(), what),
-            "names in the source may clash with those of the framework; try --framework plain"));
+    return DiagnosticException.unsupported(
+        "suite-refused-by-framework",
+        "%s was not written, because it does not work with %s: %s"
+            .formatted(name, framework.title(), what),
+        "names in the source may clash with those of the framework; try --framework plain");
   }
 }

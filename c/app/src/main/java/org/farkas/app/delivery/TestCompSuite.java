@@ -11,7 +11,6 @@ import org.farkas.base.Category;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
@@ -71,13 +70,10 @@ public record TestCompSuite(TestComp format, String criterion) implements SuiteO
   }
 
   private static DiagnosticException impossible(String function, String why) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.UNSUPPORTED,
-            "inputs-not-for-test-comp",
-            SourceSpan.UNKNOWN,
-            "no test of %s() can be written for test-comp: %s".formatted(function, why),
-            "this format needs a program whose inputs are calls of __VERIFIER_nondet_...; try"
-                + " --framework plain"));
+    return DiagnosticException.unsupported(
+        "inputs-not-for-test-comp",
+        "no test of %s() can be written for test-comp: %s".formatted(function, why),
+        "this format needs a program whose inputs are calls of __VERIFIER_nondet_...; try"
+            + " --framework plain");
   }
 }

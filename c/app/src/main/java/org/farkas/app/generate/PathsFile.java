@@ -10,10 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.strategy.allpaths.Checkpoint;
 import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.FoundPath;
@@ -175,13 +172,8 @@ final class PathsFile implements PathSink, AutoCloseable {
   }
 
   private static DiagnosticException failed(Path file, IOException e) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.RESOURCES,
-            "output-not-writable",
-            SourceSpan.UNKNOWN,
-            "%s can't be written: %s".formatted(file, e.getMessage()),
-            ""));
+    return DiagnosticException.resources(
+        "output-not-writable", "%s can't be written: %s".formatted(file, e.getMessage()), "");
   }
 
   @Override

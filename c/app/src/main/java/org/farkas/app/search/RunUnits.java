@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.ModuleSlicer;
@@ -246,14 +244,12 @@ public final class RunUnits {
 
   private static DiagnosticException unnamedType(
       FunctionInfo run, String code, String option, String what) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.UNSUPPORTED,
-            code,
-            run.where(),
-            "'%s' has a parameter or return type without a usable name, so Farkas cannot %s"
-                .formatted(EntryKind.of(run.name()).unit(), what),
-            "remove --%s for this function".formatted(option)));
+    return DiagnosticException.unsupported(
+        code,
+        run.where(),
+        "'%s' has a parameter or return type without a usable name, so Farkas cannot %s"
+            .formatted(EntryKind.of(run.name()).unit(), what),
+        "remove --%s for this function".formatted(option));
   }
 
   /** Whether a function reads volatile objects at all. */

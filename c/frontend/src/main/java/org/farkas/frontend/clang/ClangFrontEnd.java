@@ -349,13 +349,11 @@ public final class ClangFrontEnd {
         model.functions().stream()
             .anyMatch(function -> function.defined() && !function.fromSystemHeader());
     if (!any) {
-      throw new DiagnosticException(
-          new Diagnostic(
-              Category.USER,
-              "no-functions",
-              new SourceSpan(file.toString(), 0, 0),
-              "the file defines no function",
-              "give the C file that defines the functions"));
+      throw DiagnosticException.user(
+          "no-functions",
+          new SourceSpan(file.toString(), 0, 0),
+          "the file defines no function",
+          "give the C file that defines the functions");
     }
   }
 }

@@ -6,8 +6,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
@@ -31,13 +29,11 @@ final class InputCharset {
       return new String(converted, StandardCharsets.ISO_8859_1);
     } catch (CharacterCodingException _) {
       long line = text.chars().limit(bytes.position()).filter(c -> c == '\n').count() + 1;
-      throw new DiagnosticException(
-          new Diagnostic(
-              Category.USER,
-              "compile-error",
-              new SourceSpan(file.toString(), Math.toIntExact(line), 0),
-              "this line is not valid " + name,
-              "give the file's encoding with -finput-charset, or remove the flag for UTF-8"));
+      throw DiagnosticException.user(
+          "compile-error",
+          new SourceSpan(file.toString(), Math.toIntExact(line), 0),
+          "this line is not valid " + name,
+          "give the file's encoding with -finput-charset, or remove the flag for UTF-8");
     }
   }
 

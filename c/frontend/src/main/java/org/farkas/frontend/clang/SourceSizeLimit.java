@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
@@ -38,13 +36,10 @@ final class SourceSizeLimit {
   }
 
   private static DiagnosticException tooLarge(Path source, String unit, long size, long limit) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.USER,
-            "source-too-large",
-            new SourceSpan(source.toString(), 0, 0),
-            String.format(
-                Locale.ROOT, "the source has %,d %s; the limit is %,d", size, unit, limit),
-            "move the functions to test into a smaller file"));
+    return DiagnosticException.user(
+        "source-too-large",
+        new SourceSpan(source.toString(), 0, 0),
+        String.format(Locale.ROOT, "the source has %,d %s; the limit is %,d", size, unit, limit),
+        "move the functions to test into a smaller file");
   }
 }

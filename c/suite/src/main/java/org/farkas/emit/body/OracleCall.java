@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.OracleCheck;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
@@ -145,13 +142,10 @@ final class OracleCall {
   }
 
   private DiagnosticException impossible(String what) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.UNSUPPORTED,
-            "old-state-not-copied",
-            SourceSpan.UNKNOWN,
-            "no test can be written: the value of %s before the call can't be copied for the oracle"
-                .formatted(what),
-            ""));
+    return DiagnosticException.unsupported(
+        "old-state-not-copied",
+        "no test can be written: the value of %s before the call can't be copied for the oracle"
+            .formatted(what),
+        "");
   }
 }

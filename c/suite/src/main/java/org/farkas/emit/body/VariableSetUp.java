@@ -3,10 +3,7 @@ package org.farkas.emit.body;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.FloatingLiterals;
@@ -96,14 +93,14 @@ final class VariableSetUp {
       if (zero) {
         return;
       }
-      throw unsupported(
+      throw DiagnosticException.unsupported(
           "constant-without-a-named-type",
           "'%s' is a constant of another file, and its type has no name".formatted(object.name()),
           "give the type a tag or a typedef name");
     }
     boolean retyped = !place.element().equals(object.elementType()); // bytes alone have a name
     if (retyped && hasPointers(value)) {
-      throw unsupported(
+      throw DiagnosticException.unsupported(
           "type-without-a-name",
           "the type of '%s' has no usable name and contains pointers".formatted(object.name()),
           "give the type a tag or a typedef name, at file scope");
@@ -154,11 +151,6 @@ final class VariableSetUp {
     out.line(declaration.definition());
     statements.addAll(declaration.statements());
     statements.add(OwnNames.mark("farkas_set(%s, %s);").formatted(place.name(), name));
-  }
-
-  private static DiagnosticException unsupported(String code, String message, String advice) {
-    return new DiagnosticException(
-        new Diagnostic(Category.UNSUPPORTED, code, SourceSpan.UNKNOWN, message, advice));
   }
 
   private static boolean isZero(ObjectValue value) {

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.syntax.CodeText;
@@ -337,13 +334,10 @@ public final class StubDefinitions {
     return Declarators.declare(type, name, qualifiers)
         .orElseThrow(
             () ->
-                new DiagnosticException(
-                    new Diagnostic(
-                        Category.UNSUPPORTED,
-                        "type-without-a-name",
-                        SourceSpan.UNKNOWN,
-                        "no stub can be written for '%s': the type of '%s' has no name"
-                            .formatted(stub.name(), name),
-                        "give the type a tag or a typedef name")));
+                DiagnosticException.unsupported(
+                    "type-without-a-name",
+                    "no stub can be written for '%s': the type of '%s' has no name"
+                        .formatted(stub.name(), name),
+                    "give the type a tag or a typedef name"));
   }
 }

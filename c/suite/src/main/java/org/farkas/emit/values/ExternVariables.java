@@ -2,8 +2,6 @@ package org.farkas.emit.values;
 
 import java.util.Map;
 import java.util.Optional;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.SuiteParts;
@@ -185,13 +183,11 @@ public final class ExternVariables {
     return text.map(as -> as + ";")
         .orElseThrow(
             () ->
-                new DiagnosticException(
-                    new Diagnostic(
-                        Category.UNSUPPORTED,
-                        "type-without-a-name",
-                        variable.where(),
-                        "the variable '%s' of another file can't be defined: its type has no name"
-                            .formatted(variable.name()),
-                        "give the type a tag or a typedef name")));
+                DiagnosticException.unsupported(
+                    "type-without-a-name",
+                    variable.where(),
+                    "the variable '%s' of another file can't be defined: its type has no name"
+                        .formatted(variable.name()),
+                    "give the type a tag or a typedef name"));
   }
 }

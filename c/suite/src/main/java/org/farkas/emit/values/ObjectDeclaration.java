@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Initialiser;
@@ -113,13 +110,10 @@ public record ObjectDeclaration(String definition, List<String> statements) {
   }
 
   private static DiagnosticException nameless(Place place) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.UNSUPPORTED,
-            "type-without-a-name",
-            SourceSpan.UNKNOWN,
-            "the type of '%s' has no name".formatted(place.name()),
-            "give the type a tag or a typedef name"));
+    return DiagnosticException.unsupported(
+        "type-without-a-name",
+        "the type of '%s' has no name".formatted(place.name()),
+        "give the type a tag or a typedef name");
   }
 
   /**

@@ -9,10 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Initialiser;
@@ -163,14 +160,11 @@ public final class ObjectInitialisers {
         .of(target, wanted)
         .orElseThrow(
             () ->
-                new DiagnosticException(
-                    new Diagnostic(
-                        Category.UNSUPPORTED,
-                        "pointer-without-a-name",
-                        SourceSpan.UNKNOWN,
-                        "no test can be written: the object that %s points to has no name in C (%s)"
-                            .formatted(what, target),
-                        "")));
+                DiagnosticException.unsupported(
+                    "pointer-without-a-name",
+                    "no test can be written: the object that %s points to has no name in C (%s)"
+                        .formatted(what, target),
+                    ""));
   }
 
   private Optional<Initialiser> record(CType.Record type, long offset, Lvalue lvalue) {

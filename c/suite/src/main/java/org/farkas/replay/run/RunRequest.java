@@ -6,8 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.replay.build.NativeProgram;
@@ -65,20 +63,18 @@ final class RunRequest {
         .wrapper(function)
         .orElseThrow(
             () ->
-                new DiagnosticException(
-                    new Diagnostic(
-                        Category.UNSUPPORTED,
-                        "function-not-callable",
-                        program
-                            .source()
-                            .function(function)
-                            .map(FunctionInfo::where)
-                            .orElse(SourceSpan.UNKNOWN),
-                        "can't run "
-                            + function
-                            + ": "
-                            + program.unsupported().getOrDefault(function, "it has no body"),
-                        "")));
+                DiagnosticException.unsupported(
+                    "function-not-callable",
+                    program
+                        .source()
+                        .function(function)
+                        .map(FunctionInfo::where)
+                        .orElse(SourceSpan.UNKNOWN),
+                    "can't run "
+                        + function
+                        + ": "
+                        + program.unsupported().getOrDefault(function, "it has no body"),
+                    ""));
   }
 
   private long resultBytes() {

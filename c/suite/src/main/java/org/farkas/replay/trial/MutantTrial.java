@@ -13,9 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.base.Budget;
-import org.farkas.base.Category;
 import org.farkas.base.ChildProcess;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
@@ -76,8 +74,7 @@ public final class MutantTrial {
   }
 
   private static DiagnosticException failure(String message) {
-    return new DiagnosticException(
-        Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
+    return DiagnosticException.unsupported("mutants-not-run", message, "");
   }
 
   /**

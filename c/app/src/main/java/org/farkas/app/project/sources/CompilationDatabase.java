@@ -19,8 +19,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
@@ -152,13 +150,11 @@ public final class CompilationDatabase {
   }
 
   private static DiagnosticException broken(Path database, int line, String why) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.USER,
-            "bad-database",
-            new SourceSpan(database.toString(), line, 0),
-            "invalid compilation database: " + why,
-            "let the build write it again: cmake -DCMAKE_EXPORT_COMPILE_COMMANDS=ON, or bear --"
-                + " make"));
+    return DiagnosticException.user(
+        "bad-database",
+        new SourceSpan(database.toString(), line, 0),
+        "invalid compilation database: " + why,
+        "let the build write it again: cmake -DCMAKE_EXPORT_COMPILE_COMMANDS=ON, or bear --"
+            + " make");
   }
 }

@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.DataModel;
 import org.farkas.source.Language;
@@ -277,8 +275,7 @@ public record ClangFlags(
 
   /** The refusal of something that works for C only. */
   public static DiagnosticException notForCpp(String message, String advice) {
-    return new DiagnosticException(
-        Diagnostic.of(Category.UNSUPPORTED, "cplusplus", message, advice));
+    return DiagnosticException.unsupported("cplusplus", message, advice);
   }
 
   private static DiagnosticException badFlag(String message) {

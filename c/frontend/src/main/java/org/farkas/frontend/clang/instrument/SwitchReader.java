@@ -5,8 +5,6 @@ import static org.bytedeco.llvm.global.clang.*;
 import java.util.ArrayList;
 import java.util.List;
 import org.bytedeco.llvm.clang.CXType;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -104,8 +102,7 @@ final class SwitchReader {
   }
 
   private static DiagnosticException unsupported(SourceSpan where, String what) {
-    return new DiagnosticException(
-        new Diagnostic(
-            Category.UNSUPPORTED, "switch-unsupported", where, what + " is not supported", ""));
+    return DiagnosticException.unsupported(
+        "switch-unsupported", where, what + " is not supported", "");
   }
 }

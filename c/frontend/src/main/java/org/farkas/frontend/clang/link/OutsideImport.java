@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.ir.Module;
@@ -172,15 +170,13 @@ public final class OutsideImport {
   private void requireNoStatic(String name, SourceSpan where) {
     if (functions.containsKey(name) && functions.get(name).fileLocal()
         || variables.stream().anyMatch(each -> each.fileLocal() && each.irName().equals(name))) {
-      throw new DiagnosticException(
-          new Diagnostic(
-              Category.UNSUPPORTED,
-              "static-hides-external",
-              where,
-              ("a linked file uses the external name '%s', but the"
-                      + " tested file has a static with that name")
-                  .formatted(name),
-              "rename the static, or remove that file from --with"));
+      throw DiagnosticException.unsupported(
+          "static-hides-external",
+          where,
+          ("a linked file uses the external name '%s', but the"
+                  + " tested file has a static with that name")
+              .formatted(name),
+          "rename the static, or remove that file from --with");
     }
   }
 

@@ -7,8 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Syntax;
@@ -251,7 +249,6 @@ final class PostconditionProbe {
   }
 
   private static DiagnosticException refused(FunctionInfo function, String message, String advice) {
-    return new DiagnosticException(
-        new Diagnostic(Category.USER, "bad-postcondition", function.where(), message, advice));
+    return DiagnosticException.user("bad-postcondition", function.where(), message, advice);
   }
 }
