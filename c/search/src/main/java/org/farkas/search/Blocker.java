@@ -70,6 +70,11 @@ public record Blocker(
         : reason;
   }
 
+  /** A blocker that a larger guess may lift. */
+  public static Blocker ofGuess(List<CodePoint> stack, Assumption guess, SourceSpan where) {
+    return new Blocker(stack, new OpenReason.InputBound(guess), where, Optional.of(guess));
+  }
+
   public String text() {
     return reason.text();
   }

@@ -5,11 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.TermContext;
+import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
+import org.farkas.model.Assumption;
 import org.farkas.schedule.Progress;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -100,6 +104,22 @@ public record UnitTask(
   /** A machine for the unit's code, with the user's rule for overflow. */
   public Machine machine(TermContext terms) {
     return new Machine(module(), source(), terms, MachineOptions.DEFAULT.withWrap(wrap()));
+  }
+
+  /** The same with terms of its own, for concrete runs. */
+  public Machine machine() {
+    return machine(Simplifications.newContext());
+  }
+
+  /** A certificate that no input of the unit reaches some targets. */
+  public Certificate certificate(
+      String id,
+      List<Target> infeasible,
+      Certificate.Argument argument,
+      List<Assumption> assumptions) {
+    List<Certificate.Claim> claims = infeasible.stream().map(Certificate.Claim::of).toList();
+    String file = source().file().getFileName().toString();
+    return new Certificate(id, file, function().name(), claims, argument, assumptions);
   }
 
   public InputLayout layout(ShapeGuess guess) {

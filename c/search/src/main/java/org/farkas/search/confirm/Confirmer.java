@@ -11,7 +11,6 @@ import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Function;
 import org.farkas.ir.Terminator;
 import org.farkas.model.RunEnd;
@@ -124,12 +123,12 @@ public final class Confirmer {
 
   /** A confirmer with a machine of its own. */
   public static Confirmer of(UnitTask task) {
-    return new Confirmer(task, task.machine(Simplifications.newContext()));
+    return new Confirmer(task, task.machine());
   }
 
   /** One that looks for faults alone: for whoever makes the tests itself. */
   public static Confirmer ofFaults(UnitTask task) {
-    return new Confirmer(task, task.machine(Simplifications.newContext()), false);
+    return new Confirmer(task, task.machine(), false);
   }
 
   /**

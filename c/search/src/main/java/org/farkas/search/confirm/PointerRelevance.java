@@ -7,7 +7,6 @@ import java.util.Set;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.shrink.InputPointer;
@@ -64,7 +63,7 @@ final class PointerRelevance {
 
   private Outcome outcome(InputVector inputs) {
     if (machine == null) {
-      machine = task.machine(Simplifications.newContext());
+      machine = task.machine();
     }
     ConcreteRun run = machine.runConcretely(inputs, Confirmer.MAX_INSTRUCTIONS);
     task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);

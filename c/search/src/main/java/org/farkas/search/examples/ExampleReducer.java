@@ -9,7 +9,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Effort;
 import org.farkas.search.StartingPoint;
@@ -80,7 +79,7 @@ final class ExampleReducer {
     this.confirmer = confirmer;
     this.goals = goals;
     this.kept = kept;
-    this.machine = task.machine(Simplifications.newContext());
+    this.machine = task.machine();
     this.reader = new TraceReader(task.source());
     this.budget = task.budget();
   }

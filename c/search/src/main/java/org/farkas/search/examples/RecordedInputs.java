@@ -18,7 +18,6 @@ import org.farkas.criteria.Label;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MutantRuns;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Effort;
 import org.farkas.search.Examples;
 import org.farkas.search.OpenLabels;
@@ -78,7 +77,7 @@ public record RecordedInputs(String function, List<RecordedCall> calls) implemen
             name ->
                 task.module().functions().containsKey(name)
                     || task.module().globals().containsKey(name));
-    Machine machine = task.machine(Simplifications.newContext());
+    Machine machine = task.machine();
     List<RecordedCall> left = new ArrayList<>(calls);
     Map<Integer, Integer> tries = new HashMap<>();
     return Stream.generate(() -> takeNearest(task, left, tries))

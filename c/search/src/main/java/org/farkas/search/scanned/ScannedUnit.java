@@ -16,7 +16,6 @@ import org.farkas.criteria.Ledger;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitCode;
@@ -47,7 +46,7 @@ public final class ScannedUnit {
     this.real = real;
     this.code = code;
     this.sites = sites;
-    this.logger = real.with(code.with(logging)).machine(Simplifications.newContext());
+    this.logger = real.with(code.with(logging)).machine();
   }
 
   /** Empty unless the unit scans standard input, and reads no stream in another way. */

@@ -23,7 +23,6 @@ import org.farkas.exec.guarded.GuardedEvent;
 import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.guarded.Question;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
@@ -117,9 +116,7 @@ final class BoundedRound implements AutoCloseable {
     this.layout = task.layout(plan.guess());
     this.terms = Simplifications.newContext();
     terms.treatIndeterminateAsFree();
-    this.machine =
-        new Machine(
-            task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    this.machine = task.machine(terms);
     Solver solver = task.solvers().open(terms, statistics);
     this.questions = new PathQuestions(terms, solver, task.budget(), plan.queryMillis());
     this.entrance = UnitEntrance.of(task, machine, layout, plan.guess().sharing(), terms, solver);
@@ -451,30 +448,22 @@ final class BoundedRound implements AutoCloseable {
   /** Why a target is open, as far as this round knows. */
   Optional<Blocker> reason(Target target) {
     if (tooSmall) {
-      Assumption first = sizesLeft().getFirst();
-      return Optional.of(everywhere(new OpenReason.InputBound(first), Optional.of(first)));
+      return Optional.of(Blocker.ofGuess(List.of(), sizesLeft().getFirst(), SourceSpan.UNKNOWN));
     }
     if (unknown.contains(target)) {
-      return Optional.of(
-          everywhere(
-              new OpenReason.SolverUnknown(
-                  "the solver gave no answer in " + plan.queryMillis() + " ms"),
-              Optional.empty()));
+      String text = "the solver gave no answer in " + plan.queryMillis() + " ms";
+      return Optional.of(Blocker.everywhere(new OpenReason.SolverUnknown(text)));
     }
     if (refutedByGuess.containsKey(target)) {
-      Assumption needed = refutedByGuess.get(target);
-      return Optional.of(everywhere(new OpenReason.InputBound(needed), Optional.of(needed)));
+      return Optional.of(
+          Blocker.ofGuess(List.of(), refutedByGuess.get(target), SourceSpan.UNKNOWN));
     }
     return obstacles(reachedByAbstraction.contains(target)).reason(target);
   }
 
-  private static Blocker everywhere(OpenReason reason, Optional<Assumption> guess) {
-    return new Blocker(List.of(), reason, SourceSpan.UNKNOWN, guess);
-  }
-
   /** The certificate for targets that this round proves infeasible. */
   Certificate certificate(String id, List<Target> infeasible, List<Assumption> assumptions) {
-    return new RoundCertificate(task, plan, execution).of(id, infeasible, assumptions);
+    return task.certificate(id, infeasible, RoundCertificate.of(plan, execution), assumptions);
   }
 
   /** Numbers for the report: states followed. */

@@ -2,41 +2,24 @@ package org.farkas.strategy.bounded;
 
 import java.util.List;
 import org.farkas.certificate.Certificate;
-import org.farkas.criteria.Target;
 import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.guarded.HavocSet;
 import org.farkas.exec.guarded.LoopFact;
 import org.farkas.ir.Value;
-import org.farkas.model.Assumption;
-import org.farkas.search.UnitTask;
 
-/** Turns what a round supposed of loops into a certificate. */
+/** Turns what a round supposed of loops into the argument of a certificate. */
 final class RoundCertificate {
-  private final UnitTask task;
-  private final RoundPlan plan;
-  private final GuardedExecution execution;
+  private RoundCertificate() {}
 
-  RoundCertificate(UnitTask task, RoundPlan plan, GuardedExecution execution) {
-    this.task = task;
-    this.plan = plan;
-    this.execution = execution;
-  }
-
-  Certificate of(String id, List<Target> infeasible, List<Assumption> assumptions) {
+  static Certificate.Argument of(RoundPlan plan, GuardedExecution execution) {
     List<String> facts = execution.loopFacts().stream().map(LoopFact::toString).toList();
-    return new Certificate(
-        id,
-        task.source().file().getFileName().toString(),
-        task.function().name(),
-        infeasible.stream().map(Certificate.Claim::of).toList(),
-        plan.byInduction()
-            ? new Certificate.KInduction(
-                plan.window(),
-                execution.followedIterations(),
-                execution.havocSets().stream().map(RoundCertificate::havoc).toList(),
-                facts)
-            : new Certificate.Unrolling(plan.iterations(), facts),
-        assumptions);
+    return plan.byInduction()
+        ? new Certificate.KInduction(
+            plan.window(),
+            execution.followedIterations(),
+            execution.havocSets().stream().map(RoundCertificate::havoc).toList(),
+            facts)
+        : new Certificate.Unrolling(plan.iterations(), facts);
   }
 
   private static Certificate.Havoc havoc(HavocSet set) {

@@ -13,7 +13,6 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
@@ -90,7 +89,7 @@ public final class CallSearch {
     this.confirmer = confirmer;
     this.inUnit = inUnit;
     this.ledger = task.ledger();
-    this.machine = task.machine(Simplifications.newContext());
+    this.machine = task.machine();
     this.mutations = new CallMutations(task, preparation);
     this.flipper = new BranchFlipper(task, confirmer, new SolverStatistics());
     this.random = new SplittableRandom(task.seed() + 1);

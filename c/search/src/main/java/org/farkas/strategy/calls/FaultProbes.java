@@ -9,7 +9,6 @@ import org.farkas.exec.library.BufferLengths;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
@@ -55,7 +54,7 @@ public final class FaultProbes {
   private FaultProbes(UnitTask task, Confirmer confirmer, FunctionInfo unit, List<Integer> ids) {
     this.task = task;
     this.confirmer = confirmer;
-    this.machine = task.machine(Simplifications.newContext());
+    this.machine = task.machine();
     this.budget = task.budget().slice(MILLIS);
     this.unit = unit;
     this.ids = ids;

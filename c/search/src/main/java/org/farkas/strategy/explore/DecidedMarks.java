@@ -15,6 +15,7 @@ import org.farkas.ir.Instruction.BinaryOperator;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.farkas.search.OpenLabels;
 import org.farkas.source.SourceModel;
 
 /**
@@ -30,12 +31,9 @@ final class DecidedMarks {
   DecidedMarks(SourceModel source, List<Target> open) {
     this.source = source;
     for (Target target : open) {
-      switch (target.label()) {
-        case Label.ConditionOutcome label ->
-            decisions.add(source.conditions().get(label.condition()).decision());
-        case Label.DecisionOutcome label -> decisions.add(label.decision());
-        case Label.Row label -> decisions.add(label.row().decision());
-        case Label.SwitchCase label -> switches.add(label.switchId());
+      OpenLabels.decision(source, target.label()).ifPresent(decisions::add);
+      if (target.label() instanceof Label.SwitchCase label) {
+        switches.add(label.switchId());
       }
     }
   }

@@ -54,12 +54,7 @@ final class ExhaustionCertificate {
     tidy.nodes().forEach(node -> constraints.addAll(node.constraints()));
     List<String> definitions = new ArrayList<>();
     Map<Term, String> texts = TermTexts.of(List.copyOf(constraints), definitions);
-    return new Certificate(
-        id,
-        task.source().file().getFileName().toString(),
-        task.function().name(),
-        infeasible.stream().map(Certificate.Claim::of).toList(),
-        new Certificate.Exhaustion(definitions, tidy.map(texts::get)),
-        assumptions);
+    return task.certificate(
+        id, infeasible, new Certificate.Exhaustion(definitions, tidy.map(texts::get)), assumptions);
   }
 }

@@ -468,7 +468,7 @@ final class Exploration {
           settleLater(
               alternative,
               child,
-              guessBlocker(alternative.stack(), alternative.assumption().orElseThrow(), where));
+              Blocker.ofGuess(alternative.stack(), alternative.assumption().orElseThrow(), where));
         }
       }
     }
@@ -517,7 +517,7 @@ final class Exploration {
               new OpenReason.Unsupported(unsupported.reason()),
               unsupported.where());
       case PathEnd.Bound bound ->
-          block(node, guessBlocker(state.stack(), bound.assumption(), state.where()));
+          block(node, Blocker.ofGuess(state.stack(), bound.assumption(), state.where()));
       case PathEnd.Approximate approximate ->
           block(node, state.stack(), approximate.openReason(), approximate.where());
       case PathEnd.Cut cut -> block(node, state.stack(), cut.openReason(), cut.where());
@@ -567,7 +567,7 @@ final class Exploration {
     for (Target target : missed) {
       if (end.orElse(null) instanceof PathEnd.Bound bound) {
         // A larger guess may give the path a clean end.
-        unconfirmed.put(target, guessBlocker(List.of(), bound.assumption(), state.where()));
+        unconfirmed.put(target, Blocker.ofGuess(List.of(), bound.assumption(), state.where()));
       }
       unconfirmed.computeIfAbsent(target, _ -> Blocker.notConfirmed(state.pathCondition()));
     }
@@ -575,7 +575,7 @@ final class Exploration {
   }
 
   private void blockedByGuess(int node, List<CodePoint> stack, Assumption assumption) {
-    record.blocked(node, guessBlocker(stack, assumption, SourceSpan.UNKNOWN));
+    record.blocked(node, Blocker.ofGuess(stack, assumption, SourceSpan.UNKNOWN));
   }
 
   /**
@@ -587,12 +587,6 @@ final class Exploration {
         stack,
         new OpenReason.UndefinedBehaviour("a branch depends on an indeterminate value"),
         where);
-  }
-
-  private static Blocker guessBlocker(
-      List<CodePoint> stack, Assumption assumption, SourceSpan where) {
-    return new Blocker(
-        stack, new OpenReason.InputBound(assumption), where, Optional.of(assumption));
   }
 
   private void block(int node, List<CodePoint> stack, OpenReason reason, SourceSpan where) {

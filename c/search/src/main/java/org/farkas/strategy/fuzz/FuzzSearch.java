@@ -16,7 +16,6 @@ import org.farkas.criteria.Label;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Candidate;
 import org.farkas.search.OpenLabels;
 import org.farkas.search.Precondition;
@@ -284,7 +283,7 @@ public final class FuzzSearch implements Search {
       return;
     }
     FuzzedInputs inputs = new FuzzedInputs(task, isLarge());
-    Machine machine = task.machine(Simplifications.newContext());
+    Machine machine = task.machine();
     Optional<Fuzzer> fuzzer = provider.fuzzer();
     unavailable = fuzzer.isEmpty();
     if (fuzzer.isPresent()) {

@@ -85,14 +85,7 @@ public final class IntervalSearch implements Search {
     List<Assumption> assumptions =
         VerdictAssumptions.of(task).stream().filter(Assumption::namedByEveryProof).toList();
     certificate =
-        Optional.of(
-            new Certificate(
-                ID,
-                task.source().file().getFileName().toString(),
-                task.function().name(),
-                infeasible.stream().map(Certificate.Claim::of).toList(),
-                IntervalCertificate.of(ranges),
-                assumptions));
+        Optional.of(task.certificate(ID, infeasible, IntervalCertificate.of(ranges), assumptions));
     infeasible.forEach(target -> task.ledger().markInfeasible(target, ID, assumptions));
   }
 

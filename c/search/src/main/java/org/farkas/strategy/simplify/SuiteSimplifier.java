@@ -16,7 +16,6 @@ import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
@@ -109,7 +108,7 @@ public final class SuiteSimplifier {
   private SuiteSimplifier(UnitTask task, StrategyResult found, int tests, Budget budget) {
     this.task = task;
     this.budget = budget.slice(MAX_MILLIS);
-    this.machine = task.machine(Simplifications.newContext());
+    this.machine = task.machine();
     this.reader = new TraceReader(task.source());
     this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());
