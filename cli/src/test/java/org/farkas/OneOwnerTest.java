@@ -59,6 +59,51 @@ class OneOwnerTest {
             "new SuiteStrengthener.Request()",
             List.of("FunctionSteps")),
         Arguments.of(
+            "a choice of checks",
+            "new Check\\.(State|Query)\\(",
+            "new Check.State(",
+            List.of("TestPlanner")),
+        Arguments.of(
+            "a test for the first edition of C++ entries",
+            "Edition\\.FIRST|firstEdition\\(",
+            "options.firstEdition()",
+            List.of("CppOptions")),
+        Arguments.of(
+            "the text of a C++ statement",
+            "\"FARKAS_FILL\\(",
+            "\"FARKAS_FILL(",
+            List.of("Printer")),
+        Arguments.of(
+            "a list of distinct values",
+            "3, 7, 5, 13",
+            "{3, 7, 5, 13}",
+            List.of("DistinctNumbers")),
+        Arguments.of(
+            "a shrinker of calls",
+            "everyPair= \\*/ true",
+            "/* everyPair= */ true",
+            List.of("CallShrinker")),
+        Arguments.of(
+            "a test for the type of selectors",
+            "equals\\(CppArgument\\.SELECTOR",
+            "type.equals(CppArgument.SELECTOR)",
+            List.of("EntryParameters")),
+        Arguments.of(
+            "the link of a trial",
+            "ReplayRuntime\\.(FRAMEWORK_)?TRIAL_FILE",
+            "ReplayRuntime.TRIAL_FILE",
+            List.of("SuiteCompiler")),
+        Arguments.of(
+            "an index of definitions",
+            "Declaration\\.in\\(",
+            "Declaration.in(file)",
+            List.of("DefinitionIndex")),
+        Arguments.of(
+            "a fit of stored bytes",
+            "SeedFit\\.of\\(",
+            "SeedFit.of(inputs)",
+            List.of("StoredTest", "RealCalleeCheck")),
+        Arguments.of(
             "a choice of a run by its language", "\\bisCpp\\(", "module.isCpp()", List.of()));
   }
 

@@ -1,9 +1,12 @@
 package org.farkas.source;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * A version of the rules that plan the entries and stubs of a C++ file. Stored inputs are
  * parameters of those entries, so a released edition never changes.
  */
+@NullMarked
 public enum Edition {
   /** The rules of commit 4939df9d. They only run or check what that version stored. */
   FIRST,

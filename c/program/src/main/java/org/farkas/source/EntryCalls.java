@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The C text of the parameters of an added entry, and of its calls of one function. Each call has
  * parameters of its own.
  */
+@NullMarked
 record EntryCalls(FunctionInfo callee, String nativeName, int calls) {
   /** Whether the added text can name the types of the result and of all parameters. */
   boolean isNameable() {

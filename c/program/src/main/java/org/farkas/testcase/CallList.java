@@ -1,11 +1,13 @@
 package org.farkas.testcase;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The calls that a test makes one after the other, each with its repetitions, in any encoding. A
  * change gives another list.
  */
+@NullMarked
 public interface CallList {
   /** The inputs that make these calls. */
   InputVector inputs();

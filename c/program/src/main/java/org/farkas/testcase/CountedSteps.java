@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The calls of an entry of C, which has a fixed number of steps and an input for how often each one
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
  * @param encoding gives the inputs for some counts
  * @param joinable whether all steps call the same function
  */
+@NullMarked
 public record CountedSteps(
     List<Integer> counts, Function<List<Integer>, InputVector> encoding, boolean joinable)
     implements CallList {

@@ -2,8 +2,10 @@ package org.farkas.testcase;
 
 import org.farkas.source.CallHistory;
 import org.farkas.source.Preparation;
+import org.jspecify.annotations.NullMarked;
 
 /** What an input means to the entry function that gets it. */
+@NullMarked
 public enum InputRole {
   /** The code under test gets it. */
   VALUE,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.farkas.source.CType;
 import org.farkas.source.PointeeGuesses;
 import org.farkas.source.PointeeTypes;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * An element or a member of an input object, at any depth.
@@ -16,6 +17,7 @@ import org.farkas.source.PointeeTypes;
  * @param used whether the unit names every member that is this part or contains it
  * @param highestIndex the greatest subscript in its path; 0 if there is none
  */
+@NullMarked
 public record ObjectPart(
     CType type,
     long offset,

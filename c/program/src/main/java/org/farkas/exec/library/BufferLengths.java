@@ -2,8 +2,10 @@ package org.farkas.exec.library;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /** Tells from the names of two neighbouring parameters whether one is the length of the other. */
+@NullMarked
 public final class BufferLengths {
   /** The words of a length's name that do not say what it is the length of. */
   private static final Pattern LENGTH_WORDS =

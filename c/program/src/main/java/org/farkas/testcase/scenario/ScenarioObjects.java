@@ -36,6 +36,7 @@ import org.farkas.testcase.scenario.ScenarioValue.Text;
 final class ScenarioObjects {
   private static final long MAX_OBJECT_BYTES = 64 << 20;
 
+  @SuppressWarnings("ArrayRecordComponent") // drafts are filled in place, and never compared
   private record Draft(
       InputObject object,
       Optional<ScenarioValue> value,

@@ -8,8 +8,10 @@ import org.farkas.source.CallHistory;
 import org.farkas.testcase.CallList;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
 
 /** Makes the calls of a test as few as a predicate allows. */
+@NullMarked
 public final class CallShrinker {
   private final Predicate<InputVector> holds;
   private CallList best;

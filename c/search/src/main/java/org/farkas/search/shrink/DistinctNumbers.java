@@ -5,8 +5,10 @@ import java.util.function.Predicate;
 import org.farkas.base.reduce.Reducer;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
 
 /** Gives cells small values that differ from each other, as far as a predicate allows. */
+@NullMarked
 public final class DistinctNumbers {
   /** None is the sum, the product or the double of its neighbours. */
   private static final long[] NUMBERS = {3, 7, 5, 13, 9, 19, 6, 17, 14, 11, 23, 29, 21, 31, 37, 26};

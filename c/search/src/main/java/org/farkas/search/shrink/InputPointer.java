@@ -5,8 +5,10 @@ import java.util.stream.Stream;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.jspecify.annotations.NullMarked;
 
 /** One pointer among the inputs of a test. Shrinkers and searches edit pointers through it. */
+@NullMarked
 public record InputPointer(int object, PointerSlot slot) {
   /** All pointers of some inputs, in the order of their objects. */
   public static Stream<InputPointer> of(InputVector inputs) {

@@ -11,12 +11,14 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Gives input objects other ids. Pointers to objects that get none become NULL.
  *
  * @param ids the new ids, by the old ones
  */
+@NullMarked
 public record Renumbering(Map<Integer, Integer> ids) {
   public InputObject of(InputObject old) {
     List<PointerSlot> slots = old.slots().stream().map(this::slot).toList();

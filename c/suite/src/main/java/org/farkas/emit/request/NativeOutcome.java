@@ -12,12 +12,14 @@ import org.farkas.plan.Outcome;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The native run of a test, completed by what the machine has seen of it.
  *
  * @param withSetUp whether the stub calls of the test's set-up count
  */
+@NullMarked
 public record NativeOutcome(EmissionTest test, boolean withSetUp) implements Outcome {
   @Override
   public RunEnd end() {

@@ -1,7 +1,6 @@
 package org.farkas.app.project.callees;
 
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -128,6 +127,6 @@ final class DefinitionIndex {
   }
 
   private Stream<ModuleSource> in(Use use, String name) {
-    return Stream.ofNullable(definers.get(new Key(use, name))).flatMap(Collection::stream);
+    return definers.getOrDefault(new Key(use, name), new LinkedHashSet<>()).stream();
   }
 }

@@ -10,11 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.source.CppArgument.Composed;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What entries and stubs know of Eigen. Its default constructors leave the coefficients
  * uninitialised, so every value here sets them.
  */
+@NullMarked
 public final class EigenTypes {
   private static final int DYNAMIC = -1;
   private static final int MOST_COEFFICIENTS = 36;
