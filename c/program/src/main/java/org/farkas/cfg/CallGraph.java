@@ -1,15 +1,14 @@
 package org.farkas.cfg;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.base.Reachable;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
@@ -144,15 +143,7 @@ public final class CallGraph {
 
   /** The given functions and all that they may call, directly or not. */
   public Set<String> reachableFrom(Collection<String> functions) {
-    Set<String> reached = new LinkedHashSet<>(functions);
-    Deque<String> open = new ArrayDeque<>(reached);
-    while (!open.isEmpty()) {
-      for (String callee : callees(open.remove())) {
-        if (reached.add(callee)) {
-          open.add(callee);
-        }
-      }
-    }
-    return Collections.unmodifiableSet(reached);
+    return Collections.unmodifiableSet(
+        Reachable.<String>fromAll(functions, name -> callees(name).stream()));
   }
 }

@@ -1,9 +1,8 @@
 package org.farkas.cfg;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -21,15 +20,12 @@ public final class SwitchBlocks {
    * @param block that ends with the switch, or with its first comparison
    */
   public static Set<Integer> behind(Function function, Block block) {
-    Set<Integer> result = new LinkedHashSet<>();
-    Deque<Integer> open = new ArrayDeque<>(block.terminator().successors());
-    while (!open.isEmpty()) {
-      int next = open.remove();
-      if (result.add(next) && selects(function.blocks().get(next))) {
-        open.addAll(function.blocks().get(next).terminator().successors());
-      }
-    }
-    return result;
+    return Reachable.fromAll(
+        block.terminator().successors(),
+        index -> {
+          Block next = function.blocks().get(index);
+          return selects(next) ? next.terminator().successors().stream() : Stream.empty();
+        });
   }
 
   /** Whether a block only compares a number. */

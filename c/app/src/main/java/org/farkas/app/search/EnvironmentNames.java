@@ -3,7 +3,6 @@ package org.farkas.app.search;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Literals;
@@ -24,17 +23,15 @@ final class EnvironmentNames {
       return names;
     }
     for (String name : functions) {
-      for (Block block : module.functions().get(name).blocks()) {
-        for (Instruction instruction : block.instructions()) {
-          if (instruction instanceof Instruction.Call call
-              && call.callee() instanceof Value.FunctionAddress callee
-              && callee.name().equals("getenv")
-              && call.arguments().size() == 1
-              && names.size() < MOST) {
-            Literals.text(module, call.arguments().getFirst())
-                .filter(text -> !text.isEmpty())
-                .ifPresent(names::add);
-          }
+      for (Instruction instruction : module.functions().get(name).instructions().toList()) {
+        if (instruction instanceof Instruction.Call call
+            && call.callee() instanceof Value.FunctionAddress callee
+            && callee.name().equals("getenv")
+            && call.arguments().size() == 1
+            && names.size() < MOST) {
+          Literals.text(module, call.arguments().getFirst())
+              .filter(text -> !text.isEmpty())
+              .ifPresent(names::add);
         }
       }
     }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Value;
@@ -51,16 +50,14 @@ public final class ScopeCallees {
   /** What a function passes to the library's; empty unless all its calls name a function. */
   private static Optional<List<String>> comparisons(Function caller, String library) {
     List<String> named = new ArrayList<>();
-    for (Block block : caller.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Call call
-            && call.callee().equals(new Value.FunctionAddress(library))) {
-          if (call.arguments().isEmpty()
-              || !(call.arguments().getLast() instanceof Value.FunctionAddress comparison)) {
-            return Optional.empty();
-          }
-          named.add(comparison.name());
+    for (Instruction instruction : caller.instructions().toList()) {
+      if (instruction instanceof Instruction.Call call
+          && call.callee().equals(new Value.FunctionAddress(library))) {
+        if (call.arguments().isEmpty()
+            || !(call.arguments().getLast() instanceof Value.FunctionAddress comparison)) {
+          return Optional.empty();
         }
+        named.add(comparison.name());
       }
     }
     return Optional.of(named);

@@ -5,18 +5,18 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CppFunction;
@@ -141,16 +141,9 @@ public final class StaticHelpers {
   }
 
   private static Set<String> reached(String entry, Set<String> candidates, CallGraph calls) {
-    Set<String> reached = new LinkedHashSet<>();
-    Deque<String> pending = new ArrayDeque<>(List.of(entry));
-    while (!pending.isEmpty()) {
-      for (String callee : calls.directCallees(pending.remove())) {
-        if (candidates.contains(callee) && reached.add(callee)) {
-          pending.add(callee);
-        }
-      }
-    }
-    return reached;
+    Function<String, Stream<? extends String>> next =
+        name -> calls.directCallees(name).stream().filter(candidates::contains);
+    return Reachable.fromAll(next.apply(entry).toList(), next);
   }
 
   private static String text(Program program) {

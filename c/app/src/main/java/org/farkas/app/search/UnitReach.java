@@ -1,12 +1,12 @@
 package org.farkas.app.search;
 
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.base.Reachable;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.WrittenVariables;
@@ -115,21 +115,14 @@ record UnitReach(Set<String> functions, Set<String> variables) {
   }
 
   private static Set<String> closed(Set<String> start, Module module) {
-    Set<String> reached = new LinkedHashSet<>(start);
-    Deque<String> pending = new ArrayDeque<>(start);
-    while (!pending.isEmpty()) {
-      Global global = module.globals().get(pending.poll());
-      if (global == null || global.initialiser().isEmpty()) {
-        continue;
-      }
-      Set<String> targets = new LinkedHashSet<>();
-      global.initialiser().get().relocations().forEach(r -> add(r.target(), targets));
-      for (String target : targets) {
-        if (reached.add(target)) {
-          pending.add(target);
-        }
-      }
-    }
-    return reached;
+    return Reachable.fromAll(
+        start,
+        name -> {
+          Set<String> targets = new LinkedHashSet<>();
+          Optional.ofNullable(module.globals().get(name))
+              .flatMap(Global::initialiser)
+              .ifPresent(it -> it.relocations().forEach(each -> add(each.target(), targets)));
+          return targets.stream();
+        });
   }
 }

@@ -289,17 +289,15 @@ final class LoopFacts {
   /** What the function compares integers with that the loop leaves alone. */
   private static Set<LoopFact.Case> cases(Function function, List<Value.Register> unchanged) {
     Set<LoopFact.Case> result = new LinkedHashSet<>();
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Compare compare
-            && (compare.predicate() == Instruction.Predicate.EQ
-                || compare.predicate() == Instruction.Predicate.NE)
-            && compare.left() instanceof Value.Register register
-            && compare.right() instanceof Value.IntConstant constant
-            && unchanged.contains(register)
-            && result.size() < MOST_CASES) {
-          result.add(new LoopFact.Case(register, constant));
-        }
+    for (Instruction instruction : function.instructions().toList()) {
+      if (instruction instanceof Instruction.Compare compare
+          && (compare.predicate() == Instruction.Predicate.EQ
+              || compare.predicate() == Instruction.Predicate.NE)
+          && compare.left() instanceof Value.Register register
+          && compare.right() instanceof Value.IntConstant constant
+          && unchanged.contains(register)
+          && result.size() < MOST_CASES) {
+        result.add(new LoopFact.Case(register, constant));
       }
     }
     return result;
@@ -308,16 +306,14 @@ final class LoopFacts {
   /** Zero, and what the function compares with. */
   private static Set<Value.IntConstant> constants(Function function) {
     Set<Value.IntConstant> result = new LinkedHashSet<>();
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Compare compare
-            && compare.left().type() instanceof Type.Int type
-            && type.bits() <= 64) {
-          result.add(new Value.IntConstant(type, BigInteger.ZERO));
-          if (compare.right() instanceof Value.IntConstant constant
-              && result.size() < MOST_CONSTANTS) {
-            result.add(constant);
-          }
+    for (Instruction instruction : function.instructions().toList()) {
+      if (instruction instanceof Instruction.Compare compare
+          && compare.left().type() instanceof Type.Int type
+          && type.bits() <= 64) {
+        result.add(new Value.IntConstant(type, BigInteger.ZERO));
+        if (compare.right() instanceof Value.IntConstant constant
+            && result.size() < MOST_CONSTANTS) {
+          result.add(constant);
         }
       }
     }

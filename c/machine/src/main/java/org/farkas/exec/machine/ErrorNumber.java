@@ -12,7 +12,6 @@ import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Term;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Value;
@@ -66,15 +65,13 @@ final class ErrorNumber {
   private static boolean reads(Function function) {
     Set<Value> locations = new HashSet<>();
     Set<Value> loaded = new HashSet<>();
-    for (Block block : function.blocks()) {
-      for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Load load) {
-          loaded.add(load.address());
-        } else if (instruction instanceof Instruction.Call call
-            && call.callee() instanceof Value.FunctionAddress callee
-            && callee.name().equals("__errno_location")) {
-          call.result().ifPresent(locations::add);
-        }
+    for (Instruction instruction : function.instructions().toList()) {
+      if (instruction instanceof Instruction.Load load) {
+        loaded.add(load.address());
+      } else if (instruction instanceof Instruction.Call call
+          && call.callee() instanceof Value.FunctionAddress callee
+          && callee.name().equals("__errno_location")) {
+        call.result().ifPresent(locations::add);
       }
     }
     return !Collections.disjoint(locations, loaded);

@@ -1,13 +1,11 @@
 package org.farkas.exec.library;
 
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
@@ -17,6 +15,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.base.Resources;
 
 /**
@@ -124,14 +124,8 @@ public final class LibraryModels {
    * order of {@link #files()}. Names without a model are passed over.
    */
   public static List<ModelFile> filesFor(Collection<String> functions) {
-    Set<String> needed = new HashSet<>();
-    Deque<String> open = new ArrayDeque<>(functions);
-    while (!open.isEmpty()) {
-      String file = Content.FILE_OF.get(open.remove());
-      if (file != null && needed.add(file)) {
-        open.addAll(Content.mentionedIn(file));
-      }
-    }
+    Set<String> needed =
+        Reachable.fromAll(filesOf(functions).toList(), file -> filesOf(Content.mentionedIn(file)));
     return needed.isEmpty()
         ? List.of()
         : files().stream().filter(file -> needed.contains(file.name())).toList();
@@ -225,5 +219,9 @@ public final class LibraryModels {
           .filter(FILE_OF::containsKey)
           .collect(Collectors.toSet());
     }
+  }
+
+  private static Stream<String> filesOf(Collection<String> functions) {
+    return functions.stream().map(Content.FILE_OF::get).filter(Objects::nonNull);
   }
 }

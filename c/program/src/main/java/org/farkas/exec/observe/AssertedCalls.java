@@ -47,15 +47,13 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
     boolean indirect = false;
     for (Function function : module.functions().values()) {
       Set<Value> used = usedValues(function);
-      for (Block block : function.blocks()) {
-        for (Instruction instruction : block.instructions()) {
-          if (instruction instanceof Instruction.Call call
-              && call.result().filter(result -> !used.contains(result)).isPresent()) {
-            if (call.callee() instanceof Value.FunctionAddress callee) {
-              commands.add(callee.name());
-            } else {
-              indirect = true;
-            }
+      for (Instruction instruction : function.instructions().toList()) {
+        if (instruction instanceof Instruction.Call call
+            && call.result().filter(result -> !used.contains(result)).isPresent()) {
+          if (call.callee() instanceof Value.FunctionAddress callee) {
+            commands.add(callee.name());
+          } else {
+            indirect = true;
           }
         }
       }

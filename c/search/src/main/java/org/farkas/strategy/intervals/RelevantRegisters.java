@@ -1,14 +1,11 @@
 package org.farkas.strategy.intervals;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.farkas.base.Reachable;
 import org.farkas.cfg.ranges.FunctionRanges;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
@@ -32,7 +29,7 @@ final class RelevantRegisters {
     RelevantRegisters registers = new RelevantRegisters();
     Function function = ranges.function();
     BitSet result = ranges.discrete();
-    Deque<Integer> open = new ArrayDeque<>();
+    List<Integer> open = new ArrayList<>();
     for (Block block : function.blocks()) {
       registers.add(block);
       List<Integer> ways = block.terminator().successors();
@@ -45,14 +42,9 @@ final class RelevantRegisters {
         block.instructions().forEach(i -> integers(Operands.of(i)).forEach(open::add));
       }
     }
-    Set<Integer> seen = new HashSet<>();
-    while (!open.isEmpty()) {
-      int register = open.remove();
-      if (seen.add(register)) {
-        result.set(register);
-        open.addAll(registers.joined.getOrDefault(register, List.of()));
-      }
-    }
+    Reachable.<Integer>fromAll(
+            open, each -> registers.joined.getOrDefault(each, List.of()).stream())
+        .forEach(result::set);
     return result;
   }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.farkas.base.Reachable;
 import org.farkas.cfg.ControlDependence;
 import org.farkas.cfg.DirectedGraph;
 import org.farkas.cfg.Dominators;
@@ -65,13 +66,9 @@ final class StaticInfluence {
           case OfCondition each -> new MarkCall(MarkCall.Kind.CONDITION, 2 * each.condition() + 1);
           case OfSwitch each -> new MarkCall(MarkCall.Kind.SWITCH, each.switchId());
         };
-    Set<Node> slice = new HashSet<>(Set.of(new Mark(mark)));
-    Deque<Node> pending = new ArrayDeque<>(slice);
-    while (!pending.isEmpty()) {
-      sources.getOrDefault(pending.pop(), List.of()).stream()
-          .filter(slice::add)
-          .forEach(pending::add);
-    }
+    Set<Node> slice =
+        Reachable.fromAll(
+            List.of(new Mark(mark)), node -> sources.getOrDefault(node, List.of()).stream());
     Function unit = task.module().functions().get(task.function().name());
     // A structure that is passed or returned by value shifts the parameters of the IR.
     if (unit == null

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.farkas.base.Reachable;
 import org.farkas.base.SourceSpan;
 import org.farkas.expr.Term;
 import org.farkas.model.OpenReason;
@@ -159,26 +161,13 @@ final class Model {
 
   /** The nodes that no way from the entry leads to. */
   Set<Node> unreachable() {
-    Deque<Node> queue = new ArrayDeque<>(at(graph.entry()));
-    Set<Node> seen = new HashSet<>(queue);
-    while (!queue.isEmpty()) {
-      for (Set<Node> next : queue.remove().out.values()) {
-        for (Node node : next) {
-          if (seen.add(node)) {
-            queue.add(node);
-          }
-        }
-      }
-    }
-    Set<Node> result = new LinkedHashSet<>();
-    for (List<Node> all : nodes.values()) {
-      for (Node node : all) {
-        if (!seen.contains(node)) {
-          result.add(node);
-        }
-      }
-    }
-    return result;
+    Set<Node> seen =
+        Reachable.fromAll(
+            at(graph.entry()), node -> node.out.values().stream().flatMap(Set::stream));
+    return nodes.values().stream()
+        .flatMap(List::stream)
+        .filter(node -> !seen.contains(node))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /**

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.Reachable;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.ir.Function;
@@ -235,15 +236,9 @@ public final class CalleeGraph {
 
   /** These symbols and all that they use, as far as the graph defines them and they are wanted. */
   Set<String> closure(Collection<String> symbols, Predicate<String> wanted) {
-    Set<String> reached = new LinkedHashSet<>();
-    Deque<String> pending = new ArrayDeque<>(symbols);
-    while (!pending.isEmpty()) {
-      String name = pending.remove();
-      if (defines(name) && wanted.test(name) && reached.add(name)) {
-        pending.addAll(references(name));
-      }
-    }
-    return reached;
+    Predicate<String> kept = name -> defines(name) && wanted.test(name);
+    return Reachable.fromAll(
+        symbols.stream().filter(kept).toList(), name -> references(name).stream().filter(kept));
   }
 
   SequencedSet<CalleeFile> files() {

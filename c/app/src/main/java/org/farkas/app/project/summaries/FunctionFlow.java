@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -101,22 +102,17 @@ final class FunctionFlow {
 
   /** The exits that the function reaches without taking certain edges. */
   List<Exit> exitsWithout(Predicate<Edge> cut) {
-    BitSet reached = new BitSet();
     Predicate<Edge> open = edge -> !ending.get(edge.from()) && !cut.test(edge);
-    Deque<Integer> pending = new ArrayDeque<>(List.of(0));
-    reached.set(0);
-    while (!pending.isEmpty()) {
-      int from = pending.remove();
-      for (int to : function.blocks().get(from).terminator().successors()) {
-        if (!reached.get(to) && open.test(new Edge(from, to))) {
-          reached.set(to);
-          pending.add(to);
-        }
-      }
-    }
+    Set<Integer> reached =
+        Reachable.fromAll(
+            List.of(0),
+            from ->
+                function.blocks().get(from).terminator().successors().stream()
+                    .filter(to -> open.test(new Edge(from, to))));
     return exits.stream()
         .filter(
-            exit -> exit.edges().stream().allMatch(it -> reached.get(it.from()) && open.test(it)))
+            exit ->
+                exit.edges().stream().allMatch(it -> reached.contains(it.from()) && open.test(it)))
         .toList();
   }
 
@@ -273,9 +269,6 @@ final class FunctionFlow {
   }
 
   <T extends Instruction> Stream<T> all(Class<T> kind) {
-    return function.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
-        .filter(kind::isInstance)
-        .map(kind::cast);
+    return function.instructions().filter(kind::isInstance).map(kind::cast);
   }
 }

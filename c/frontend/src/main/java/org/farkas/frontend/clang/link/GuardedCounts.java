@@ -71,9 +71,7 @@ final class GuardedCounts {
   }
 
   private static boolean counts(Function function) {
-    return function.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
-        .anyMatch(instruction -> poisonForZero(instruction).isPresent());
+    return function.instructions().anyMatch(instruction -> poisonForZero(instruction).isPresent());
   }
 
   /** A count whose result for 0 is poison. */

@@ -2,9 +2,7 @@ package org.farkas.frontend.clang.lowering;
 
 import static org.farkas.frontend.clang.lowering.ModuleEditor.RUNTIME;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +12,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.ir.Function;
@@ -218,18 +217,14 @@ public final class Startup {
 
   /** The variables and functions that one of them names, directly or not, and itself. */
   private Set<String> reach(String start) {
-    Set<String> reached = new LinkedHashSet<>(List.of(start));
-    Deque<String> pending = new ArrayDeque<>(reached);
-    while (!pending.isEmpty()) {
-      String next = pending.remove();
-      Function function = module.functions().get(next);
-      Stream<String> named =
-          function == null
+    return Reachable.fromAll(
+        List.of(start),
+        next -> {
+          Function function = module.functions().get(next);
+          return function == null
               ? Optional.ofNullable(module.globals().get(next)).stream().flatMap(Startup::pointees)
               : function.blocks().stream().flatMap(Operands::of).flatMap(Startup::symbols);
-      named.filter(reached::add).forEach(pending::add);
-    }
-    return reached;
+        });
   }
 
   private static Stream<String> pointees(Global global) {

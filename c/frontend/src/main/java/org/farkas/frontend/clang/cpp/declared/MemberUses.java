@@ -35,9 +35,7 @@ import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -45,6 +43,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.base.Reachable;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.jspecify.annotations.NullMarked;
@@ -261,13 +260,8 @@ public final class MemberUses {
         function,
         _ -> {
           Uses all = Uses.none();
-          Set<String> seen = new HashSet<>(Set.of(function));
-          Deque<String> pending = new ArrayDeque<>(seen);
-          while (!pending.isEmpty()) {
-            Uses own = direct.getOrDefault(pending.remove(), Uses.none());
-            all.add(own);
-            own.callees().stream().filter(seen::add).forEach(pending::add);
-          }
+          Reachable.from(function, name -> direct.getOrDefault(name, Uses.none()).callees())
+              .forEach(name -> all.add(direct.getOrDefault(name, Uses.none())));
           return all;
         });
   }
