@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes an expected value as an expression that is equal to it. */
 @NullMarked
-public final class ValueSource {
+public record ValueSource(Catalog catalog, TypeNames types, IntFunction<String> earlier) {
   private static final int MAX_LENGTH = 420;
   private static final int MAX_COMPONENTS = 5;
   private static final int MAX_ENTRIES = 10;
@@ -36,17 +36,6 @@ public final class ValueSource {
               "%s.parse(%s)",
           Pattern.compile("java.util.UUID"), "%s.fromString(%s)",
           Pattern.compile("java.net.URI"), "%s.create(%s)");
-
-  private final Catalog catalog;
-  private final TypeNames types;
-  private final IntFunction<String> earlier;
-
-  /** With {@code earlier}, it gets the expression of a step by its index. */
-  public ValueSource(Catalog catalog, TypeNames types, IntFunction<String> earlier) {
-    this.catalog = catalog;
-    this.types = types;
-    this.earlier = earlier;
-  }
 
   /** Empty if there is no such expression, or only a long one. */
   public Optional<String> of(Expected value) {

@@ -25,20 +25,10 @@ import org.jspecify.annotations.NullMarked;
  * line would apply to every file, and fail in those that lack the input.
  */
 @NullMarked
-public final class InputHints {
+public record InputHints(SourceModel source, String function, GenerateOptions options) {
 
   /** Larger than any array, so that one with a declared size gets no hint. */
   private static final long ANY_SIZE = Integer.MAX_VALUE;
-
-  private final SourceModel source;
-  private final String function;
-  private final GenerateOptions options;
-
-  public InputHints(SourceModel source, String function, GenerateOptions options) {
-    this.source = source;
-    this.function = function;
-    this.options = options;
-  }
 
   /** Rewrites the reasons in the ledger of the function, after its search. */
   public void addTo(Ledger ledger) {

@@ -45,7 +45,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** From a C++ file to a {@link Program} whose functions are its {@link CppEntry entries}. */
 @NullMarked
-final class CppFrontEnd {
+record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialisers initialisers) {
   private static final Set<Decision.Kind> MARKS =
       Set.of(
           Decision.Kind.ENTRY, Decision.Kind.VALUE, Decision.Kind.STATEMENT, Decision.Kind.MUTANT);
@@ -54,18 +54,6 @@ final class CppFrontEnd {
   private static final List<String> LIBRARY_FLAGS = List.of("-D_GLIBCXX_ASSERTIONS");
 
   private static final List<String> DEFINES = List.of("FARKAS_BITCODE");
-
-  private final ClangTools tools;
-  private final ClangDriver driver;
-  private final Path scratch;
-  private final Initialisers initialisers;
-
-  CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialisers initialisers) {
-    this.tools = tools;
-    this.driver = driver;
-    this.scratch = scratch;
-    this.initialisers = initialisers;
-  }
 
   /** Reads the first file, and links it with the others. */
   Program load(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)

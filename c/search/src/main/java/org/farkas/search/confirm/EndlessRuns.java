@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Chooses where a test stops a run that does not end, so that the test can be in a suite. */
 @NullMarked
-final class EndlessRuns {
+record EndlessRuns(Machine machine, Function<InputVector, NativeRun> runner) {
   /** A probe ends after so many stub calls beyond the planned ones. */
   private static final int PROBED_CALLS = 2_000;
 
@@ -25,14 +25,6 @@ final class EndlessRuns {
 
   /** Far less than a program runs before the timer of a test fires. */
   private static final long INSTRUCTIONS_BEFORE_IDLE = 500_000;
-
-  private final Machine machine;
-  private final Function<InputVector, NativeRun> runner;
-
-  EndlessRuns(Machine machine, Function<InputVector, NativeRun> runner) {
-    this.machine = machine;
-    this.runner = runner;
-  }
 
   /** A native run that is stopped soon, whichever way it spins. */
   NativeRun probe(InputVector inputs) {

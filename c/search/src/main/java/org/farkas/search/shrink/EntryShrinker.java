@@ -12,17 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Removes calls from a test that may be one of C++. */
 @NullMarked
-public final class EntryShrinker {
-  private final SourceModel source;
-  private final PlainValues plain;
-  private final Predicate<InputVector> holds;
-
-  /** Prepares steps that each return inputs of which the predicate holds, or the same ones. */
-  public EntryShrinker(SourceModel source, PlainValues plain, Predicate<InputVector> holds) {
-    this.source = source;
-    this.plain = plain;
-    this.holds = holds;
-  }
+public record EntryShrinker(SourceModel source, PlainValues plain, Predicate<InputVector> holds) {
 
   /** With short call sequences, and plain values for the calls that are not made. */
   public InputVector withFewerCalls(InputVector inputs) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What a fault of a C++ function needs because of the objects and stubs that its test builds. */
 @NullMarked
-final class CppFaults {
+record CppFaults(Finding finding, FunctionInfo unit, CppEntry entry) {
   private static final Pattern INTERNAL = Pattern.compile("(?i)(.*::)?_*(details?|aux_?)::.*");
 
   /** What the zeros, null pointers and unchanged objects of a stub lead to. */
@@ -34,16 +34,6 @@ final class CppFaults {
           UndefinedKind.POINTER_ARITHMETIC,
           UndefinedKind.POINTER_COMPARISON,
           UndefinedKind.POINTER_DIFFERENCE);
-
-  private final Finding finding;
-  private final FunctionInfo unit;
-  private final CppEntry entry;
-
-  CppFaults(Finding finding, FunctionInfo unit, CppEntry entry) {
-    this.finding = finding;
-    this.unit = unit;
-    this.entry = entry;
-  }
 
   /** A rank from 3 on, if it needs an invalid argument or a stub's missing effects. */
   Optional<Rank> ofInputs() {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The mutation operators: the mistakes that one expression could have. */
 @NullMarked
-final class Mutations {
+record Mutations(OriginalText original, String text) {
   private static final Map<String, List<String>> RELATIONAL =
       Map.of(
           "<", List.of("<=", ">="),
@@ -47,14 +47,6 @@ final class Mutations {
    * @param shown the replacement in the user's spelling
    */
   record Mutation(Mutant.Kind kind, String shown, List<Piece> pieces) {}
-
-  private final OriginalText original;
-  private final String text;
-
-  Mutations(OriginalText original, String text) {
-    this.original = original;
-    this.text = text;
-  }
 
   /** The mistakes in the operator or the arguments of an expression that is not constant. */
   List<Mutation> of(AstNode node) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The values of {@code --instantiate} for one file, as type names at the end of its text. */
 @NullMarked
-public final class RequestedInstances {
+public record RequestedInstances(List<String> values, String preprocessed) {
   private static final String NAME = "__farkas_instance_";
   private static final Pattern QUALIFIED_NAME = Pattern.compile("\\b[A-Za-z_]\\w*(?:::\\w+)*");
 
@@ -23,14 +23,6 @@ public final class RequestedInstances {
       Pattern.compile(
           "std::.*|\\w+_t|bool|char|short|int|long|float|double|void|(un)?signed|const|volatile"
               + "|true|false|nullptr");
-
-  private final List<String> values;
-  private final String preprocessed;
-
-  public RequestedInstances(List<String> values, String preprocessed) {
-    this.values = values;
-    this.preprocessed = preprocessed;
-  }
 
   /** What follows the preprocessed text: a line for each value, empty if it does not apply. */
   public String text() {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Plans the arguments that are an array together with a length or an end that fits it. */
 @NullMarked
-final class BufferPlan {
+record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
   private static final int BYTES = 64;
   private static final int NUMBERS = 16;
   private static final int STRUCTURES = 4;
@@ -45,16 +45,6 @@ final class BufferPlan {
   private static final Pattern PARAMETER =
       Pattern.compile("(const )?type-parameter-\\d+-\\d+( \\*)?");
   private static final CType BYTE = CppArgument.SELECTOR;
-
-  private final CppFile file;
-  private final EntrySignature signature;
-  private final ArgumentPlan arguments;
-
-  BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
-    this.file = file;
-    this.signature = signature;
-    this.arguments = arguments;
-  }
 
   /** How many elements an array of a plain type gets. */
   static int capacity(CType element) {

@@ -16,14 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Declares the objects of an entry. They are destroyed in the reverse order. */
 @NullMarked
-final class EntryVariables {
-  private final CppEntry entry;
-  private final EntryLines lines;
-
-  EntryVariables(CppEntry entry, EntryLines lines) {
-    this.entry = entry;
-    this.lines = lines;
-  }
+record EntryVariables(CppEntry entry, EntryLines lines) {
 
   /**
    * Declares the objects of an argument, each after those that it needs.

@@ -10,22 +10,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes the loops of a {@link CallHistory} into the text of an entry. */
 @NullMarked
-final class HistoryText {
+record HistoryText(EntryText text, EntryLines lines, CppEntry entry, CallHistory history) {
   private static final String POSITION = "__farkas_at";
   private static final String ROUND = "__farkas_round";
   private static final String TIMES = "__farkas_times";
-
-  private final EntryText text;
-  private final EntryLines lines;
-  private final CppEntry entry;
-  private final CallHistory history;
-
-  HistoryText(EntryText text, EntryLines lines, CppEntry entry, CallHistory history) {
-    this.text = text;
-    this.lines = lines;
-    this.entry = entry;
-    this.history = history;
-  }
 
   /** The name of a parameter that is a row. The usual name stands for its current element. */
   static String row(int parameter) {
