@@ -71,7 +71,7 @@ class ErrorPageTest {
   void everyExplainedCodeExists() throws IOException {
     String sources = sources();
     Set<String> explained = all(ROW, Files.readString(PAGE));
-    explained.remove("ir-syntax"); // released, so it keeps its row
+    explained.removeAll(Set.of("ir-syntax", "suite-not-written")); // released, so they stay
     assertThat(explained)
         .isNotEmpty()
         .allMatch(code -> sources.contains("\"" + code + "\""), "stands in some source file");

@@ -117,7 +117,17 @@ public final class CountedValues {
           Instruction.Convert _,
           Instruction.Select _ ->
           Optional.of(Operands.of(instruction).stream().map(each -> new Use(each, block)).toList());
-      default -> Optional.empty();
+      case Instruction.Allocate _,
+          Instruction.Load _,
+          Instruction.Store _,
+          Instruction.PointerAdd _,
+          Instruction.Call _,
+          Instruction.ExtractMember _,
+          Instruction.InsertMember _,
+          Instruction.Freeze _,
+          Instruction.Uninitialised _,
+          Instruction.Unsupported _ ->
+          Optional.empty();
     };
   }
 }

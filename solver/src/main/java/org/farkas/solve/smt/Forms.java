@@ -74,26 +74,155 @@ final class Forms {
         }
         yield operand.widthBits() == Term.ARRAY ? Form.ARRAY : Form.BITS;
       }
+      case FLOAT_ADD,
+          FLOAT_SUB,
+          FLOAT_MUL,
+          FLOAT_DIV,
+          FLOAT_REM,
+          FLOAT_SQRT,
+          FLOAT_EQ,
+          FLOAT_LT,
+          FLOAT_LE,
+          FLOAT_IS_NAN,
+          FLOAT_ROUND,
+          FLOAT_TO_FLOAT,
+          FLOAT_TO_SIGNED,
+          FLOAT_TO_UNSIGNED ->
+          Form.FLOAT;
       case ARRAY_STORE, ARRAY_SELECT -> index == 0 ? Form.ARRAY : Form.BITS;
-      default -> term.operator().takesFloats() ? Form.FLOAT : Form.BITS;
+      case CONSTANT,
+          VARIABLE,
+          ADD,
+          SUB,
+          MUL,
+          UDIV,
+          SDIV,
+          UREM,
+          SREM,
+          SHL,
+          LSHR,
+          ASHR,
+          ULT,
+          ULE,
+          SLT,
+          SLE,
+          CONCAT,
+          EXTRACT,
+          ZERO_EXTEND,
+          SIGN_EXTEND,
+          SIGNED_TO_FLOAT,
+          UNSIGNED_TO_FLOAT,
+          ARRAY_CONSTANT,
+          ARRAY_VARIABLE ->
+          Form.BITS;
     };
   }
 
   /** Whether a term of width 1 is a formula by nature. */
   private static boolean hasBoolForm(Term term) {
     return switch (term.operator()) {
-      case CONSTANT, VARIABLE, NOT, AND, OR, XOR, EQ, ULT, ULE, SLT, SLE, ITE -> true;
-      case FLOAT_EQ, FLOAT_LT, FLOAT_LE, FLOAT_IS_NAN -> true;
-      default -> false;
+      case CONSTANT,
+          VARIABLE,
+          NOT,
+          AND,
+          OR,
+          XOR,
+          EQ,
+          ULT,
+          ULE,
+          SLT,
+          SLE,
+          ITE,
+          FLOAT_EQ,
+          FLOAT_LT,
+          FLOAT_LE,
+          FLOAT_IS_NAN ->
+          true;
+      case ADD,
+          SUB,
+          MUL,
+          UDIV,
+          SDIV,
+          UREM,
+          SREM,
+          SHL,
+          LSHR,
+          ASHR,
+          CONCAT,
+          EXTRACT,
+          ZERO_EXTEND,
+          SIGN_EXTEND,
+          FLOAT_ADD,
+          FLOAT_SUB,
+          FLOAT_MUL,
+          FLOAT_DIV,
+          FLOAT_REM,
+          FLOAT_SQRT,
+          FLOAT_ROUND,
+          FLOAT_TO_FLOAT,
+          FLOAT_TO_SIGNED,
+          FLOAT_TO_UNSIGNED,
+          SIGNED_TO_FLOAT,
+          UNSIGNED_TO_FLOAT,
+          ARRAY_CONSTANT,
+          ARRAY_VARIABLE,
+          ARRAY_STORE,
+          ARRAY_SELECT ->
+          false;
     };
   }
 
   /** Whether a term is the result of a float operator. */
   private static boolean isFloat(Term term) {
     return switch (term.operator()) {
-      case FLOAT_ADD, FLOAT_SUB, FLOAT_MUL, FLOAT_DIV, FLOAT_REM, FLOAT_SQRT, FLOAT_ROUND -> true;
-      case FLOAT_TO_FLOAT, SIGNED_TO_FLOAT, UNSIGNED_TO_FLOAT -> true;
-      default -> false;
+      case FLOAT_ADD,
+          FLOAT_SUB,
+          FLOAT_MUL,
+          FLOAT_DIV,
+          FLOAT_REM,
+          FLOAT_SQRT,
+          FLOAT_ROUND,
+          FLOAT_TO_FLOAT,
+          SIGNED_TO_FLOAT,
+          UNSIGNED_TO_FLOAT ->
+          true;
+      case CONSTANT,
+          VARIABLE,
+          NOT,
+          AND,
+          OR,
+          XOR,
+          ADD,
+          SUB,
+          MUL,
+          UDIV,
+          SDIV,
+          UREM,
+          SREM,
+          SHL,
+          LSHR,
+          ASHR,
+          EQ,
+          ULT,
+          ULE,
+          SLT,
+          SLE,
+          ITE,
+          CONCAT,
+          EXTRACT,
+          ZERO_EXTEND,
+          SIGN_EXTEND,
+          FLOAT_EQ,
+          FLOAT_LT,
+          FLOAT_LE,
+          FLOAT_IS_NAN,
+          FLOAT_TO_SIGNED,
+          FLOAT_TO_UNSIGNED,
+          ARRAY_CONSTANT,
+          ARRAY_VARIABLE,
+          ARRAY_STORE,
+          ARRAY_SELECT ->
+          false;
     };
   }
 

@@ -1,13 +1,11 @@
 package org.farkas.search.confirm;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.Alternative;
@@ -26,17 +24,6 @@ public final class SideQuestions {
   private static final int PER_PLACE = 4;
   private static final long TIMEOUT_MILLIS = 300;
   private static final long LEAST_TIMEOUT_MILLIS = 50;
-
-  /** The shapes that callers must see to. All others are bounds of ours. */
-  private static final Set<Assumption.Kind> OF_CALLERS =
-      EnumSet.of(
-          Assumption.Kind.CAPACITY,
-          Assumption.Kind.OBJECT_START,
-          Assumption.Kind.STRING_CAPACITY,
-          Assumption.Kind.NO_SHARING,
-          Assumption.Kind.NOT_NULL,
-          Assumption.Kind.RANGE,
-          Assumption.Kind.DECLARED_ARRAY);
 
   /** A place and what may go wrong there. */
   private record Key(SourceSpan where, String what) {}
@@ -57,13 +44,49 @@ public final class SideQuestions {
   /** Notes a side on which behaviour is undefined or a guessed shape is left. */
   public void ask(Alternative alternative) {
     if (alternative.kind() == Alternative.Kind.BOUND
-        && !OF_CALLERS.contains(alternative.assumption().orElseThrow().kind())) {
+        && onlyOurs(alternative.assumption().orElseThrow())) {
       return;
     }
     Key key = new Key(alternative.where(), alternative.message());
     if (asked.merge(key, 1, Integer::sum) <= PER_PLACE) {
       waiting.computeIfAbsent(key, _ -> new ArrayList<>()).add(alternative);
     }
+  }
+
+  /** Whether a shape is a bound of ours rather than something that callers must see to. */
+  private static boolean onlyOurs(Assumption assumption) {
+    return switch (assumption.kind()) {
+      case CAPACITY, OBJECT_START, STRING_CAPACITY, NO_SHARING, NOT_NULL, RANGE, DECLARED_ARRAY ->
+          false;
+      case POINTER_DEPTH,
+          SHARING,
+          UNION_MEMBER,
+          INITIAL_STATE,
+          VARIABLE_ARGUMENTS,
+          CALLS,
+          EFFECTIVE_TYPES,
+          BIT_FIELDS,
+          ENUMERATORS,
+          EVALUATION_ORDER,
+          PADDING,
+          WEAK_DEFINITIONS,
+          STUB_EFFECTS,
+          STUB_SUMMARY,
+          POINTER_VALUES,
+          VOLATILE,
+          ENVIRONMENT,
+          OBJECTS,
+          IMPLEMENTATION,
+          LOCALE,
+          DATA_MODEL,
+          PRECONDITION,
+          NO_UNDEFINED_BEHAVIOUR,
+          APPROXIMATION,
+          STUB_OUTPUT,
+          ACCEPTED,
+          ADDRESS ->
+          true;
+    };
   }
 
   /** Asks what is waiting, as long as the budget allows. */

@@ -63,7 +63,34 @@ public final class GuessGrowth {
                   : next.withSharing(true); // what lies there may be another input's
         }
         case NO_SHARING -> next = next.withSharing(true);
-        default -> {}
+        case RANGE,
+            SHARING,
+            NOT_NULL,
+            UNION_MEMBER,
+            INITIAL_STATE,
+            VARIABLE_ARGUMENTS,
+            CALLS,
+            EFFECTIVE_TYPES,
+            BIT_FIELDS,
+            ENUMERATORS,
+            EVALUATION_ORDER,
+            PADDING,
+            WEAK_DEFINITIONS,
+            STUB_EFFECTS,
+            STUB_SUMMARY,
+            DECLARED_ARRAY,
+            POINTER_VALUES,
+            VOLATILE,
+            ENVIRONMENT,
+            OBJECTS,
+            IMPLEMENTATION,
+            LOCALE,
+            PRECONDITION,
+            NO_UNDEFINED_BEHAVIOUR,
+            APPROXIMATION,
+            STUB_OUTPUT,
+            ACCEPTED,
+            ADDRESS -> {}
       }
     }
     if (next.equals(guess) && distinct.contains(Assumption.FAITHFUL_STUBS)) {

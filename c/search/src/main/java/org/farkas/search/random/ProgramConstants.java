@@ -89,7 +89,17 @@ public record ProgramConstants(
       case Instruction.Select i -> List.of(i.whenTrue(), i.whenFalse());
       case Instruction.Store i -> List.of(i.value());
       case Instruction.Call i -> isInstrumentation(i) ? List.of() : i.arguments();
-      default -> List.of();
+      case Instruction.FloatNegate _,
+          Instruction.Convert _,
+          Instruction.Allocate _,
+          Instruction.Load _,
+          Instruction.PointerAdd _,
+          Instruction.ExtractMember _,
+          Instruction.InsertMember _,
+          Instruction.Freeze _,
+          Instruction.Uninitialised _,
+          Instruction.Unsupported _ ->
+          List.of();
     };
   }
 

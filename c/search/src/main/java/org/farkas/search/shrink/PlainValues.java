@@ -77,7 +77,13 @@ public final class PlainValues {
           }
         }
       }
-      default -> values.add(0L);
+      case CType.Void _,
+          CType.Pointer _,
+          CType.Array _,
+          CType.Function _,
+          CType.Record _,
+          CType.Opaque _ ->
+          values.add(0L);
     }
     Optional<ShapeOptions.Range> range = options.rangeAt(cell.path());
     if (range.isPresent()) {

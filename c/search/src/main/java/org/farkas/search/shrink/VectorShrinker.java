@@ -343,7 +343,13 @@ public final class VectorShrinker {
           makePrintable(place, CType.IntKind.INPUT_CHARACTER);
       case CType.Int _ -> bisect(place);
       case CType.Floating _ -> round(place);
-      default -> {}
+      case CType.Enumeration _,
+          CType.Void _,
+          CType.Pointer _,
+          CType.Array _,
+          CType.Function _,
+          CType.Record _,
+          CType.Opaque _ -> {}
     }
   }
 

@@ -533,7 +533,13 @@ final class Exploration {
       case PathEnd.Aborted aborted ->
           aborted.failedAssertion()
               && !confirmer.faults().knowsFinding(Faults.FAILING_ASSERTION, aborted.where());
-      default -> false;
+      case PathEnd.Returned _,
+          PathEnd.Exited _,
+          PathEnd.Unsupported _,
+          PathEnd.Bound _,
+          PathEnd.Approximate _,
+          PathEnd.Cut _ ->
+          false;
     };
   }
 

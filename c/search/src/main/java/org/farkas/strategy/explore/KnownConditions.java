@@ -44,7 +44,21 @@ final class KnownConditions {
                           same == equality ? BigInteger.ONE : BigInteger.ZERO));
         }
       }
-      default -> {}
+      case Instruction.FloatBinary _,
+          Instruction.FloatNegate _,
+          Instruction.FloatCompare _,
+          Instruction.Convert _,
+          Instruction.Select _,
+          Instruction.Allocate _,
+          Instruction.Load _,
+          Instruction.Store _,
+          Instruction.PointerAdd _,
+          Instruction.Call _,
+          Instruction.ExtractMember _,
+          Instruction.InsertMember _,
+          Instruction.Freeze _,
+          Instruction.Uninitialised _,
+          Instruction.Unsupported _ -> {}
     }
   }
 
@@ -53,7 +67,13 @@ final class KnownConditions {
     return switch (value) {
       case Value.IntConstant constant -> Optional.of(constant.value());
       case Value.Register register -> Optional.ofNullable(values.get(register.index()));
-      default -> Optional.empty();
+      case Value.FloatConstant _,
+          Value.Null _,
+          Value.GlobalAddress _,
+          Value.FunctionAddress _,
+          Value.Undefined _,
+          Value.AggregateConstant _ ->
+          Optional.empty();
     };
   }
 }

@@ -23,7 +23,9 @@ record MachineOutcome(MutantRuns.Run run) implements Outcome {
       case PathEnd.Returned _ -> RunEnd.RETURNED;
       case PathEnd.Exited it -> new RunEnd(RunEnd.Kind.EXITED, it.code() & 0xff);
       case PathEnd.Cut _ -> RunEnd.STOPPED;
-      default -> new RunEnd(RunEnd.Kind.ABORTED, 0);
+      case PathEnd.Aborted _ -> new RunEnd(RunEnd.Kind.ABORTED, 0);
+      case PathEnd.Undefined _, PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _ ->
+          throw new IllegalStateException("a fault has no checks");
     };
   }
 
