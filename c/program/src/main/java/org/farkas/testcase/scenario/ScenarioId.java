@@ -58,7 +58,11 @@ final class ScenarioId {
       case ScenarioValue.Elements it -> it.length() + text(it.elements());
       case ScenarioValue.Members it -> text(it.members());
       case ScenarioValue.Null _ -> "null";
-      case ScenarioValue.Address it -> (it.variable() ? "&::" : "&") + it.name() + it.path();
+      case ScenarioValue.Address it ->
+          (it.variable() ? "&::" : "&")
+              + it.name()
+              + it.path()
+              + (it.type().isEmpty() ? "" : ":" + it.type());
       case ScenarioValue.Callback it -> it.function() + "()";
       case ScenarioValue.Made it -> (it.address() ? "&$" : "$") + it.name();
       case ScenarioValue.Counter _ -> "#";

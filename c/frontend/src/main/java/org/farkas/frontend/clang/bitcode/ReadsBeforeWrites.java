@@ -1,6 +1,8 @@
 package org.farkas.frontend.clang.bitcode;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +12,6 @@ import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMUseRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
-import org.farkas.base.Reachable;
 
 /**
  * Which of a function's scalar slots may be read before they are written, on some way through its
@@ -77,12 +78,20 @@ final class ReadsBeforeWrites {
 
   /** Whether a way leads from the function's entry to some blocks, and not through others. */
   private boolean reachesBack(Set<Long> blocks, Set<Long> without) {
-    return Reachable.<Long>fromAll(
-            blocks,
-            block ->
-                predecessors().getOrDefault(block, List.of()).stream()
-                    .filter(each -> !without.contains(each)))
-        .contains(entry);
+    Set<Long> seen = new HashSet<>(blocks);
+    Deque<Long> open = new ArrayDeque<>(blocks);
+    while (!open.isEmpty()) {
+      long block = open.poll();
+      if (block == entry) {
+        return true;
+      }
+      for (long predecessor : predecessors().getOrDefault(block, List.of())) {
+        if (!without.contains(predecessor) && seen.add(predecessor)) {
+          open.add(predecessor);
+        }
+      }
+    }
+    return false;
   }
 
   private Map<Long, List<Long>> predecessors() {
