@@ -1,9 +1,9 @@
 package org.farkas.job;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
 
 /**
  * The peak of the resident memory of this process and its living descendants, as Linux counts it.
@@ -22,15 +22,11 @@ final class PeakMemory {
   }
 
   private static long peak(Path status) {
-    try {
-      for (String line : Files.readAllLines(status)) {
-        if (line.startsWith("VmHWM:")) {
-          return Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024;
-        }
-      }
-      return 0;
-    } catch (IOException _) {
-      return 0; // the process is gone, or there is no procfs
-    }
+    // The text is empty if the process is gone, or if there is no procfs.
+    return ProjectFiles.text(status, StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
+        .sum();
   }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,7 +19,7 @@ public record FileTotals(String file, long functions, Totals totals, long tests)
     Map<String, FileTotals> files = new LinkedHashMap<>();
     for (ModuleReport module : report.modules()) {
       List<FileTotals> parts = new ArrayList<>();
-      parts.add(new FileTotals(fileOfSuite(module), 0, Totals.sum(Stream.of()), module.tests()));
+      parts.add(new FileTotals(fileOfSuite(module), 0, Totals.NONE, module.tests()));
       module
           .functions()
           .forEach(each -> parts.add(new FileTotals(each.file(), 1, each.targets(), 0)));
@@ -53,15 +52,11 @@ public record FileTotals(String file, long functions, Totals totals, long tests)
 
   /** The sum of several files, under a name of its own. */
   public static FileTotals sum(String name, List<FileTotals> files) {
-    return files.stream()
-        .reduce(new FileTotals(name, 0, Totals.sum(Stream.of()), 0), FileTotals::plus);
+    return files.stream().reduce(new FileTotals(name, 0, Totals.NONE, 0), FileTotals::plus);
   }
 
   private FileTotals plus(FileTotals other) {
     return new FileTotals(
-        file,
-        functions + other.functions,
-        Totals.sum(Stream.of(totals, other.totals)),
-        tests + other.tests);
+        file, functions + other.functions, totals.plus(other.totals), tests + other.tests);
   }
 }

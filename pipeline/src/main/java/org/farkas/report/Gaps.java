@@ -2,8 +2,7 @@ package org.farkas.report;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,9 +25,30 @@ public final class Gaps {
       Report report, UnaryOperator<SourceSpan> place, UnaryOperator<String> text) {
     Map<String, Report.TestEntry> tests =
         report.tests().stream().collect(Collectors.toMap(Report.TestEntry::id, test -> test));
+    return of(report, place, Report.Item::criteria, item -> text.apply(detail(item, tests)));
+  }
+
+  /** The same with other criteria and details than those of the items. */
+  public static List<ModuleReport.Gap> of(
+      Report report,
+      UnaryOperator<SourceSpan> place,
+      Function<Report.Item, List<String>> criteria,
+      Function<Report.Item, String> detail) {
     return report.items().stream()
-        .flatMap(
-            item -> gap(item, report.header().shown(item.function()), tests, place, text).stream())
+        .filter(item -> item.notInSuite() || !(item.verdict() instanceof Verdict.Covered))
+        .map(
+            item ->
+                new ModuleReport.Gap(
+                    item.key(),
+                    report.header().shown(item.function()),
+                    place.apply(item.where()),
+                    item.text(),
+                    item.outcome(),
+                    criteria.apply(item),
+                    kind(item),
+                    detail.apply(item),
+                    item.verdict().unsupported(),
+                    item.verdict() instanceof Verdict.Infeasible proof && proof.assumed()))
         .toList();
   }
 
@@ -50,40 +70,23 @@ public final class Gaps {
         List.of());
   }
 
-  private static Optional<ModuleReport.Gap> gap(
-      Report.Item item,
-      String function,
-      Map<String, Report.TestEntry> tests,
-      UnaryOperator<SourceSpan> place,
-      UnaryOperator<String> text) {
-    BiFunction<ModuleReport.GapKind, String, Optional<ModuleReport.Gap>> gap =
-        (kind, detail) ->
-            Optional.of(
-                new ModuleReport.Gap(
-                    item.key(),
-                    function,
-                    place.apply(item.where()),
-                    item.text(),
-                    item.outcome(),
-                    item.criteria(),
-                    kind,
-                    text.apply(detail),
-                    item.verdict().unsupported(),
-                    item.verdict() instanceof Verdict.Infeasible proof && proof.assumed()));
+  private static ModuleReport.GapKind kind(Report.Item item) {
     return switch (item.verdict()) {
-      case Verdict.Open open -> gap.apply(ModuleReport.GapKind.OPEN, open.summary());
-      case Verdict.Infeasible proof -> {
-        boolean direct =
-            Stream.of(proof.certificate().split(", "))
-                .allMatch(each -> !each.contains("/") || each.startsWith(item.function() + "/"));
-        yield gap.apply(
-            direct ? ModuleReport.GapKind.INFEASIBLE : ModuleReport.GapKind.INFEASIBLE_FROM_CALLERS,
-            proof.certificate());
-      }
-      case Verdict.Covered _ ->
-          item.notInSuite()
-              ? gap.apply(ModuleReport.GapKind.NOT_IN_SUITE, whyNot(item, tests))
-              : Optional.empty();
+      case Verdict.Open _ -> ModuleReport.GapKind.OPEN;
+      case Verdict.Covered _ -> ModuleReport.GapKind.NOT_IN_SUITE;
+      case Verdict.Infeasible proof ->
+          Stream.of(proof.certificate().split(", "))
+                  .allMatch(each -> !each.contains("/") || each.startsWith(item.function() + "/"))
+              ? ModuleReport.GapKind.INFEASIBLE
+              : ModuleReport.GapKind.INFEASIBLE_FROM_CALLERS;
+    };
+  }
+
+  private static String detail(Report.Item item, Map<String, Report.TestEntry> tests) {
+    return switch (item.verdict()) {
+      case Verdict.Open open -> open.summary();
+      case Verdict.Infeasible proof -> proof.certificate();
+      case Verdict.Covered _ -> whyNot(item, tests);
     };
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.report;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -8,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.farkas.base.ContentHash;
@@ -67,20 +65,19 @@ public record Outline(int format, String root, Map<String, String> sources, List
       }
     }
     Map<String, String> sources = new TreeMap<>();
-    files.forEach(file -> hash(root, file).ifPresent(hash -> sources.put(file, hash)));
+    files.forEach(file -> sources.put(file, hash(root, file)));
+    sources.values().removeIf(String::isEmpty);
     Path relative = ProjectFiles.real(folder).relativize(ProjectFiles.real(root));
     return new Outline(FORMAT, relative.toString(), sources, functions);
   }
 
   /** Empty for a class without source, and for a name that a {@code #line} directive made up. */
-  private static Optional<String> hash(Path root, String name) {
+  private static String hash(Path root, String name) {
     try {
       Path file = root.resolve(name);
-      return Files.isRegularFile(file)
-          ? Optional.of(ContentHash.ofBytes(Files.readAllBytes(file)))
-          : Optional.empty();
-    } catch (IOException | InvalidPathException _) {
-      return Optional.empty();
+      return Files.isRegularFile(file) ? ContentHash.ofFile(file) : "";
+    } catch (InvalidPathException _) {
+      return "";
     }
   }
 }

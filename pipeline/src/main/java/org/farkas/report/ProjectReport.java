@@ -53,7 +53,7 @@ public record ProjectReport(
 
   /** The targets of the modules, and those of the untested code as open ones. */
   public Totals totals() {
-    return Totals.sum(Stream.of(ofModules(), outsideModules()));
+    return ofModules().plus(outsideModules());
   }
 
   private Totals ofModules() {

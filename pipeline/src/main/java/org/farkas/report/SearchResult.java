@@ -102,7 +102,19 @@ public record SearchResult(
       Optional<Budget> exact) {
     Set<Integer> lastResort = new HashSet<>(leftOut);
     lastResort.addAll(unwritable(ledger.source()));
-    SuitePlan plan = choose(ledger, decisions, lastResort, drawbacks, exact);
+    Map<Integer, Long> costs = tests.stream().collect(Collectors.toMap(Test::number, Test::cost));
+    SuitePlan plan =
+        SuitePlan.of(
+            ledger,
+            new SuitePlan.Sets(
+                numbers(test -> test.fault().isPresent() || lastResort.contains(test.number())),
+                numbers(test -> test.run().instrumented()),
+                numbers(test -> test.stored() && !lastResort.contains(test.number())),
+                drawbacks),
+            decisions,
+            number -> Objects.requireNonNull(costs.get(number)),
+            findingKinds(),
+            exact);
     return plan.withTests(
         plan.tests().stream()
             .map(each -> lastResort.contains(each.test()) ? leftOut(each) : each)
@@ -117,26 +129,6 @@ public record SearchResult(
   private static SuitePlan.PlannedTest leftOut(SuitePlan.PlannedTest test) {
     String name = test.name().replaceFirst("^fault", "left_out");
     return new SuitePlan.PlannedTest(test.test(), name, test.reasons(), true);
-  }
-
-  private SuitePlan choose(
-      Ledger ledger,
-      List<Decision> decisions,
-      Set<Integer> lastResort,
-      Map<Integer, Integer> drawbacks,
-      Optional<Budget> exact) {
-    Map<Integer, Long> costs = tests.stream().collect(Collectors.toMap(Test::number, Test::cost));
-    return SuitePlan.of(
-        ledger,
-        new SuitePlan.Sets(
-            numbers(test -> test.fault().isPresent() || lastResort.contains(test.number())),
-            numbers(test -> test.run().instrumented()),
-            numbers(test -> test.stored() && !lastResort.contains(test.number())),
-            drawbacks),
-        decisions,
-        number -> Objects.requireNonNull(costs.get(number)),
-        findingKinds(),
-        exact);
   }
 
   /** Plans a suite of all tests, each for a path of its own. */

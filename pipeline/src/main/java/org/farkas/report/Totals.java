@@ -16,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Totals(
     long all, long covered, long infeasible, long open, long notInSuite, long byExistingTests) {
+  static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0);
+
   public static Totals of(Collection<Report.Item> items) {
     return new Totals(
         items.size(),
@@ -31,16 +33,17 @@ public record Totals(
   }
 
   public static Totals sum(Stream<Totals> parts) {
-    return parts.reduce(
-        new Totals(0, 0, 0, 0, 0, 0),
-        (a, b) ->
-            new Totals(
-                a.all + b.all,
-                a.covered + b.covered,
-                a.infeasible + b.infeasible,
-                a.open + b.open,
-                a.notInSuite + b.notInSuite,
-                a.byExistingTests + b.byExistingTests));
+    return parts.reduce(NONE, Totals::plus);
+  }
+
+  public Totals plus(Totals other) {
+    return new Totals(
+        all + other.all,
+        covered + other.covered,
+        infeasible + other.infeasible,
+        open + other.open,
+        notInSuite + other.notInSuite,
+        byExistingTests + other.byExistingTests);
   }
 
   /** The targets that the delivered suite adds to the existing tests. */
@@ -64,7 +67,7 @@ public record Totals(
   }
 
   /** Rounded down to one decimal, so that 100.0 means that none is missing. */
-  private static BigDecimal percent(long part, long whole) {
+  public static BigDecimal percent(long part, long whole) {
     return BigDecimal.valueOf(whole == 0 ? 1_000 : 1_000 * part / whole, 1);
   }
 }

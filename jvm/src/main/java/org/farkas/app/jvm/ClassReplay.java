@@ -97,7 +97,7 @@ public final class ClassReplay implements AutoCloseable {
     Criterion criterion = criterion(stored);
     OpenClass subject = subject(stored, folder);
     Suite suite = subject.run(StoredClass.tests(folder));
-    Ledger ledger = Ledger.of(subject.model(), criterion, subject.functions());
+    Ledger ledger = Ledger.of(subject.model(), criterion, subject.model().functionNames());
     for (int i = 0; i < suite.tests().size(); i++) {
       ledger.credit(i, subject.model().trace(suite.tests().get(i).covered()));
     }

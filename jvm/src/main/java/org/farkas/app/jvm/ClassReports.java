@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.report.Gaps;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
@@ -32,7 +33,7 @@ final class ClassReports {
       String file,
       String suite,
       List<ModuleReport.Change> changes) {
-    Function<SourceSpan, SourceSpan> portable =
+    UnaryOperator<SourceSpan> portable =
         where -> new SourceSpan(file, where.line(), where.column());
     Map<String, List<Report.Item>> items =
         report.items().stream().collect(Collectors.groupingBy(Report.Item::function));
@@ -44,31 +45,17 @@ final class ClassReports {
                         name, file, Totals.of(items.getOrDefault(name, List.of())), false))
             .toList();
     List<ModuleReport.Gap> gaps =
-        report.items().stream()
-            .filter(item -> item.notInSuite() || !(item.verdict() instanceof Verdict.Covered))
-            .map(
-                item ->
-                    new ModuleReport.Gap(
-                        item.key(),
-                        item.function(),
-                        portable.apply(item.where()),
-                        item.text(),
-                        item.outcome(),
-                        criteria(item),
-                        switch (item.verdict()) {
-                          case Verdict.Covered _ -> ModuleReport.GapKind.NOT_IN_SUITE;
-                          case Verdict.Infeasible _ -> ModuleReport.GapKind.INFEASIBLE;
-                          case Verdict.Open _ -> ModuleReport.GapKind.OPEN;
-                        },
-                        switch (item.verdict()) {
-                          case Verdict.Covered _ -> "only a test that faults reaches it";
-                          case Verdict.Infeasible proof ->
-                              report.header().function() + "/" + proof.certificate();
-                          case Verdict.Open open -> open.summary();
-                        },
-                        item.verdict().unsupported(),
-                        false))
-            .toList();
+        Gaps.of(
+            report,
+            portable,
+            ClassReports::criteria,
+            item ->
+                switch (item.verdict()) {
+                  case Verdict.Covered _ -> "only a test that faults reaches it";
+                  case Verdict.Infeasible proof ->
+                      report.header().function() + "/" + proof.certificate();
+                  case Verdict.Open open -> open.summary();
+                });
     List<ModuleReport.RankedFinding> findings =
         report.findings().stream()
             .map(

@@ -292,7 +292,7 @@ final class ClassSubject implements Subject, JobOptions {
 
   @Override
   public Collection<String> callees(String function) {
-    return function.equals(subject.unit().name()) ? subject.functions() : List.of();
+    return function.equals(subject.unit().name()) ? subject.model().functionNames() : List.of();
   }
 
   @Override

@@ -3,7 +3,6 @@ package org.farkas.app.jvm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
@@ -76,11 +75,6 @@ record OpenClass(
 
   long deliveryMillis() {
     return launcher.platform().deliveryMillis(unit.classPath());
-  }
-
-  /** The names of the unit and of its methods. */
-  Set<String> functions() {
-    return model.functionNames();
   }
 
   Map<Integer, MutantRun> runMutants(Suite suite, Budget budget) {

@@ -22,7 +22,7 @@ final class RefutedProofs {
   /** Reports the contradictions. Call it before a search replaces the certificates. */
   static ExitStatus report(OpenClass subject, Path folder, UserInterface user) {
     ExistingCoverage tests = subject.gap().map(ClassGap::coverage).orElseThrow();
-    Ledger all = Ledger.of(subject.model(), new BranchCriterion(), subject.functions());
+    Ledger all = Ledger.of(subject.model(), new BranchCriterion(), subject.model().functionNames());
     List<Contradiction> found =
         ProjectFiles.below(folder.resolve(JavaCertificate.FOLDER), ".json").stream()
             .flatMap(file -> JavaCertificate.read(file).stream())

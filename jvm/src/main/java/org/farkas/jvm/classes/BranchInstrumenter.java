@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -64,20 +65,33 @@ final class BranchInstrumenter {
    * @param sites by name and descriptor of a method, the hooks' argument for each of those
    */
   static byte[] withDistances(byte[] probed, Map<String, List<Integer>> sites) {
+    return withHooks(probed, sites, BranchInstrumenter::addDistances);
+  }
+
+  private static void addDistances(MethodNode method, Iterator<Integer> site) {
+    for (AbstractInsnNode each : method.instructions.toArray()) {
+      if (ProbeFlow.isBranch(each) && site.hasNext()) {
+        branch(method.instructions, each, site.next());
+      } else if (each instanceof MethodInsnNode call && operands(call) > 0) {
+        InsnList code =
+            operands(call) == 2 ? code(Opcodes.DUP2) : code(Opcodes.DUP, Opcodes.ACONST_NULL);
+        method.instructions.insertBefore(
+            call, hook(code, call.name, "before", "(" + OBJECTS + "Ljava/lang/String;)V"));
+      }
+    }
+  }
+
+  /**
+   * The class with hooks in each method; unchanged if a method would become too large.
+   *
+   * @param sites by name and descriptor of a method, what {@code hooks} gets for it
+   */
+  static <T> byte[] withHooks(
+      byte[] probed, Map<String, List<T>> sites, BiConsumer<MethodNode, Iterator<T>> hooks) {
     ClassNode node = new ClassNode();
     new ClassReader(probed).accept(node, 0);
     for (MethodNode method : node.methods) {
-      Iterator<Integer> site = sites.getOrDefault(method.name + method.desc, List.of()).iterator();
-      for (AbstractInsnNode each : method.instructions.toArray()) {
-        if (ProbeFlow.isBranch(each) && site.hasNext()) {
-          branch(method.instructions, each, site.next());
-        } else if (each instanceof MethodInsnNode call && operands(call) > 0) {
-          InsnList code =
-              operands(call) == 2 ? code(Opcodes.DUP2) : code(Opcodes.DUP, Opcodes.ACONST_NULL);
-          method.instructions.insertBefore(
-              call, hook(code, call.name, "before", "(" + OBJECTS + "Ljava/lang/String;)V"));
-        }
-      }
+      hooks.accept(method, sites.getOrDefault(method.name + method.desc, List.of()).iterator());
       method.maxStack += EXTRA_STACK;
     }
     try {
@@ -85,7 +99,7 @@ final class BranchInstrumenter {
       node.accept(writer);
       return writer.toByteArray();
     } catch (IndexOutOfBoundsException _) {
-      return probed; // a method has become too large, and is searched without distances
+      return probed;
     }
   }
 

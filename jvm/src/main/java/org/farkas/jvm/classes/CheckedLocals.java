@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -26,17 +25,14 @@ final class CheckedLocals {
   private static final String NON_ZERO = "!= 0";
 
   private final Expressions expressions;
-  private final Predicate<@Nullable AbstractInsnNode> neverNull;
   private final Map<AbstractInsnNode, Set<Instance>> before = new HashMap<>();
   private final Deque<AbstractInsnNode> pending = new ArrayDeque<>();
 
   /** A variable holds an instance of a type, or a number that is {@link #NON_ZERO}. */
   private record Instance(int local, String type) {}
 
-  CheckedLocals(
-      MethodCode code, Expressions expressions, Predicate<@Nullable AbstractInsnNode> neverNull) {
+  CheckedLocals(MethodCode code, Expressions expressions) {
     this.expressions = expressions;
-    this.neverNull = neverNull;
     Set<Instance> receiver =
         (code.node().access & Opcodes.ACC_STATIC) == 0 ? Set.of(new Instance(0, OBJECT)) : Set.of();
     flow(code.node().instructions.getFirst(), receiver);
@@ -82,7 +78,7 @@ final class CheckedLocals {
       facts.removeIf(each -> each.local() == step.var);
     } else if (node instanceof VarInsnNode store && opcode >= Opcodes.ISTORE) {
       facts.removeIf(each -> each.local() == store.var);
-      if (neverNull.test(top) || isNonNull(top, node)) {
+      if (FaultAnalysis.creates(top) || isNonNull(top, node)) {
         add(facts, store, OBJECT);
       }
     } else if (opcode == (position == 0 ? Opcodes.IFNULL : Opcodes.IFNONNULL)) {

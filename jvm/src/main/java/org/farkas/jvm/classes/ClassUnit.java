@@ -175,8 +175,7 @@ public final class ClassUnit {
       flows.putIfAbsent(facts.title(), new MethodFlow(code, firstEdges));
     }
     FaultEdges exits =
-        new FaultEdges(
-            code, flow, new FaultAnalysis(facts.code(), expressions, nonNullFields), this::newEdge);
+        new FaultEdges(facts, new FaultAnalysis(facts, nonNullFields), this::newEdge);
     faultSites.put(code.name + code.desc, exits.sites());
     goals.addAll(new GoalFinder(facts, flow, expressions, probes).goals(exits));
     return sites;

@@ -15,9 +15,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LocalVariableNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -105,7 +103,7 @@ public final class Expressions {
     AbstractInsnNode right = operand(user, 0);
     return text(left, 1)
         + operator
-        + (right != null && constant(right).orElse(null) instanceof Integer key
+        + (right != null && MethodCode.constant(right).orElse(null) instanceof Integer key
             ? key(left, key)
             : text(right, 1));
   }
@@ -278,11 +276,7 @@ public final class Expressions {
             + arguments;
       }
       case TypeInsnNode type when opcode == Opcodes.INSTANCEOF ->
-          nested(
-              operand.apply(0)
-                  + " instanceof "
-                  + simpleName(Type.getObjectType(type.desc).getClassName()),
-              depth);
+          nested(operand.apply(0) + " instanceof " + typeName(type.desc), depth);
       case InsnNode _ when opcode == Opcodes.ARRAYLENGTH -> operand.apply(0) + ".length";
       case InsnNode _ when opcode == Opcodes.ACONST_NULL -> "null";
       case InsnNode _ when opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD ->
@@ -297,7 +291,7 @@ public final class Expressions {
         yield nested(operand.apply(1) + " " + operator + " " + operand.apply(0), depth);
       }
       default ->
-          constant(node)
+          MethodCode.constant(node)
               .map(
                   value ->
                       value instanceof Type type
@@ -318,20 +312,5 @@ public final class Expressions {
   static String simpleName(String className) {
     return className.substring(
         Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
-  }
-
-  /** The value that an instruction pushes, if it is a constant. */
-  static Optional<Object> constant(AbstractInsnNode node) {
-    int opcode = node.getOpcode();
-    if (node instanceof LdcInsnNode load) {
-      return Optional.of(load.cst);
-    }
-    if (node instanceof IntInsnNode push && opcode != Opcodes.NEWARRAY) {
-      return Optional.of(push.operand);
-    }
-    List<Object> values = List.of(-1, 0, 1, 2, 3, 4, 5, 0L, 1L, 0f, 1f, 2f, 0d, 1d);
-    return opcode >= Opcodes.ICONST_M1 && opcode <= Opcodes.DCONST_1
-        ? Optional.of(values.get(opcode - Opcodes.ICONST_M1))
-        : Optional.empty();
   }
 }

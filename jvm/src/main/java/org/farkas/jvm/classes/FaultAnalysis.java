@@ -48,10 +48,10 @@ final class FaultAnalysis {
    *
    * @param nonNullFields see {@link #nonNullFields}
    */
-  FaultAnalysis(MethodCode code, Expressions expressions, Set<String> nonNullFields) {
-    this.expressions = expressions;
+  FaultAnalysis(MethodFacts method, Set<String> nonNullFields) {
+    this.expressions = method.expressions();
     this.nonNullFields = nonNullFields;
-    this.locals = new CheckedLocals(code, expressions, FaultAnalysis::creates);
+    this.locals = new CheckedLocals(method.code(), expressions);
   }
 
   /** The final fields of a class that only ever get a new object, as {@code owner.name}. */
@@ -85,7 +85,7 @@ final class FaultAnalysis {
     }
     AbstractInsnNode top = expressions.operand(node, 0);
     double constant =
-        top != null && Expressions.constant(top).orElse(null) instanceof Number number
+        top != null && MethodCode.constant(top).orElse(null) instanceof Number number
             ? number.doubleValue()
             : Double.NaN;
     switch (opcode) {
@@ -151,7 +151,7 @@ final class FaultAnalysis {
   }
 
   /** Whether an instruction never pushes null. */
-  private static boolean creates(@Nullable AbstractInsnNode source) {
+  static boolean creates(@Nullable AbstractInsnNode source) {
     return source != null
         && switch (source.getOpcode()) {
           case Opcodes.NEW,

@@ -22,14 +22,12 @@ final class FaultEdges {
    *
    * @param newEdge gives the next number
    */
-  FaultEdges(
-      MethodNode method, ProbeFlow flow, FaultAnalysis analysis, ToIntFunction<Fault> newEdge) {
-    this.method = method;
+  FaultEdges(MethodFacts facts, FaultAnalysis analysis, ToIntFunction<Fault> newEdge) {
+    this.method = facts.code().node();
     for (AbstractInsnNode each : method.instructions) {
-      if (FaultInstrumenter.isSite(each) && flow.counts(each) && !method.name.equals("<clinit>")) {
-        List<AbstractInsnNode> copies = flow.copies(each, 0).map(ProbeFlow.Edge::from).toList();
+      if (FaultInstrumenter.isSite(each) && facts.counts(each) && !method.name.equals("<clinit>")) {
         Map<Fault, Integer> own = new EnumMap<>(Fault.class);
-        for (AbstractInsnNode copy : copies) {
+        for (AbstractInsnNode copy : facts.copies(each).toList()) {
           Set<Fault> faults = analysis.of(copy);
           if (FaultInstrumenter.hidesReceiver(copy) && faults.remove(Fault.NULL)) {
             faults.add(Fault.CALL);

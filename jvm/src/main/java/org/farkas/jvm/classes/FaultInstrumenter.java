@@ -7,12 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.farkas.jvm.agent.Faults;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -29,7 +26,6 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class FaultInstrumenter {
   private static final String HOOKS = Type.getInternalName(Faults.class);
   private static final String OBJECT = "Ljava/lang/Object;";
-  private static final int EXTRA_STACK = 3;
 
   /** The stack instructions reach under this many slots. */
   private static final int MAX_SLOTS = 2;
@@ -54,28 +50,18 @@ final class FaultInstrumenter {
    * @param sites by name and descriptor of a method, the edges of each site's faults
    */
   static byte[] instrument(byte[] probed, Map<String, List<Map<Fault, Integer>>> sites) {
-    ClassNode node = new ClassNode();
-    new ClassReader(probed).accept(node, 0);
-    for (MethodNode method : node.methods) {
-      Iterator<Map<Fault, Integer>> faults =
-          sites.getOrDefault(method.name + method.desc, List.of()).iterator();
-      // JaCoCo's prologue ends by storing the array of probes.
-      int probes = -1;
-      for (AbstractInsnNode each : method.instructions.toArray()) {
-        if (probes < 0) {
-          probes = each instanceof VarInsnNode store ? store.var : probes;
-        } else if (isSite(each) && !isProbe(each, probes) && faults.hasNext()) {
-          faults.next().forEach((fault, edge) -> add(method.instructions, each, fault, edge));
-        }
+    return BranchInstrumenter.withHooks(probed, sites, FaultInstrumenter::addHooks);
+  }
+
+  private static void addHooks(MethodNode method, Iterator<Map<Fault, Integer>> faults) {
+    // JaCoCo's prologue ends by storing the array of probes.
+    int probes = -1;
+    for (AbstractInsnNode each : method.instructions.toArray()) {
+      if (probes < 0) {
+        probes = each instanceof VarInsnNode store ? store.var : probes;
+      } else if (isSite(each) && !isProbe(each, probes) && faults.hasNext()) {
+        faults.next().forEach((fault, edge) -> add(method.instructions, each, fault, edge));
       }
-      method.maxStack += EXTRA_STACK;
-    }
-    try {
-      ClassWriter writer = new ClassWriter(0);
-      node.accept(writer);
-      return writer.toByteArray();
-    } catch (IndexOutOfBoundsException _) {
-      return probed;
     }
   }
 

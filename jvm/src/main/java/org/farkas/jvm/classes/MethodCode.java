@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.DirectedGraph;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -74,7 +77,17 @@ public record MethodCode(MethodNode node, Map<AbstractInsnNode, Integer> firstEd
   }
 
   /** The value that an instruction pushes, if it is a constant. */
-  public static Optional<Object> constant(AbstractInsnNode instruction) {
-    return Expressions.constant(instruction);
+  public static Optional<Object> constant(AbstractInsnNode node) {
+    int opcode = node.getOpcode();
+    if (node instanceof LdcInsnNode load) {
+      return Optional.of(load.cst);
+    }
+    if (node instanceof IntInsnNode push && opcode != Opcodes.NEWARRAY) {
+      return Optional.of(push.operand);
+    }
+    List<Object> values = List.of(-1, 0, 1, 2, 3, 4, 5, 0L, 1L, 0f, 1f, 2f, 0d, 1d);
+    return opcode >= Opcodes.ICONST_M1 && opcode <= Opcodes.DCONST_1
+        ? Optional.of(values.get(opcode - Opcodes.ICONST_M1))
+        : Optional.empty();
   }
 }

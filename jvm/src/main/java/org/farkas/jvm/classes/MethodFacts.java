@@ -72,7 +72,7 @@ public final class MethodFacts {
         case InsnNode store
             when store.getOpcode() >= Opcodes.IASTORE && store.getOpcode() <= Opcodes.SASTORE ->
             expressions.receiverField(store).ifPresent(modified::add);
-        default -> Expressions.constant(each).ifPresent(this::constant);
+        default -> MethodCode.constant(each).ifPresent(this::constant);
       }
     }
   }

@@ -135,10 +135,10 @@ final class ArgumentMutator {
   static Sequence withoutOrphans(Sequence test, Value former) {
     if (!(former instanceof Value.Reference(int id))
         || test.steps().stream().noneMatch(step -> step.id() == id)
-        || test.steps().stream().anyMatch(step -> step.arguments().contains(former))) {
+        || test.passes(former)) {
       return test;
     }
-    Step orphan = test.steps().get(test.indexOf(id));
+    Step orphan = test.step(id);
     Sequence rest = test.without(test.indexOf(id));
     for (Value each : orphan.arguments()) {
       rest = withoutOrphans(rest, each);

@@ -116,12 +116,7 @@ final class CopiedCalls {
                               type));
           case Datum.Elements(List<Datum> items) -> fitting(elements(items, type), type);
           case Datum.ClassLiteral(String name) ->
-              fitting(
-                  catalog
-                      .find(name)
-                      .filter(catalog.visibility()::allows)
-                      .map(builder::classLiteral),
-                  type);
+              fitting(catalog.visible(name).map(builder::classLiteral), type);
           case Datum.Unknown _ -> Optional.empty();
         };
     return copied.orElseGet(() -> builder.argument(operation, index, type, 1));

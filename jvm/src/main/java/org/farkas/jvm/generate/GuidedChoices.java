@@ -27,7 +27,6 @@ import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Usage;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /** The choices of the default search. They learn from runs which operations and objects work. */
@@ -91,16 +90,10 @@ public final class GuidedChoices implements Choices {
     Seeds constants = new Seeds();
     List<Class<?>> types = new ArrayList<>();
     List<MethodFacts> related = new ArrayList<>(catalog.entryPoints().reachedFrom(method));
-    catalog
-        .entryPoints()
-        .nearest(method)
-        .forEach(each -> catalog.entryPoints().body(each).ifPresent(related::add));
+    catalog.entryPoints().nearestBodies(method).forEach(related::add);
     for (MethodFacts each : related) {
       each.constants().forEach(constants::add);
-      each.types().stream()
-          .flatMap(name -> catalog.unit().classPath().find(name).stream())
-          .filter(catalog.visibility()::allows)
-          .forEach(types::add);
+      each.types().forEach(name -> catalog.visible(name).ifPresent(types::add));
     }
     return new Focus(constants, types, catalog.usageAround(method));
   }
@@ -133,9 +126,7 @@ public final class GuidedChoices implements Choices {
   List<AnswerKey> keysIn(FakeCalls calls) {
     return calls.keys().stream()
         .filter(each -> each.isClass() || calls.keys().size() > 1)
-        .filter(
-            each ->
-                catalog.find(each.namedClass()).filter(catalog.visibility()::allows).isPresent())
+        .filter(each -> catalog.visible(each.namedClass()).isPresent())
         .toList();
   }
 
@@ -260,7 +251,7 @@ public final class GuidedChoices implements Choices {
   }
 
   private static boolean fits(Map.Entry<Integer, Sequence> made, JavaType type) {
-    return made.getValue().step(new Value.Reference(made.getKey())).type().fits(type);
+    return made.getValue().step(made.getKey()).type().fits(type);
   }
 
   @Override

@@ -205,9 +205,7 @@ public final class Mutator {
 
   private List<Operation> modifiersFor(MethodFacts method) {
     EntryPoints entries = catalog.entryPoints();
-    Stream<MethodFacts> callers =
-        entries.nearest(method).stream().flatMap(each -> entries.body(each).stream());
-    return Stream.concat(entries.reachedFrom(method).stream(), callers)
+    return Stream.concat(entries.reachedFrom(method).stream(), entries.nearestBodies(method))
         .flatMap(each -> each.read().stream().sorted())
         .distinct()
         .flatMap(field -> entries.modifiersOf(field).stream())

@@ -11,7 +11,7 @@ public final class Numbers {
   private Numbers() {}
 
   /** A number or character as a number. */
-  static Optional<Number> of(@Nullable Object value) {
+  public static Optional<Number> of(@Nullable Object value) {
     return value instanceof Character letter
         ? Optional.of((int) letter)
         : value instanceof Number number ? Optional.of(number) : Optional.empty();

@@ -12,6 +12,7 @@ import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.Choices;
 import org.farkas.jvm.generate.Numbers;
 import org.farkas.jvm.generate.SequenceBuilder;
+import org.farkas.jvm.sequence.ArgumentPlace;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -60,12 +61,9 @@ public final class TellingValues {
       Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
     TellingValues values = new TellingValues(catalog, choices, test, works);
     Sequence atOnce = test;
-    for (int index = 0; index < test.size(); index++) {
-      Step step = test.steps().get(index);
-      for (int position = 0; position < step.arguments().size(); position++) {
-        if (hidesMistakes(test, index, position)) {
-          atOnce = withUnused(atOnce, index, position);
-        }
+    for (ArgumentPlace each : ArgumentPlace.all(test)) {
+      if (hidesMistakes(test, each.step(), each.position())) {
+        atOnce = withUnused(atOnce, each.step(), each.position());
       }
     }
     var _ = atOnce.equals(test) || values.attempt(atOnce);
@@ -121,24 +119,20 @@ public final class TellingValues {
     return accepted;
   }
 
-  private Step step(int id) {
-    return best.steps().get(best.indexOf(id));
-  }
-
   private void improve(int id) {
-    for (int position = 0; position < step(id).arguments().size(); position++) {
-      Value argument = step(id).arguments().get(position);
+    for (int position = 0; position < best.step(id).arguments().size(); position++) {
+      Value argument = best.step(id).arguments().get(position);
       if (argument.equals(Value.NULL)
           || (argument instanceof Value.Reference
-              && step(id).arguments().indexOf(argument) < position)) {
+              && best.step(id).arguments().indexOf(argument) < position)) {
         replaceObject(id, position);
       } else if (argument instanceof Value.Literal(Object value)
           && hidesMistakes(best, best.indexOf(id), position)) {
         replaceLiteral(id, position, value);
       }
     }
-    if (step(id).operation().hasElements()) {
-      grow(step(id));
+    if (best.step(id).operation().hasElements()) {
+      grow(best.step(id));
     }
   }
 
@@ -153,8 +147,7 @@ public final class TellingValues {
         || (value instanceof Number number
             && (number.doubleValue() == 0
                 || Math.abs(number.doubleValue()) == 1
-                || test.prefix(index).steps().stream()
-                    .anyMatch(each -> each.arguments().contains(new Value.Literal(value)))));
+                || test.prefix(index).passes(new Value.Literal(value))));
   }
 
   /** The test with a new value in the place of a literal, if there is one. */
@@ -178,7 +171,7 @@ public final class TellingValues {
             ? List.of(false, true)
             : List.of(false)) {
       Value other = unused(value.getClass(), negative, best);
-      Sequence alone = best.with(best.indexOf(id), step(id).with(position, other));
+      Sequence alone = best.with(best.indexOf(id), best.step(id).with(position, other));
       Sequence together =
           new Sequence(
               alone.steps().stream()
@@ -226,7 +219,7 @@ public final class TellingValues {
   }
 
   private void replaceObject(int id, int position) {
-    Step step = step(id);
+    Step step = best.step(id);
     // A library's object in the set-up is costly to read; a mutant that needs one gets it later.
     if (!step.equals(best.steps().getLast())
         && step.operation().kind() == Messages.Kind.CONSTRUCTOR

@@ -125,12 +125,9 @@ final class Variations {
 
   private static boolean isOperand(Object value, Messages.Comparison comparison) {
     double own =
-        switch (value) {
-          case Number number -> number.doubleValue();
-          case Character letter -> letter;
-          case String text -> text.length();
-          default -> Double.NaN;
-        };
+        value instanceof String text
+            ? text.length()
+            : Numbers.of(value).map(Number::doubleValue).orElse(Double.NaN);
     return Stream.of(comparison.left(), comparison.right())
         .anyMatch(each -> each instanceof Number operand && operand.doubleValue() == own);
   }
@@ -220,7 +217,7 @@ final class Variations {
         entries.all().stream()
             .filter(
                 each ->
-                    entries.reachedFrom(entries.body(each).orElseThrow()).stream()
+                    entries.reachedBy(each).stream()
                         .anyMatch(callee -> !Collections.disjoint(callee.read(), changed)))
             .toList();
     return found.isEmpty() ? entries.all() : found;

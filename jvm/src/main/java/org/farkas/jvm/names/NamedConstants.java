@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.classes.MethodCode;
@@ -54,9 +53,8 @@ public final class NamedConstants {
 
   public NamedConstants(Catalog catalog) {
     this.catalog = catalog;
-    ClassPath classPath = catalog.unit().classPath();
     catalog.unit().classNames().stream()
-        .flatMap(each -> classPath.find(each).stream())
+        .flatMap(each -> catalog.find(each).stream())
         .flatMap(
             each ->
                 Stream.concat(
@@ -93,7 +91,7 @@ public final class NamedConstants {
     if (constants.isEmpty()) {
       return Optional.empty();
     }
-    List<MethodFacts> reached = reached(operation);
+    List<MethodFacts> reached = catalog.entryPoints().reachedBy(operation);
     if (value instanceof String) {
       return reached.stream().anyMatch(each -> each.constants().contains(value))
           ? choose(value, Set.of(JavaLiterals.of(value)), parameter)
@@ -136,7 +134,7 @@ public final class NamedConstants {
     if (constants.isEmpty()) {
       return Optional.empty();
     }
-    List<MethodFacts> reached = reached(operation);
+    List<MethodFacts> reached = catalog.entryPoints().reachedBy(operation);
     Set<String> fields =
         operation.kind() == Messages.Kind.GET_FIELD
             ? Set.of(operation.name())
@@ -186,14 +184,6 @@ public final class NamedConstants {
       }
     }
     return next;
-  }
-
-  private List<MethodFacts> reached(Operation operation) {
-    return catalog
-        .entryPoints()
-        .body(operation)
-        .map(catalog.entryPoints()::reachedFrom)
-        .orElse(List.of());
   }
 
   /** The literals in some conditions and switches on a variable. */

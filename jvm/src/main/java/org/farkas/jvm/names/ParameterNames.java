@@ -1,7 +1,6 @@
 package org.farkas.jvm.names;
 
 import java.lang.reflect.Executable;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
@@ -80,10 +79,7 @@ public final class ParameterNames {
         .computeIfAbsent(code.getDeclaringClass(), type -> classPath.read(type.getName()))
         .methods
         .stream()
-        .filter(
-            each ->
-                each.name.equals(code instanceof Method ? code.getName() : "<init>")
-                    && each.desc.equals(Operation.descriptor(code)))
+        .filter(each -> Operation.key(code).equals(each.name + each.desc))
         .flatMap(each -> Stream.ofNullable(each.localVariables).flatMap(List::stream))
         .filter(each -> each.index == slot)
         .map(each -> each.name)

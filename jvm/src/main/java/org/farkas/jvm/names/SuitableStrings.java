@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.ArgumentPlace;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
@@ -75,17 +75,10 @@ public record SuitableStrings(ParameterNames parameters) {
   public Sequence improve(Sequence test, Predicate<Sequence> works) {
     Sequence best = test;
     List<String> settled = new ArrayList<>();
-    for (int index = 0; index < test.size(); index++) {
-      for (int position = 0; position < test.steps().get(index).arguments().size(); position++) {
-        Step step = best.steps().get(index);
-        if (step.arguments().get(position) instanceof Value.Literal(String old)
-            && JdkTypes.texts(step.operation().owner()).isEmpty()) {
-          best = replaced(best, index, position, settled.contains(old), works);
-          if (best.steps().get(index).arguments().get(position)
-              instanceof Value.Literal(String now)) {
-            settled.add(now);
-          }
-        }
+    for (ArgumentPlace at : ArgumentPlace.ofLiterals(test)) {
+      if (at.literal(best) instanceof String old) {
+        best = replaced(best, at.step(), at.position(), settled.contains(old), works);
+        settled.add((String) at.literal(best));
       }
     }
     return best;
@@ -115,9 +108,7 @@ public record SuitableStrings(ParameterNames parameters) {
   }
 
   private static Stream<Value> unused(Stream<String> texts, Sequence test) {
-    return texts
-        .<Value>map(Value.Literal::new)
-        .filter(each -> test.steps().stream().noneMatch(step -> step.arguments().contains(each)));
+    return texts.<Value>map(Value.Literal::new).filter(each -> !test.passes(each));
   }
 
   /** The elements of an array or a container are named after the parameter that takes it. */

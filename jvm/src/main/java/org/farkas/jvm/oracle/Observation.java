@@ -18,7 +18,6 @@ import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -241,8 +240,7 @@ public final class Observation {
     if (View.CAST.is(probe.step)) {
       return Optional.of(new Expected.Present(type.getName()));
     }
-    if (View.CALLS.is(probe.step)
-        && test.step((Value.Reference) probe.step.arguments().getFirst()).operation().isMock()) {
+    if (View.CALLS.is(probe.step) && test.objectOf(probe.step).operation().isMock()) {
       return value.asSize().map(each -> each); // Mockito verifies the number, and each argument
     }
     boolean whole =

@@ -17,7 +17,6 @@ import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Views;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Visibility;
@@ -119,8 +118,7 @@ public final class Observers {
   }
 
   private Stream<MethodFacts> reached(Operation operation) {
-    EntryPoints entries = catalog.entryPoints();
-    return entries.body(operation).stream().flatMap(each -> entries.reachedFrom(each).stream());
+    return catalog.entryPoints().reachedBy(operation).stream();
   }
 
   private boolean isGetterOf(Operation getter, Operation field) {
@@ -148,7 +146,7 @@ public final class Observers {
   private boolean asksCollaborator(Operation operation) {
     return reached(operation)
         .flatMap(each -> each.calls().stream())
-        .flatMap(each -> catalog.unit().classPath().find(each.owner()).stream())
+        .flatMap(each -> catalog.find(each.owner()).stream())
         .anyMatch(catalog.collaborators()::includes);
   }
 

@@ -80,7 +80,7 @@ public record PlainInputs(Catalog catalog, Observation.Runs runs) {
       return test;
     }
     return last.uses()
-        .mapToObj(id -> sequence.step(new Value.Reference(id)))
+        .mapToObj(id -> sequence.step(id))
         .flatMap(
             element ->
                 catalog.entryPoints().all().stream()

@@ -144,7 +144,7 @@ final class ProbeExpander {
           default -> Optional.empty();
         };
     return className
-        .flatMap(catalog.unit().classPath()::find)
+        .flatMap(catalog::find)
         .filter(each -> Visibility.isJdk(each) || !catalog.visibility().allows(each))
         .flatMap(
             actual ->
@@ -207,7 +207,7 @@ final class ProbeExpander {
 
   /** The arguments of the first calls and the last, unless one list can show them all. */
   private void arguments(Probe recorded) {
-    Step fake = test.step((Value.Reference) recorded.step.arguments().getFirst());
+    Step fake = test.objectOf(recorded.step);
     if (writable.test(recorded.after) && !fake.operation().isMock()) {
       return;
     }
@@ -274,7 +274,7 @@ final class ProbeExpander {
       case Expected.Same(int index) when map.source != Source.STATE || index < test.size() - 1 ->
           steps.view(map, View.MAP_VALUE, type, test.steps().get(index).result());
       case Expected.Constant(String owner, String name) ->
-          catalog.unit().classPath().find(owner).stream()
+          catalog.find(owner).stream()
               .flatMap(each -> catalog.operations().of(each).stream())
               .filter(each -> each.kind() == Messages.Kind.GET_FIELD && each.name().equals(name))
               .flatMap(each -> steps.call(null, each, null).stream())
@@ -292,8 +292,6 @@ final class ProbeExpander {
     Class<?> declared = probe.step.type().raw();
     Optional<Class<?>> subclass =
         catalog
-            .unit()
-            .classPath()
             .find(className)
             .filter(each -> each != declared && declared.isAssignableFrom(each))
             .filter(each -> !Visibility.isJdk(each) && each.getTypeParameters().length == 0)

@@ -91,7 +91,7 @@ public final class FaultNeeds {
   /** Other exceptions are the usual answer of the JDK or a library to an invalid input. */
   private boolean isMistakeOfCode(Messages.Thrown thrown, Candidate test) {
     Step last = test.sequence().steps().getLast();
-    Class<?> type = catalog.unit().classPath().find(thrown.type()).orElse(Throwable.class);
+    Class<?> type = catalog.find(thrown.type()).orElse(Throwable.class);
     if ((type == StackOverflowError.class || type == ConcurrentModificationException.class)
         && steps(test).anyMatch(FaultNeeds::passesObjectToItself)) {
       return false; // it contains itself, or is changed while it is read

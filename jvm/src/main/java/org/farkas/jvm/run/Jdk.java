@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -54,9 +55,7 @@ public record Jdk(int release, Optional<Path> home) {
             Stream.ofNullable(System.getenv("PATH"))
                 .flatMap(each -> Stream.of(each.split(File.pathSeparator)))
                 .flatMap(each -> homeOf(Path.of(each, "java")).stream()),
-            FOLDERS.stream()
-                .flatMap(each -> Stream.ofNullable(user.resolve(each).toFile().listFiles()))
-                .flatMap(each -> Stream.of(each).sorted().map(File::toPath)))
+            FOLDERS.stream().flatMap(each -> ProjectFiles.entries(user.resolve(each)).stream()))
         .flatMap(each -> each)
         .flatMap(each -> at(each).stream())
         .filter(each -> each.release == release)

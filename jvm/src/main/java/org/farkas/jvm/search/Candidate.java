@@ -29,14 +29,9 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
     return result != null && result.end() == End.CRASHED;
   }
 
-  /** Whether its run called a fake. */
-  public boolean usesFakes() {
-    return result != null && !result.fakeCalls().isEmpty();
-  }
-
   /** Whether a further answer, a property or a well-formed text may take its run further. */
   boolean mayLackValues() {
-    return usesFakes() || thrown().isPresent();
+    return fakeCalls().findAny().isPresent() || thrown().isPresent();
   }
 
   /** The calls of the methods of a fake. */

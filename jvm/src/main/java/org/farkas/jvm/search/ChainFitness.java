@@ -16,7 +16,6 @@ import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.relaxed.Parameter;
 import org.farkas.jvm.relaxed.RelaxedMethod;
-import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.jspecify.annotations.NullMarked;
 
@@ -32,7 +31,6 @@ final class ChainFitness {
   private static final long BRANCH_NANOS = 300;
   private static final long TERM_NANOS = 100;
 
-  private final Catalog catalog;
   private final Goals goals;
   private final ModelBank models;
   private final FitnessFunction function;
@@ -41,9 +39,7 @@ final class ChainFitness {
   private final Map<List<Integer>, BranchFitness> functions = new HashMap<>();
   private final Map<MethodFacts, List<Integer>> openByMethod = new HashMap<>();
 
-  ChainFitness(
-      Catalog catalog, Goals goals, ModelBank models, FitnessFunction function, Budget budget) {
-    this.catalog = catalog;
+  ChainFitness(Goals goals, ModelBank models, FitnessFunction function, Budget budget) {
     this.goals = goals;
     this.models = models;
     this.function = function;
@@ -93,7 +89,7 @@ final class ChainFitness {
     Map<Integer, Double> fitness = new HashMap<>();
     entered.forEach(
         (method, anyGoal) -> {
-          Optional<Evaluator> call = call(test, method, models.model(anyGoal).parameters());
+          Optional<Evaluator> call = call(test, anyGoal);
           for (int goal : openByMethod.getOrDefault(method, List.of())) {
             for (List<Integer> chain : chains(goal)) {
               if (chain.stream().anyMatch(measured::containsKey)) {
@@ -106,8 +102,10 @@ final class ChainFitness {
     return fitness;
   }
 
-  private Optional<Evaluator> call(Sequence test, MethodFacts method, List<Parameter> parameters) {
-    return DirectCall.last(catalog, test, method)
+  private Optional<Evaluator> call(Sequence test, int goal) {
+    List<Parameter> parameters = models.model(goal).parameters();
+    return models
+        .lastCall(test, goal)
         .map(each -> each.arguments(parameters))
         .filter(arguments -> arguments.size() == parameters.size())
         .map(RelaxedMethod::evaluator);

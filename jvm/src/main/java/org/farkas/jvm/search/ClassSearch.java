@@ -149,13 +149,12 @@ public final class ClassSearch {
 
     ModelBank models = new ModelBank(catalog, goals, budget);
     Optional<ChainFitness> chains =
-        strategy.fitness().map(each -> new ChainFitness(catalog, goals, models, each, budget));
+        strategy.fitness().map(each -> new ChainFitness(goals, models, each, budget));
     chains.ifPresent(fitness::guideBy);
     Variation<Candidate> variation = variation(new Mutator(catalog, choices), chains);
     int patience = strategy.startsWithJtExpert() ? OFFSPRING_UNTIL_STALLED : 0;
     HybridVariation hybrid =
-        new HybridVariation(
-            variation, strategy.hybrid(), patience, catalog, goals, models, choices, budget);
+        new HybridVariation(variation, strategy.hybrid(), patience, models, choices, budget);
     DynaMosa<Candidate> evolution = new DynaMosa<>(fitness, hybrid, archive, random);
     runSeeds(seeds, evolution);
     long millis = budget.remainingMillis();
@@ -314,10 +313,8 @@ public final class ClassSearch {
           }
         }
         Messages.Comparison hint =
-            Optional.ofNullable(test.result()).stream()
-                .flatMap(result -> result.comparisons().stream())
-                .filter(each -> goals.onEdge(each.edge()).contains(goal))
-                .findFirst()
+            goals
+                .comparison(test, goal)
                 .or(() -> chains.flatMap(each -> each.obstacle(goal, test)))
                 .orElse(null);
         return new Candidate(mutator.mutate(test.sequence(), goals.method(goal), hint), null);

@@ -79,11 +79,8 @@ record DirectCall(Sequence test, int index) {
   }
 
   static Optional<Long> number(@Nullable Object literal) {
-    return switch (literal) {
-      case Boolean truth -> Optional.of(truth ? 1L : 0L);
-      case Character letter -> Optional.of((long) letter);
-      case Number number -> Optional.of(number.longValue());
-      case null, default -> Optional.empty();
-    };
+    return literal instanceof Boolean truth
+        ? Optional.of(truth ? 1L : 0L)
+        : Numbers.of(literal).map(Number::longValue);
   }
 }

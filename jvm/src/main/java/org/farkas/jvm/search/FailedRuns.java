@@ -48,10 +48,7 @@ final class FailedRuns {
 
   /** A test that failed in a method, or else in one of its accessible callers. */
   Optional<Candidate> near(MethodFacts method) {
-    return Stream.concat(
-            Stream.of(method),
-            catalog.entryPoints().nearest(method).stream()
-                .flatMap(each -> catalog.entryPoints().body(each).stream()))
+    return Stream.concat(Stream.of(method), catalog.entryPoints().nearestBodies(method))
         .flatMap(each -> Stream.ofNullable(furthest.get(each)))
         .map(Failure::test)
         .findFirst();

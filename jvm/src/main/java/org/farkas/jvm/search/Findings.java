@@ -84,7 +84,7 @@ public final class Findings {
 
   /** A {@code throws Exception} does not announce unchecked exceptions. */
   private boolean isDeclared(Messages.Thrown thrown, Operation operation) {
-    Class<?> type = catalog.unit().classPath().find(thrown.type()).orElse(Throwable.class);
+    Class<?> type = catalog.find(thrown.type()).orElse(Throwable.class);
     boolean checked =
         !RuntimeException.class.isAssignableFrom(type) && !Error.class.isAssignableFrom(type);
     return operation.declaredExceptions().stream()

@@ -161,7 +161,7 @@ public final class GoalObstacles {
   /** If an input takes part in the condition too, more time may find one that always decides it. */
   private Optional<OpenReason> onClock(int number) {
     int guard = outermostGuard(number);
-    if (!compared.get(guard) && !covered.get(guard)) {
+    if (!isApproached(guard)) {
       return Optional.empty();
     }
     Goal goal = goals.ofUnit(guard).orElseThrow();
@@ -230,10 +230,7 @@ public final class GoalObstacles {
         .<OpenReason>map(
             each ->
                 new OpenReason.Unsupported("the code before it " + each + ", which no test may do"))
-        .or(
-            () ->
-                barriers.before(
-                    goal.method(), goal.line(), each -> compared.get(each) || covered.get(each)));
+        .or(() -> barriers.before(goal.method(), goal.line(), this::isApproached));
   }
 
   private int outermostGuard(int number) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.farkas.base.Reachable;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.MethodFacts;
@@ -100,7 +101,10 @@ public final class Goals {
                   .isEmpty());
     }
     if (gap) {
-      BitSet wanted = withParents(targets);
+      // The branches that lead to a goal guide the search for it.
+      BitSet wanted = new BitSet();
+      Reachable.fromAll(targets.stream().boxed().toList(), goal -> parents(goal).stream())
+          .forEach(wanted::set);
       // Any call of the class runs its static initialiser.
       if (targets.stream()
           .mapToObj(this::method)
@@ -108,16 +112,6 @@ public final class Goals {
         wanted.set(ofUnit.size(), size());
       }
       all.and(wanted);
-    }
-    return all;
-  }
-
-  /** The branches that lead to a goal guide the search for it. */
-  private BitSet withParents(BitSet goals) {
-    BitSet all = (BitSet) goals.clone();
-    for (int before = 0; before < all.cardinality(); ) {
-      before = all.cardinality();
-      all.stream().boxed().toList().forEach(goal -> parents(goal).forEach(all::set));
     }
     return all;
   }
@@ -143,6 +137,14 @@ public final class Goals {
 
   List<Integer> onEdge(int edge) {
     return byEdge.getOrDefault(edge, List.of());
+  }
+
+  /** The first comparison of a run on an edge of a goal. */
+  Optional<Messages.Comparison> comparison(Candidate run, int goal) {
+    return Optional.ofNullable(run.result()).stream()
+        .flatMap(result -> result.comparisons().stream())
+        .filter(each -> onEdge(each.edge()).contains(goal))
+        .findFirst();
   }
 
   /** The goals of the unit that a run covers. */

@@ -13,7 +13,6 @@ import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.jvm.generate.Choices;
 import org.farkas.jvm.relaxed.ArgumentSolver;
 import org.farkas.jvm.relaxed.Parameter;
-import org.farkas.jvm.sequence.Catalog;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,8 +33,6 @@ final class HybridVariation implements Variation<Candidate> {
 
   private final Variation<Candidate> plain;
   private final Hybrid hybrid;
-  private final Catalog catalog;
-  private final Goals goals;
   private final ModelBank models;
   private final Choices choices;
   private final Budget budget;
@@ -60,16 +57,12 @@ final class HybridVariation implements Variation<Candidate> {
       Variation<Candidate> plain,
       Hybrid hybrid,
       int patience,
-      Catalog catalog,
-      Goals goals,
       ModelBank models,
       Choices choices,
       Budget budget) {
     this.plain = plain;
     this.hybrid = hybrid;
     this.patience = patience;
-    this.catalog = catalog;
-    this.goals = goals;
     this.models = models;
     this.choices = choices;
     this.budget = budget;
@@ -128,7 +121,7 @@ final class HybridVariation implements Variation<Candidate> {
   private Optional<DirectCall> call(Candidate test, int goal) {
     return solverMillisLeft <= 0 || models.solvable(goal).isEmpty()
         ? Optional.empty()
-        : DirectCall.last(catalog, test.sequence(), goals.method(goal));
+        : models.lastCall(test.sequence(), goal);
   }
 
   /** CPG. It starts from zero, which propagates best, or from the test's random arguments. */

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
@@ -91,12 +90,7 @@ final class JtExpert {
     if (parent == null || choices.random().nextBoolean()) {
       return vectors.candidate(goals.method(goal));
     }
-    Messages.Comparison hint =
-        Optional.ofNullable(parent.test().result()).stream()
-            .flatMap(result -> result.comparisons().stream())
-            .filter(each -> goals.onEdge(each.edge()).contains(goal))
-            .findFirst()
-            .orElse(null);
+    Messages.Comparison hint = goals.comparison(parent.test(), goal).orElse(null);
     return mutator.mutate(parent.test().sequence(), goals.method(goal), hint);
   }
 

@@ -3,6 +3,7 @@ package org.farkas.jvm.search;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.evolve.fitness.Branch;
 import org.farkas.jvm.classes.Goal;
@@ -10,6 +11,7 @@ import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.relaxed.Parameter;
 import org.farkas.jvm.relaxed.RelaxedMethod;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Sequence;
 import org.jspecify.annotations.NullMarked;
 
 /** The relaxed models of a unit's methods, by goal. Each is built when it is first needed. */
@@ -51,6 +53,11 @@ final class ModelBank {
               ? model(goal).influencing(edges(goal))
               : List.of();
         });
+  }
+
+  /** A test's last call of the method of a goal. */
+  Optional<DirectCall> lastCall(Sequence test, int goal) {
+    return DirectCall.last(catalog, test, goals.method(goal));
   }
 
   Branch hardness(int goal) {

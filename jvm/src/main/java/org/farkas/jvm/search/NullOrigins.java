@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.NullCause;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Visibility;
@@ -98,10 +97,9 @@ final class NullOrigins {
   }
 
   private boolean returnsNull(MethodInsnNode call) {
-    ClassPath classPath = catalog.unit().classPath();
-    return classPath.find(call.owner.replace('/', '.')).stream()
+    return catalog.find(call.owner).stream()
         .filter(each -> !each.isArray() && !Visibility.isJdk(each) && !catalog.isOfLibrary(each))
-        .flatMap(each -> classPath.read(each.getName()).methods.stream())
+        .flatMap(each -> catalog.unit().classPath().read(each.getName()).methods.stream())
         .filter(each -> each.name.equals(call.name) && each.desc.equals(call.desc))
         .flatMap(each -> Stream.of(each.instructions.toArray()))
         .filter(each -> each.getOpcode() == Opcodes.ARETURN)

@@ -77,10 +77,7 @@ final class SuppliedNulls {
     Matcher receiver = RECEIVER.matcher(thrown.message());
     Optional<Class<?>> named =
         receiver.find()
-            ? catalog
-                .unit()
-                .classPath()
-                .find(receiver.group(1).replaceFirst("^String$", "java.lang.String"))
+            ? catalog.find(receiver.group(1).replaceFirst("^String$", "java.lang.String"))
             : Optional.empty();
     Class<?> used = named.orElse(Object.class);
     return types.anyMatch(each -> used.isAssignableFrom(each) || each.isAssignableFrom(used));

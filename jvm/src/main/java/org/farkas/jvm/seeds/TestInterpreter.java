@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.MethodCode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
@@ -22,10 +23,8 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -157,17 +156,7 @@ final class TestInterpreter extends Interpreter<Cell> {
 
   private Datum constant(AbstractInsnNode instruction) {
     int opcode = instruction.getOpcode();
-    Object value =
-        switch (instruction) {
-          case LdcInsnNode constant -> constant.cst;
-          case IntInsnNode constant -> constant.operand;
-          default ->
-              opcode >= Opcodes.ICONST_M1 && opcode <= Opcodes.DCONST_1
-                  ? List.<Object>of(-1, 0, 1, 2, 3, 4, 5, 0L, 1L, 0f, 1f, 2f, 0d, 1d)
-                      .get(opcode - Opcodes.ICONST_M1)
-                  : instruction;
-        };
-    return switch (value) {
+    return switch (MethodCode.constant(instruction).orElse(instruction)) {
       case Number number -> new Datum.Constant(number);
       case String text -> text(text);
       case Type type when !classes.has(type.getInternalName()) ->

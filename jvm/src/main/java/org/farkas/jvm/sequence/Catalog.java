@@ -4,10 +4,8 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +15,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
+import org.farkas.base.Reachable;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.fakes.Holders;
 import org.farkas.jvm.classes.ClassUnit;
@@ -91,10 +90,7 @@ public final class Catalog {
         _ ->
             new Usage(
                 classes,
-                Stream.concat(
-                        Stream.of(method),
-                        entryPoints.nearest(method).stream()
-                            .flatMap(each -> entryPoints.body(each).stream()))
+                Stream.concat(Stream.of(method), entryPoints.nearestBodies(method))
                     .flatMap(each -> entryPoints.reachedFrom(each).stream())
                     .distinct()
                     .toList()));
@@ -145,6 +141,11 @@ public final class Catalog {
   /** A class of the class path, if it can be loaded. */
   public Optional<Class<?>> find(String name) {
     return classes.find(name);
+  }
+
+  /** The same if a test can name it. */
+  public Optional<Class<?>> visible(String name) {
+    return find(name).filter(visibility::allows);
   }
 
   public boolean isUnderTest(Class<?> type) {
@@ -303,15 +304,12 @@ public final class Catalog {
     return subtypes.computeIfAbsent(
         type,
         _ -> {
-          List<String> names = new ArrayList<>(List.of(type.getName()));
-          Set<String> seen = new HashSet<>(names);
-          for (int i = 0; i < names.size() && type != Object.class; i++) {
-            String name = names.get(i);
-            indexes(type)
-                .flatMap(index -> index.subtypesOf(name).stream())
-                .filter(seen::add)
-                .forEach(names::add);
-          }
+          Set<String> names =
+              type == Object.class
+                  ? Set.of()
+                  : Reachable.fromAll(
+                      List.of(type.getName()),
+                      name -> indexes(type).flatMap(index -> index.subtypesOf(name).stream()));
           return Stream.<Class<?>>concat(
                   Stream.of(type),
                   names.stream()

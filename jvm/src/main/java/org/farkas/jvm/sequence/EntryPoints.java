@@ -127,6 +127,11 @@ public final class EntryPoints {
         method, _ -> operations(closure(method, callers, each -> !direct.containsKey(each))));
   }
 
+  /** The methods that those operations call directly. */
+  public Stream<MethodFacts> nearestBodies(MethodFacts method) {
+    return nearest(method).stream().flatMap(each -> body(each).stream());
+  }
+
   /** The accessible methods that may call a method, however indirectly. */
   public List<Operation> reaching(MethodFacts method) {
     return operations(closure(method, callers, _ -> true));
@@ -141,6 +146,11 @@ public final class EntryPoints {
   /** A method and the methods of the unit that it may call, nearest first. */
   public List<MethodFacts> reachedFrom(MethodFacts method) {
     return reached.computeIfAbsent(method, _ -> closure(method, callees, _ -> true));
+  }
+
+  /** The same for the method that an operation calls; none if that is not in the unit. */
+  public List<MethodFacts> reachedBy(Operation operation) {
+    return body(operation).map(this::reachedFrom).orElse(List.of());
   }
 
   /**

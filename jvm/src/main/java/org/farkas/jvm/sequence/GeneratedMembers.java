@@ -1,7 +1,6 @@
 package org.farkas.jvm.sequence;
 
 import java.lang.reflect.Executable;
-import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +37,9 @@ public final class GeneratedMembers {
     if (Visibility.isJdk(owner) || classPath.entryOf(owner.getName()).isEmpty()) {
       return false;
     }
-    String name = code instanceof Method ? code.getName() : "<init>";
-    String descriptor = Operation.descriptor(code);
+    String key = Operation.key(code);
     return methods.computeIfAbsent(owner, _ -> classPath.read(owner.getName()).methods).stream()
-        .anyMatch(
-            each ->
-                each.name.equals(name) && each.desc.equals(descriptor) && isGenerated(owner, each));
+        .anyMatch(each -> key.equals(each.name + each.desc) && isGenerated(owner, each));
   }
 
   private static boolean isGenerated(Class<?> owner, MethodNode method) {

@@ -90,9 +90,10 @@ public final class Operation {
     return new Operation(Kind.FAKE, type, constructor, style, methods);
   }
 
-  /** The name and the descriptor of a method. */
-  public static String key(Method method) {
-    return method.getName() + descriptor(method);
+  /** The name of a member as a class file has it, with the descriptor unless it is a field. */
+  public static String key(Member member) {
+    String name = member instanceof Constructor ? "<init>" : member.getName();
+    return member instanceof Executable code ? name + descriptor(code) : name;
   }
 
   public static String descriptor(Executable code) {

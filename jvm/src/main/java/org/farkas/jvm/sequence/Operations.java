@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
+import org.farkas.base.Reachable;
 import org.farkas.jvm.agent.Messages;
 import org.jspecify.annotations.NullMarked;
 
@@ -110,10 +111,7 @@ public final class Operations {
    */
   Optional<Operation> calling(
       Class<?> type, String name, String descriptor, List<Operation> fakes) {
-    Predicate<Executable> matches =
-        each ->
-            (each instanceof Method ? each.getName() : "<init>").equals(name)
-                && Operation.descriptor(each).equals(descriptor);
+    Predicate<Executable> matches = each -> Operation.key(each).equals(name + descriptor);
     if (visibility.allows(type)) {
       return Stream.concat(of(type).stream(), fakes.stream())
           .filter(each -> each.member() instanceof Executable code && matches.test(code))
@@ -173,20 +171,12 @@ public final class Operations {
   private static List<Class<?>> hierarchy(Class<?> type) {
     List<Class<?>> all = new ArrayList<>(type.isInterface() ? List.of(Object.class) : List.of());
     Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass).forEach(all::add);
-    for (int i = 0; i < all.size(); i++) {
-      Stream.of(all.get(i).getInterfaces()).filter(each -> !all.contains(each)).forEach(all::add);
-    }
-    return all;
+    return List.copyOf(Reachable.<Class<?>>fromAll(all, each -> Stream.of(each.getInterfaces())));
   }
 
   static <T extends Member> List<T> sorted(T[] members) {
     return Stream.of(members)
-        .map(
-            each ->
-                Map.entry(
-                    each.getName()
-                        + (each instanceof Executable code ? Operation.descriptor(code) : ""),
-                    each))
+        .map(each -> Map.entry(Operation.key(each), each))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
         .toList();

@@ -37,8 +37,17 @@ public record Sequence(List<Step> steps) {
     throw new IllegalArgumentException("no step " + id);
   }
 
+  public Step step(int id) {
+    return steps.get(indexOf(id));
+  }
+
   public Step step(Value.Reference reference) {
-    return steps.get(indexOf(reference.step()));
+    return step(reference.step());
+  }
+
+  /** The step that makes the first argument of another. */
+  public Step objectOf(Step user) {
+    return step((Value.Reference) user.arguments().getFirst());
   }
 
   /** The sequence without a step and without those that depend on it. */
@@ -88,8 +97,13 @@ public record Sequence(List<Step> steps) {
     return weight;
   }
 
+  /** Whether a step has this argument. */
+  public boolean passes(Value value) {
+    return steps.stream().anyMatch(step -> step.arguments().contains(value));
+  }
+
   public boolean passesNull() {
-    return steps.stream().anyMatch(step -> step.arguments().contains(Value.NULL));
+    return passes(Value.NULL);
   }
 
   /** The form that a child JVM runs. */

@@ -63,16 +63,12 @@ public final class Visibility {
   /** Whether a member is visible, if its class is. */
   public boolean allows(Member member) {
     Class<?> owner = member.getDeclaringClass();
-    String name = member instanceof Constructor ? "<init>" : member.getName();
     return !member.isSynthetic()
         && allows(member.getModifiers(), owner)
-        && (member instanceof Constructor || SourceVersion.isName(name))
+        && (member instanceof Constructor || SourceVersion.isName(member.getName()))
         && (!(member instanceof Executable code)
             || Stream.of(code.getParameterTypes()).allMatch(this::allows))
-        && (!isJdk(owner)
-            || jdkMembers(owner)
-                .contains(
-                    name + (member instanceof Executable code ? Operation.descriptor(code) : "")));
+        && (!isJdk(owner) || jdkMembers(owner).contains(Operation.key(member)));
   }
 
   private boolean allows(int modifiers, Class<?> owner) {

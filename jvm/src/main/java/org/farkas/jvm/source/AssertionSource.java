@@ -103,7 +103,7 @@ public final class AssertionSource {
     }
     return switch (expected.shape()) {
       case ARRAY -> {
-        Class<?> array = values.visible(expected.type()).orElseThrow();
+        Class<?> array = values.catalog().visible(expected.type()).orElseThrow();
         double tolerance =
             expected.parts().stream()
                 .mapToDouble(

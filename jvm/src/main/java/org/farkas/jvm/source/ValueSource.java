@@ -45,7 +45,8 @@ public record ValueSource(Catalog catalog, TypeNames types, IntFunction<String> 
   /** The expression, however long it is. For a collection in any order it is a list. */
   public Optional<String> whole(Expected value) {
     return value instanceof Expected.Parts parts && parts.shape() == Shape.ARRAY
-        ? visible(parts.type())
+        ? catalog
+            .visible(parts.type())
             .flatMap(
                 type -> initialiser(parts, type).map(each -> "new " + types.of(type) + " " + each))
         : value instanceof Expected.Parts parts && parts.shape() == Shape.BAG
@@ -84,10 +85,10 @@ public record ValueSource(Catalog catalog, TypeNames types, IntFunction<String> 
       case Expected.Literal literal ->
           Optional.of(JavaLiterals.of(literal.value())).filter(_ -> isExact(value));
       case Expected.Constant(String owner, String name) ->
-          visible(owner).map(each -> types.of(each) + "." + name);
+          catalog.visible(owner).map(each -> types.of(each) + "." + name);
       case Expected.Same(int step) -> Optional.of(earlier.apply(step));
       case Expected.Text(String type, String text) when type.equals(Class.class.getName()) ->
-          visible(text).map(each -> types.of(each) + ".class");
+          catalog.visible(text).map(each -> types.of(each) + ".class");
       case Expected.Text(String type, String text) ->
           PARSERS.entrySet().stream()
               .filter(each -> each.getKey().matcher(type).matches())
@@ -119,9 +120,12 @@ public record ValueSource(Catalog catalog, TypeNames types, IntFunction<String> 
                       ? call(Collections.class, parts.isEmpty() ? "emptySet" : "singleton", parts)
                       : "new %s<>(%s)".formatted(types.of(HashSet.class), list(parts)));
       case OPTIONAL ->
-          visible(whole.type()).map(each -> call(each, parts.isEmpty() ? "empty" : "of", parts));
+          catalog
+              .visible(whole.type())
+              .map(each -> call(each, parts.isEmpty() ? "empty" : "of", parts));
       case RECORD ->
-          visible(whole.type())
+          catalog
+              .visible(whole.type())
               .filter(each -> parts.size() <= MAX_COMPONENTS && isPlainRecord(each))
               .map(
                   each ->
@@ -173,9 +177,5 @@ public record ValueSource(Catalog catalog, TypeNames types, IntFunction<String> 
         && Stream.of(type.getDeclaredMethods())
             .filter(each -> each.getName().equals("equals"))
             .allMatch(catalog.generated()::contains);
-  }
-
-  public Optional<Class<?>> visible(String className) {
-    return catalog.unit().classPath().find(className).filter(catalog.visibility()::allows);
   }
 }

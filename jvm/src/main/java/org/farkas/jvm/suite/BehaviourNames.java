@@ -104,7 +104,7 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
     return step.uses()
         .limit(1)
         .filter(id -> test.sequence().indexOf(id) >= test.regular())
-        .mapToObj(id -> origin(test, test.sequence().step(new Value.Reference(id))))
+        .mapToObj(id -> origin(test, test.sequence().step(id)))
         .findFirst()
         .orElse(step);
   }
@@ -145,8 +145,7 @@ record BehaviourNames(ParameterNames parameters, NamedConstants constants) {
 
   /** A value that the test supplies is a poor name; one that the code produces is a good one. */
   private static boolean isInCode(TestCase test, @Nullable Object value) {
-    return test.sequence().steps().stream()
-            .noneMatch(each -> each.arguments().contains(new Value.Literal(value)))
+    return !test.sequence().passes(new Value.Literal(value))
         && (value instanceof String text
             ? text.matches("[a-zA-Z]{3,}")
             : value instanceof Integer number && Math.abs(number) <= 1);

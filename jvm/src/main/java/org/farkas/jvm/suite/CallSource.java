@@ -114,13 +114,9 @@ final class CallSource {
     if (part.kind() == PartKind.SETTER) {
       return "%s.%s(%s);".formatted(object, name, value);
     }
-    return isHidden(catalog, part)
+    return !catalog.visibility().allows(part.member())
         ? "%s(%s, %s, %s);".formatted(HelperSource.SET_FIELD, object, JavaLiterals.of(name), value)
         : "%s.%s = %s;".formatted(object, name, value);
-  }
-
-  private static boolean isHidden(Catalog catalog, Part part) {
-    return !catalog.visibility().allows(part.member());
   }
 
   private String creation(Step step) {
@@ -162,12 +158,11 @@ final class CallSource {
   /** Whether a step copies a value that is declared as a list, set or map, and so needs no copy. */
   boolean isAlias(Step step) {
     return (View.LIST_OF.is(step) || View.SET_OF.is(step) || View.MAP_OF.is(step))
-        && test.sequence().step((Value.Reference) step.arguments().getFirst()).type().raw()
-            == step.type().raw();
+        && test.sequence().objectOf(step).type().raw() == step.type().raw();
   }
 
   private String view(View view, Step step) {
-    String object = reference(test.sequence().step((Value.Reference) step.arguments().getFirst()));
+    String object = reference(test.sequence().objectOf(step));
     if (isAlias(step)) {
       return object;
     }
@@ -207,8 +202,7 @@ final class CallSource {
         && !step.arguments().isEmpty()
         && step.operation().owner() != Stack.class
         && !step.arguments().contains(Value.NULL)
-        && step.uses()
-            .noneMatch(id -> test.sequence().step(new Value.Reference(id)).type().raw().isArray());
+        && step.uses().noneMatch(id -> test.sequence().step(id).type().raw().isArray());
   }
 
   private String target(Step step) {

@@ -183,16 +183,14 @@ final class FakeSource {
     };
   }
 
-  /** The steps with which a test looks at the calls of a fake. */
-  static List<Step> callViews(TestCase test, Step fake) {
-    return test.written().steps().stream()
-        .filter(each -> View.CALLS.is(each) && each.arguments().getFirst().equals(fake.result()))
-        .toList();
-  }
-
   /** The lists in which a test records calls of a fake. A mock needs none. */
   static List<Step> recorders(TestCase test, Step fake) {
-    return fake.operation().isMock() ? List.of() : callViews(test, fake);
+    return fake.operation().isMock()
+        ? List.of()
+        : test.written().steps().stream()
+            .filter(
+                each -> View.CALLS.is(each) && each.arguments().getFirst().equals(fake.result()))
+            .toList();
   }
 
   private Optional<String> recorder(Step fake, Method method) {

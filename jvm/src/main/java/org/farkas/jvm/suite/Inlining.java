@@ -9,7 +9,6 @@ import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Settables;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /** Decides which steps of a test are written where they are used, without a variable. */
@@ -45,7 +44,7 @@ final class Inlining {
 
   /** Whether a step is short enough to be written as an argument. */
   static boolean isShort(Step step, Sequence sequence) {
-    boolean plain = step.uses().allMatch(id -> isConstant(sequence.step(new Value.Reference(id))));
+    boolean plain = step.uses().allMatch(id -> isConstant(sequence.step(id)));
     return plain
         && step.parts().isEmpty()
         && switch (step.operation().kind()) {

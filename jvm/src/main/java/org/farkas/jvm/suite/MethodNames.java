@@ -21,7 +21,6 @@ import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.source.Variables;
@@ -197,9 +196,7 @@ final class MethodNames {
    * ones.
    */
   private List<Goal> branches(TestCase test) {
-    EntryPoints entries = catalog.entryPoints();
-    List<MethodFacts> reached =
-        entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
+    List<MethodFacts> reached = catalog.entryPoints().reachedBy(test.last().operation());
     List<Goal> taken =
         catalog.unit().goals().stream()
             .filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes()))

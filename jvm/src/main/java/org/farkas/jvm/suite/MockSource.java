@@ -159,12 +159,10 @@ final class MockSource {
     List<Argument> arguments = new ArrayList<>();
     for (int i = 0; i < method.getParameterCount(); i++) {
       Object value = i < seen.size() ? seen.get(i) : null;
-      Value literal = new Value.Literal(value);
       boolean input =
           value != null
               && !(value instanceof Boolean)
-              && test.run().sequence().steps().stream()
-                  .anyMatch(each -> each.arguments().contains(literal));
+              && test.run().sequence().passes(new Value.Literal(value));
       arguments.add(input ? literal(mock, method, i, value) : any(mock, method, i));
     }
     onlyConstant(mock, method)
@@ -253,7 +251,7 @@ final class MockSource {
    * Verifies the calls that a {@link View#CALLS} step lists, and captures what later checks need.
    */
   List<TestBodySource.Statement> verification(Step recorded) {
-    Step mock = test.sequence().step((Value.Reference) recorded.arguments().getFirst());
+    Step mock = test.sequence().objectOf(recorded);
     Method method = mock.operation().fakedMethod(View.calledMethod(recorded)).orElseThrow();
     Optional<Check> size = checkOf(recorded);
     int count = size.flatMap(each -> each.expected().asSize()).map(Expected.Size::size).orElse(-1);
@@ -288,18 +286,15 @@ final class MockSource {
     }
     Check check =
         blamed
-            .or(() -> test.checks().stream().filter(each -> needs(each, recorded)).findFirst())
+            .or(
+                () ->
+                    test.checks().stream()
+                        .filter(each -> test.neededBy(each).contains(recorded))
+                        .findFirst())
             .orElse(null);
     statements.add(
         new TestBodySource.Statement(verify(mock, count, call(method, matchers)), check));
     return statements;
-  }
-
-  private boolean needs(Check check, Step step) {
-    return test.sequence()
-        .retaining(test.sequence().steps().get(check.step())::equals)
-        .steps()
-        .contains(step);
   }
 
   private List<TestBodySource.Statement> singleCalls(

@@ -190,7 +190,7 @@ final class RegressionOracle {
   private static boolean needs(TestCase test, Check check, BitSet parts) {
     Sequence sequence = test.sequence();
     return parts.get(0)
-        || sequence.retaining(sequence.steps().get(check.step())::equals).steps().stream()
+        || test.neededBy(check).stream()
             .mapToInt(each -> sequence.indexOf(each.id()) - test.regular() + 1)
             .anyMatch(part -> part > 0 && parts.get(part));
   }

@@ -265,7 +265,7 @@ final class SharedSetUp {
   private static List<Step> withParts(TestCase test, List<Step> written, Step root) {
     List<Step> steps = new ArrayList<>();
     for (int id : root.uses().distinct().toArray()) {
-      Step part = test.sequence().step(new Value.Reference(id));
+      Step part = test.sequence().step(id);
       if (creates(part)
           && !test.isChecked(part)
           && written.stream()

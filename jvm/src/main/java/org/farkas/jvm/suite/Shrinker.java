@@ -33,6 +33,9 @@ final class Shrinker {
   private final Predicate<Evaluation<Candidate>> acceptable;
   private Evaluation<Candidate> best;
 
+  /** What all tests of a class are shrunk with. */
+  record Tools(ClassFitness fitness, SuitableStrings strings, LibraryObjects objects) {}
+
   private Shrinker(
       ClassFitness fitness,
       Budget budget,
@@ -46,23 +49,21 @@ final class Shrinker {
 
   /** The smaller test; the given one if a second run does not do the same. */
   static Evaluation<Candidate> shrink(
-      ClassFitness fitness,
+      Tools tools,
       Budget budget,
-      SuitableStrings strings,
-      LibraryObjects objects,
       Evaluation<Candidate> test,
       Predicate<Evaluation<Candidate>> acceptable) {
-    Shrinker shrinker = new Shrinker(fitness, budget, test, acceptable);
+    Shrinker shrinker = new Shrinker(tools.fitness, budget, test, acceptable);
     if (shrinker.attempt(test.test().sequence())) {
       shrinker.removeParts();
       shrinker.removeSteps();
       shrinker.removeParts();
-      objects.simplify(
+      tools.objects.simplify(
           shrinker.current(), shrinker.best.test().thrown().isEmpty(), shrinker::attemptAlike);
       shrinker.simplifyArguments();
       shrinker.removeParts();
       shrinker.removeSteps();
-      strings.improve(shrinker.current(), shrinker::attempt);
+      tools.strings.improve(shrinker.current(), shrinker::attempt);
     }
     return shrinker.best;
   }
@@ -147,7 +148,7 @@ final class Shrinker {
     int index = before.indexOf(step.id());
     if (JdkTypes.isAtomic(step.type().raw())
         || fitness.catalog().collaborators().includes(step.type().raw())
-        || before.steps().stream().noneMatch(each -> each.arguments().contains(step.result()))) {
+        || !before.passes(step.result())) {
       return;
     }
     for (Step earlier :

@@ -14,7 +14,6 @@ import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.MutantSearch;
 import org.farkas.jvm.mutants.TellingValues;
-import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
@@ -40,8 +39,7 @@ final class Strengthener implements MutantSearch.Client {
   private final ClassSearch search;
   private final ClassFitness fitness;
   private final RegressionOracle oracle;
-  private final SuitableStrings strings;
-  private final LibraryObjects objects;
+  private final Shrinker.Tools tools;
   private final ExtraObservers observers;
   private final MutantRunner runner;
   private final ChildJvm jvm;
@@ -54,20 +52,17 @@ final class Strengthener implements MutantSearch.Client {
    * @param jvm the one that the search used
    */
   Strengthener(
-      Catalog catalog,
       Goals goals,
       ClassSearch search,
       RegressionOracle oracle,
-      SuitableStrings strings,
-      LibraryObjects objects,
+      Shrinker.Tools tools,
       MutantRunner runner,
       ChildJvm jvm) {
-    this.catalog = catalog;
     this.search = search;
     this.fitness = search.fitness();
+    this.catalog = fitness.catalog();
     this.oracle = oracle;
-    this.strings = strings;
-    this.objects = objects;
+    this.tools = tools;
     this.observers = new ExtraObservers(catalog, search.choices());
     this.runner = runner;
     this.jvm = jvm;
@@ -175,7 +170,8 @@ final class Strengthener implements MutantSearch.Client {
         before.test().thrown().isPresent()
             ? plain
             : TellingValues.withReadProperties(catalog, plain, works);
-    Sequence better = telling(filled.equals(plain) ? plain : strings.improve(filled, works), works);
+    Sequence better =
+        telling(filled.equals(plain) ? plain : tools.strings().improve(filled, works), works);
     return better.equals(plain)
         ? entry
         : asserted(better)
@@ -316,10 +312,7 @@ final class Strengthener implements MutantSearch.Client {
           Evaluation<Candidate> run = fitness.run(other);
           return run.test().sequence().size() == other.size() && acceptable.test(run);
         };
-    Sequence small =
-        Shrinker.shrink(fitness, runner.budget(), strings, objects, start, acceptable)
-            .test()
-            .sequence();
+    Sequence small = Shrinker.shrink(tools, runner.budget(), start, acceptable).test().sequence();
     return Optional.of(small)
         .filter(_ -> !runner.budget().exhausted())
         .flatMap(_ -> asserted(telling(small, works)));
@@ -327,7 +320,7 @@ final class Strengthener implements MutantSearch.Client {
 
   private Sequence telling(Sequence test, Predicate<Sequence> works) {
     Sequence better = TellingValues.improve(catalog, search.choices(), test, works);
-    return better.equals(test) ? test : strings.improve(better, works);
+    return better.equals(test) ? test : tools.strings().improve(better, works);
   }
 
   /** Whether a test infects some mutants, and behaves differently on one of them. */

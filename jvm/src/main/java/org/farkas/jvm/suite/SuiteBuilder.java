@@ -92,12 +92,13 @@ public final class SuiteBuilder {
             return oracle.invariant(
                 east == null ? repeated : oracle.stable(repeated, east, false), west);
           };
+      Shrinker.Tools tools =
+          new Shrinker.Tools(
+              fitness,
+              new SuitableStrings(parameters),
+              new LibraryObjects(catalog, archive.values()));
       List<TestCase> chosen =
-          new TestSelection(
-                  fitness,
-                  budget,
-                  new SuitableStrings(parameters),
-                  new LibraryObjects(catalog, archive.values()))
+          new TestSelection(tools, budget)
               .choose(archive, goals).stream().map(test -> oracle.assertions(test, jvm)).toList();
       plain = TellingTests.of(catalog, goals, stable.apply(chosen));
       tests =
@@ -108,7 +109,9 @@ public final class SuiteBuilder {
                       OptionalStep.get(
                           "strengthening the suite",
                           how.progress(),
-                          () -> strengthened(plain, archive, search, oracle, jvm, how, stable)))
+                          () ->
+                              strengthened(
+                                  plain, archive, search, oracle, tools, jvm, how, stable)))
               .orElse(plain);
     }
     Suite suite = triedWithFallback(tests, plain, oracle.staticWrites());
@@ -131,6 +134,7 @@ public final class SuiteBuilder {
       Map<Integer, Evaluation<Candidate>> archive,
       ClassSearch search,
       RegressionOracle oracle,
+      Shrinker.Tools tools,
       ChildJvm jvm,
       Strengthening how,
       UnaryOperator<List<TestCase>> stable) {
@@ -143,15 +147,7 @@ public final class SuiteBuilder {
     try (MutantRunner runner = new MutantRunner(mutants, launcher)) {
       runner.start(how.budget());
       strong =
-          new Strengthener(
-                  catalog,
-                  goals,
-                  search,
-                  oracle,
-                  new SuitableStrings(parameters),
-                  new LibraryObjects(catalog, archive.values()),
-                  runner,
-                  jvm)
+          new Strengthener(goals, search, oracle, tools, runner, jvm)
               .strengthen(
                   regular,
                   archive.values().stream().map(each -> each.test().sequence()).toList(),
@@ -311,12 +307,10 @@ public final class SuiteBuilder {
   }
 
   private static boolean replace(List<TestCase> tests, TestCase old, @Nullable TestCase other) {
-    for (int i = 0; i < tests.size(); i++) {
-      if (tests.get(i).equals(old)) {
-        var _ = other == null ? tests.remove(i) : tests.set(i, other);
-        return true;
-      }
+    int index = tests.indexOf(old);
+    if (index >= 0) {
+      var _ = other == null ? tests.remove(index) : tests.set(index, other);
     }
-    return false;
+    return index >= 0;
   }
 }

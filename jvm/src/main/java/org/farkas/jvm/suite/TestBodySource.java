@@ -137,14 +137,11 @@ final class TestBodySource {
     return statements;
   }
 
-  private Step fakeOf(Step recorded) {
-    return test.sequence().step((Value.Reference) recorded.arguments().getFirst());
-  }
-
   /** The statement that forgets the calls which the set-up has made. */
   private String forgetting(Step recorded) {
-    return fakeOf(recorded).operation().isMock()
-        ? "clearInvocations(" + calls.reference(fakeOf(recorded)) + ");"
+    Step fake = test.sequence().objectOf(recorded);
+    return fake.operation().isMock()
+        ? "clearInvocations(" + calls.reference(fake) + ");"
         : calls.reference(recorded) + ".clear();";
   }
 
@@ -224,7 +221,7 @@ final class TestBodySource {
     if (mocks.isVerified(step)) {
       return;
     }
-    if (View.CALLS.is(step) && fakeOf(step).operation().isMock()) {
+    if (View.CALLS.is(step) && test.sequence().objectOf(step).operation().isMock()) {
       statements.addAll(mocks.verification(step));
       return;
     }
@@ -267,9 +264,7 @@ final class TestBodySource {
   private @Nullable Check needing(Step step) {
     return checks.stream()
         .filter(_ -> inlining.isObserver(step))
-        .filter(
-            each ->
-                test.sequence().retaining(steps.get(each.step())::equals).steps().contains(step))
+        .filter(each -> test.neededBy(each).contains(step))
         .findFirst()
         .orElse(null);
   }
@@ -301,8 +296,6 @@ final class TestBodySource {
     String type =
         types.of(
             catalog
-                .unit()
-                .classPath()
                 .find(thrown.type())
                 .<Class<?>>map(each -> catalog.visibility().denotable(JavaType.of(each)).raw())
                 .orElse(Throwable.class));

@@ -15,7 +15,6 @@ import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -99,6 +98,11 @@ record TestCase(
     return sequence.retaining(each -> ids.contains(each.id()));
   }
 
+  /** The step of a check, and the steps that it needs. */
+  List<Step> neededBy(Check check) {
+    return sequence.retaining(sequence.steps().get(check.step())::equals).steps();
+  }
+
   /** Whether a check is made on a step, or names its result. */
   boolean isChecked(Step step) {
     int index = sequence.indexOf(step.id());
@@ -153,7 +157,7 @@ record TestCase(
   private Stream<Class<?>> ofVerification(Step view) {
     return Stream.of(view)
         .filter(View.CALLS::is)
-        .map(each -> sequence.step((Value.Reference) each.arguments().getFirst()).operation())
+        .map(each -> sequence.objectOf(each).operation())
         .filter(Operation::isMock)
         .flatMap(mock -> mock.fakedMethod(View.calledMethod(view)).stream())
         .flatMap(method -> Stream.of(method.getExceptionTypes()));

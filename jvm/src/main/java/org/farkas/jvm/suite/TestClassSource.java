@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.fakes.Holders;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.NamedConstants;
 import org.farkas.jvm.names.ParameterNames;
@@ -55,6 +56,21 @@ final class TestClassSource {
       Pattern.compile(
           "> \\w+ = mock\\(|>> \\w+ = [\\w.]+\\.forClass\\(|>\\) \\w+\\.get\\(|\\bnullable\\(");
 
+  /** By name, the owners of the static methods that a test may call without a qualifier. */
+  private static final Map<String, String> STATIC_IMPORTS =
+      Map.of(
+              "org.mockito.Mockito",
+              "mock when verify never times atLeastOnce clearInvocations doReturn doThrow doAnswer",
+              "org.mockito.ArgumentMatchers",
+              "eq isNull nullable any anyBoolean anyByte anyChar anyShort anyInt anyLong anyFloat"
+                  + " anyDouble")
+          .entrySet()
+          .stream()
+          .flatMap(
+              each ->
+                  Stream.of(each.getValue().split(" ")).map(name -> Map.entry(name, each.getKey())))
+          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
   /** What a line is part of. */
   record Origin(TestCase test, @Nullable Check check) {}
 
@@ -92,8 +108,7 @@ final class TestClassSource {
             catalog, types, parameters, new LiteralSource(types, parameters, constants), junit);
     // A finding is shown on its own.
     this.shared = new SharedSetUp(catalog, faults ? List.of() : tests, staticWrites.isEmpty());
-    ClassMembers members = ClassMembers.of(context, tests, shared);
-    fixture(members, !staticWrites.isEmpty());
+    fixture(tests, !staticWrites.isEmpty());
     List<String> names = new MethodNames(catalog, parameters, constants).of(tests);
     for (int i = 0; i < tests.size(); i++) {
       method(tests.get(i), names.get(i));
@@ -125,7 +140,7 @@ final class TestClassSource {
     return Stream.ofNullable(
             ASSERTION.matcher(method).matches()
                 ? junit.type("Assertions")
-                : ClassMembers.STATIC_IMPORTS.get(method))
+                : STATIC_IMPORTS.get(method))
         .map(owner -> owner + "." + method);
   }
 
@@ -160,15 +175,23 @@ final class TestClassSource {
   }
 
   /** One method before and one after each test, because JUnit does not order several. */
-  private void fixture(ClassMembers members, boolean savesState) {
-    List<String> setUp = new ArrayList<>(members.setUp());
-    List<String> tearDown = new ArrayList<>(members.tearDown());
+  private void fixture(List<TestCase> tests, boolean savesState) {
+    List<String> fields = shared.mocks().declarations(types);
+    List<String> setUp = new ArrayList<>(shared.mocks().setUp(context));
+    setUp.replaceAll(LineBreaks::wrapped);
+    List<String> tearDown =
+        tests.stream()
+            .flatMap(each -> each.written().steps().stream())
+            .flatMap(each -> Holders.resetOf(each.operation().member()).stream())
+            .map(each -> types.of(each.getDeclaringClass()) + "." + each.getName() + "();")
+            .distinct()
+            .collect(Collectors.toCollection(ArrayList::new));
     if (savesState) {
       setUp.addFirst(StaticStateSource.SAVE);
       tearDown.addLast(StaticStateSource.RESTORE);
     }
-    if (!members.fields().isEmpty()) {
-      member(String.join("\n", members.fields()));
+    if (!fields.isEmpty()) {
+      member(String.join("\n", fields));
     }
     Optional<SharedSetUp.Use> field = shared.field();
     if (field.isPresent()) {

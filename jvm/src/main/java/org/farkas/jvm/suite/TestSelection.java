@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
-import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
-import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;
 import org.jspecify.annotations.NullMarked;
@@ -22,20 +20,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TestSelection {
-  private final ClassFitness fitness;
+  private final Shrinker.Tools tools;
   private final Findings findings;
   private final Budget budget;
-  private final SuitableStrings strings;
-  private final LibraryObjects objects;
   private final List<Evaluation<Candidate>> chosen = new ArrayList<>();
   private final BitSet covered = new BitSet();
 
-  TestSelection(
-      ClassFitness fitness, Budget budget, SuitableStrings strings, LibraryObjects objects) {
-    this.objects = objects;
-    this.strings = strings;
-    this.fitness = fitness;
-    this.findings = fitness.findings();
+  TestSelection(Shrinker.Tools tools, Budget budget) {
+    this.tools = tools;
+    this.findings = tools.fitness().findings();
     this.budget = budget;
   }
 
@@ -75,10 +68,8 @@ final class TestSelection {
                   test.crashes()
                       ? run
                       : Shrinker.shrink(
-                          fitness,
+                          tools,
                           budget,
-                          strings,
-                          objects,
                           run,
                           smaller ->
                               findings.keyOf(smaller.test()).equals(Optional.of(key))
@@ -100,10 +91,8 @@ final class TestSelection {
     if (!covered.get(goal)) {
       add(
           Shrinker.shrink(
-              fitness,
+              tools,
               budget,
-              strings,
-              objects,
               test,
               smaller -> smaller.covered().get(goal) && severity(smaller) <= severity(test)));
     }

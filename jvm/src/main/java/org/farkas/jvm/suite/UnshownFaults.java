@@ -31,21 +31,20 @@ final class UnshownFaults {
             .filter(goal -> goal.kind() == Goal.Kind.FAULT)
             .filter(goal -> !inOpenTargets.get(goal.edges().getFirst()))
             .toList();
-    return Optional.of(unshown)
-        .filter(all -> !all.isEmpty())
-        .map(
-            all ->
-                "a target counts as covered by its first exception, so more faults may remain; no"
-                    + " test shows "
-                    + all.stream()
-                        .limit(MAX_NAMED)
-                        .map(
-                            goal ->
-                                "%s in `%s` at line %d"
-                                    .formatted(goal.outcome(), goal.text(), goal.line()))
-                        .collect(Collectors.joining(", "))
-                    + (all.size() > MAX_NAMED
-                        ? ", or %d more".formatted(all.size() - MAX_NAMED)
-                        : ""));
+    if (unshown.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "a target counts as covered by its first exception, so more faults may remain; no"
+            + " test shows "
+            + unshown.stream()
+                .limit(MAX_NAMED)
+                .map(
+                    goal ->
+                        "%s in `%s` at line %d".formatted(goal.outcome(), goal.text(), goal.line()))
+                .collect(Collectors.joining(", "))
+            + (unshown.size() > MAX_NAMED
+                ? ", or %d more".formatted(unshown.size() - MAX_NAMED)
+                : ""));
   }
 }

@@ -95,7 +95,7 @@ class GuidanceTest {
   }
 
   private double fitness(FitnessFunction function, Candidate test, Map<Integer, Double> measured) {
-    ChainFitness chains = new ChainFitness(catalog, goals, models, function, budget);
+    ChainFitness chains = new ChainFitness(goals, models, function, budget);
     chains.aimAt(goals.targets());
     return chains.of(test.sequence(), measured).get(inner);
   }
@@ -146,7 +146,7 @@ class GuidanceTest {
             return plain;
           }
         };
-    return new HybridVariation(constant, hybrid, patience, catalog, goals, models, choices, budget);
+    return new HybridVariation(constant, hybrid, patience, models, choices, budget);
   }
 
   @Test

@@ -194,7 +194,7 @@ final class CoverageReader {
 
   private Coverage coverage(List<Omission> untested, Proofs proofs, List<BoardEvidence> boards) {
     Map<String, String> justified = ProjectChecks.justifications(project);
-    boolean awaitsAccept = ProjectChecks.hasChanges(project);
+    boolean awaitsAccept = !ProjectChecks.changes(project).isEmpty();
     List<FileCoverage> all =
         files.entrySet().stream()
             .sorted(Comparator.comparing(each -> sources.name(each.getKey())))

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.farkas.base.ContentHash;
 import org.farkas.job.output.Manifest;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.NullMarked;
 final class EvidenceFolder {
   static final String NAME = "evidence";
 
-  private final SortedMap<String, byte[]> files = new TreeMap<>();
-
   private EvidenceFolder() {}
 
   /**
@@ -29,29 +28,26 @@ final class EvidenceFolder {
    * @param copies by their paths, the contents of the output folder's files
    */
   static void write(OutputFolder reports, Evidence evidence, Map<String, byte[]> copies) {
-    EvidenceFolder folder = new EvidenceFolder();
-    copies.forEach((path, bytes) -> folder.files.put(EvidencePages.RESULTS + path, bytes));
-    EvidencePages.render(evidence, folder::add);
-    folder.add(
+    SortedMap<String, byte[]> files = new TreeMap<>();
+    BiConsumer<String, String> add =
+        (path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8));
+    copies.forEach((path, bytes) -> files.put(EvidencePages.RESULTS + path, bytes));
+    EvidencePages.render(evidence, add);
+    add.accept(
         "SOURCES.sha256",
         evidence.sources().stream()
             .flatMap(each -> each.tested().stream().map(hash -> line(hash, each.name())))
             .collect(Collectors.joining()));
     String sums =
-        folder.files.entrySet().stream()
+        files.entrySet().stream()
             .map(each -> line(ContentHash.ofBytes(each.getValue()), each.getKey()))
             .collect(Collectors.joining());
     reports.retain(NAME, Set.of());
-    folder.files.forEach(
-        (path, bytes) -> reports.store(new OutputFile(NAME + "/" + path, bytes, false)));
+    files.forEach((path, bytes) -> reports.store(new OutputFile(NAME + "/" + path, bytes, false)));
     // Marks the folder as output, so that a project run does not take the suites for sources.
     reports.store(OutputFile.text(NAME + "/" + Manifest.FILE_NAME, "{}\n", false));
     // Written last, so that an incomplete folder has no checksums.
     reports.store(OutputFile.text(NAME + "/SHA256SUMS", sums, false));
-  }
-
-  private void add(String path, String text) {
-    files.put(path, text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** A line of {@code sha256sum}, which starts with a backslash if the name has escapes. */

@@ -64,34 +64,23 @@ public final class FormatArguments {
       UserInterface console,
       Consumer<String> out) {
     Set<ReportFormat> formats = settings.convert(FormatArguments::formats);
-    ExitStatus status = report(generate.get(), formats, settings, languages, console, out);
+    ExitStatus status = generate.get();
+    // What a campaign lacks is on other machines.
+    if (!none(settings) && (status != ExitStatus.RESOURCES || settings.has(Options.SPARK))) {
+      try {
+        ReportJob job =
+            new ReportJob(settings.get(Options.OUT), Optional.empty(), languages, console);
+        out.accept(lines(job.update(formats, settings.get(Options.ALL_FINDINGS))));
+      } catch (DiagnosticException e) {
+        if (formats.isEmpty()) {
+          console.note("the report was not written: " + e.diagnostic().message());
+        } else {
+          status = status.and(console.failed("", e));
+        }
+      }
+    }
     console.ended(status);
     return status;
-  }
-
-  private static ExitStatus report(
-      ExitStatus status,
-      Set<ReportFormat> formats,
-      Settings settings,
-      ResultLanguage.Choice languages,
-      UserInterface console,
-      Consumer<String> out) {
-    // What a campaign lacks is on other machines.
-    if (none(settings) || (status == ExitStatus.RESOURCES && !settings.has(Options.SPARK))) {
-      return status;
-    }
-    try {
-      ReportJob job =
-          new ReportJob(settings.get(Options.OUT), Optional.empty(), languages, console);
-      out.accept(lines(job.update(formats, settings.get(Options.ALL_FINDINGS))));
-      return status;
-    } catch (DiagnosticException e) {
-      if (formats.isEmpty()) {
-        console.note("the report was not written: " + e.diagnostic().message());
-        return status;
-      }
-      return status.and(console.failed("", e));
-    }
   }
 
   public static String lines(List<Path> reports) {

@@ -2,12 +2,12 @@ package org.farkas.app.report;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.Reachable;
 import org.farkas.report.coverage.TestCase;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,19 +53,17 @@ final class InputDisplay {
     Map<String, List<TestCase.Input>> parts = new HashMap<>();
     inputs.forEach(
         each -> parts.computeIfAbsent(owner(each.path()), _ -> new ArrayList<>()).add(each));
-    Set<TestCase.Input> reached = new HashSet<>();
-    List<String> pending = new ArrayList<>(List.of(ROOT));
-    while (!pending.isEmpty()) {
-      for (TestCase.Input each : parts.getOrDefault(pending.removeLast(), List.of())) {
-        Matcher into = INTO.matcher(each.value());
-        if (reached.add(each) && into.matches()) {
-          pending.add(into.group(1));
-        }
-      }
-    }
+    Set<String> reached =
+        Reachable.fromAll(
+            List.of(ROOT),
+            object ->
+                parts.getOrDefault(object, List.of()).stream()
+                    .map(each -> INTO.matcher(each.value()))
+                    .filter(Matcher::matches)
+                    .map(into -> into.group(1)));
     // The parts of its own object already show that a pointer is not NULL.
     return inputs.stream()
-        .filter(reached::contains)
+        .filter(each -> reached.contains(owner(each.path())))
         .filter(
             each -> !(pointsToOwnObject(each.path()) && parts.containsKey(objectOf(each.path()))))
         .map(each -> new TestCase.Input(each.path(), value(each)))

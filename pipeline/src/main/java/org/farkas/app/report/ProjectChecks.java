@@ -53,12 +53,8 @@ final class ProjectChecks {
         .toList();
   }
 
-  /** Whether the run found changed behaviour that was not accepted. */
-  static boolean hasChanges(JsonNode project) {
-    return !changes(project).isEmpty();
-  }
-
-  private static List<JsonNode> changes(JsonNode project) {
+  /** The changed behaviour that the run found and that was not accepted. */
+  static List<JsonNode> changes(JsonNode project) {
     return Stream.concat(
             project.path("files").valueStream().flatMap(file -> file.path("changes").valueStream()),
             project.path("orphanedTests").valueStream())

@@ -2,7 +2,6 @@ package org.farkas.app.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.Version;
 import org.farkas.job.output.ResultFolders;
@@ -106,10 +106,6 @@ final class ResultFolder {
 
   /** A file's bytes, one per character; empty if it cannot be read. */
   static String text(Path file) {
-    try {
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
-    } catch (IOException _) {
-      return "";
-    }
+    return ProjectFiles.text(file, StandardCharsets.ISO_8859_1);
   }
 }

@@ -190,8 +190,7 @@ final class TargetMerge {
             .orElse("no test of the suite shows it");
     RunFault.Kind fault = test.map(TestCase::fault).orElse(RunFault.Kind.FAULT);
     String advice = entries.getFirst().unit().language().advice(fault);
-    return new Explanation(
-        reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of(), false);
+    return Explanation.of(reason, advice, justification);
   }
 
   private Optional<BoardVerdict> contradictingBoard() {
@@ -205,15 +204,10 @@ final class TargetMerge {
     if (board.isPresent()) {
       String reason =
           "the board %s reaches it, so its proof does not count".formatted(board.get().board());
-      return new Explanation(reason, "", justification, List.of(), List.of(), false);
+      return Explanation.of(reason, "", justification);
     }
     Entry open = entries.stream().filter(each -> !each.is("infeasible")).findFirst().orElseThrow();
-    return new Explanation(
-        open.item().path("reason").asText("no reason was recorded"),
-        justification.isEmpty() ? open.advice() : "",
-        justification,
-        List.of(),
-        List.of(),
-        false);
+    return Explanation.of(
+        open.item().path("reason").asText("no reason was recorded"), open.advice(), justification);
   }
 }

@@ -1,11 +1,9 @@
 package org.farkas.job.board;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -37,15 +35,10 @@ public final class StoredRuns {
 
   /** All readable runs, in the order of their boards' names. They may be out of date. */
   public static List<BoardRun> all(Path out) {
-    try (Stream<Path> files = Files.list(out.resolve(FOLDER))) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.endsWith(".json"))
-          .sorted()
-          .flatMap(name -> read(out, name.substring(0, name.lastIndexOf('.'))).stream())
-          .toList();
-    } catch (IOException _) {
-      return List.of();
-    }
+    return ProjectFiles.entries(out.resolve(FOLDER)).stream()
+        .map(file -> file.getFileName().toString())
+        .filter(name -> name.endsWith(".json"))
+        .flatMap(name -> read(out, name.substring(0, name.lastIndexOf('.'))).stream())
+        .toList();
   }
 }

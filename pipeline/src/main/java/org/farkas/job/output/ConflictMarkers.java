@@ -1,9 +1,6 @@
 package org.farkas.job.output;
 
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,17 +48,12 @@ public final class ConflictMarkers {
     }
   }
 
+  /** Whoever needs a file reports that it cannot be read. */
   private static Optional<Integer> firstConflict(Path file) {
-    try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
-      int number = 1;
-      for (String line = reader.readLine(); line != null; line = reader.readLine(), number++) {
-        if (MARKER.matcher(line).matches()) {
-          return Optional.of(number);
-        }
-      }
-      return Optional.empty();
-    } catch (IOException _) {
-      return Optional.empty(); // whoever needs the file reports that
-    }
+    List<String> lines = ProjectFiles.text(file, StandardCharsets.ISO_8859_1).lines().toList();
+    return lines.stream()
+        .filter(MARKER.asMatchPredicate())
+        .findFirst()
+        .map(line -> lines.indexOf(line) + 1);
   }
 }

@@ -17,10 +17,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class FileFilter {
   private final List<String> includeGlobs;
-  private final List<PathMatcher> includes;
-  private final List<PathMatcher> excludes;
-
-  private final Predicate<Path> leftOut;
+  private final Predicate<Path> includes;
+  private final Predicate<Path> excludes;
 
   public FileFilter(List<String> includes, List<String> excludes) {
     this(includes, excludes, _ -> false);
@@ -28,10 +26,9 @@ public final class FileFilter {
 
   /** A filter that also excludes the files for which a predicate holds. */
   public FileFilter(List<String> includes, List<String> excludes, Predicate<Path> leftOut) {
-    this.leftOut = leftOut;
     this.includeGlobs = List.copyOf(includes);
-    this.includes = includes.stream().flatMap(FileFilter::matchers).toList();
-    this.excludes = excludes.stream().flatMap(FileFilter::matchers).toList();
+    this.includes = includes.isEmpty() ? _ -> true : matching(includes);
+    this.excludes = leftOut.or(matching(excludes));
   }
 
   private static Stream<PathMatcher> matchers(String given) {
@@ -58,8 +55,7 @@ public final class FileFilter {
   }
 
   public boolean takes(Path file) {
-    return (includes.isEmpty() || includes.stream().anyMatch(each -> each.matches(file)))
-        && !excludes(file);
+    return includes.test(file) && !excludes(file);
   }
 
   /** A warning for each include that matches none of these names, because it may be mistyped. */
@@ -72,6 +68,6 @@ public final class FileFilter {
 
   /** Whether a file is neither tested nor counted as a header of the project. */
   public boolean excludes(Path file) {
-    return leftOut.test(file) || excludes.stream().anyMatch(each -> each.matches(file));
+    return excludes.test(file);
   }
 }

@@ -251,17 +251,13 @@ public final class ProjectJob {
    * Reports a failure. A full disk or a broken cluster is no fault of a file, and is reported once.
    */
   private ExitStatus told(String file, Throwable failure) {
-    if (failure instanceof DiagnosticException known
-        && known.diagnostic().code().equals(FullDisk.CODE)) {
-      return fullDisk.compareAndSet(null, known)
-          ? user.failed("", known)
-          : ExitStatus.of(known.diagnostic().category());
-    }
-    if (failure instanceof DiagnosticException known
-        && known.diagnostic().code().startsWith(Cluster.CODE_PREFIX)) {
-      return clusterProblems.add(known.diagnostic())
-          ? user.failed("", known)
-          : ExitStatus.of(known.diagnostic().category());
+    if (failure instanceof DiagnosticException known) {
+      Diagnostic problem = known.diagnostic();
+      boolean disk = problem.code().equals(FullDisk.CODE);
+      if (disk || problem.code().startsWith(Cluster.CODE_PREFIX)) {
+        boolean first = disk ? fullDisk.compareAndSet(null, known) : clusterProblems.add(problem);
+        return first ? user.failed("", known) : ExitStatus.of(problem.category());
+      }
     }
     return user.failed(file, failure);
   }

@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ModuleReport.FunctionEntry;
 import org.farkas.report.ModuleReport.Gap;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SharedTargets {
-  private final List<Changed> modules;
 
   /** A target in one module; it has no gap if the module's suite covers it. */
   private record Member(Changed module, SharedTarget target, Optional<Gap> gap) {
@@ -36,9 +34,7 @@ final class SharedTargets {
     }
   }
 
-  private SharedTargets(List<ModuleReport> reports) {
-    this.modules = reports.stream().map(Changed::new).toList();
-  }
+  private SharedTargets() {}
 
   /**
    * The reports with one verdict for each target.
@@ -46,8 +42,8 @@ final class SharedTargets {
    * @param allTested whether these modules test all instances that the project makes of a template
    */
   static List<ModuleReport> join(List<ModuleReport> reports, Predicate<String> allTested) {
-    SharedTargets all = new SharedTargets(reports);
-    for (List<Member> members : all.byIdentity()) {
+    List<Changed> modules = reports.stream().map(Changed::new).toList();
+    for (List<Member> members : byIdentity(modules)) {
       Member first = members.getFirst();
       boolean settled = members.size() == 1 && !(first.isProved() && isOpen(first.gap()));
       if (!settled) {
@@ -55,10 +51,10 @@ final class SharedTargets {
         members.stream().skip(1).forEach(each -> each.module().remove(each.target()));
       }
     }
-    return all.modules.stream().map(Changed::report).toList();
+    return modules.stream().map(Changed::report).toList();
   }
 
-  private Collection<List<Member>> byIdentity() {
+  private static Collection<List<Member>> byIdentity(List<Changed> modules) {
     Map<String, List<Member>> members = new LinkedHashMap<>();
     for (Changed module : modules) {
       for (SharedTarget each : module.original.shared()) {
@@ -158,12 +154,8 @@ final class SharedTargets {
             case OPEN -> new Totals(sign, 0, 0, sign, 0, 0);
             case INFEASIBLE, INFEASIBLE_FROM_CALLERS -> new Totals(sign, 0, sign, 0, 0, 0);
           };
-      differences.merge(target.function(), one, Changed::sum);
-      target.criteria().forEach(name -> byCriterion.merge(name, one, Changed::sum));
-    }
-
-    private static Totals sum(Totals one, Totals other) {
-      return Totals.sum(Stream.of(one, other));
+      differences.merge(target.function(), one, Totals::plus);
+      target.criteria().forEach(name -> byCriterion.merge(name, one, Totals::plus));
     }
 
     ModuleReport report() {
@@ -174,7 +166,7 @@ final class SharedTargets {
       for (int i = 0; i < original.functions().size(); i++) {
         FunctionEntry each = original.functions().get(i);
         Totals difference = differences.get(i);
-        Totals totals = difference == null ? each.targets() : sum(each.targets(), difference);
+        Totals totals = difference == null ? each.targets() : each.targets().plus(difference);
         if (difference == null || totals.all() > 0) {
           functions.add(new FunctionEntry(each.name(), each.file(), totals, each.reused()));
         }

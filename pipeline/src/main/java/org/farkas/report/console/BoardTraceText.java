@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import org.farkas.base.ShortList;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.coverage.BoardResult;
 import org.farkas.report.coverage.BoardVerdict;
@@ -83,9 +84,9 @@ public final class BoardTraceText {
   }
 
   private static String listed(List<String> titles, BoardTrace.Status status) {
-    return titles.size() == 1 || status == BoardTrace.Status.CONTRADICTED
+    return status == BoardTrace.Status.CONTRADICTED
         ? String.join(", ", titles)
-        : "%s and %d more".formatted(titles.getFirst(), titles.size() - 1);
+        : ShortList.of(titles, 1);
   }
 
   private void list(String heading, List<String> lines, int most) {

@@ -38,15 +38,14 @@ public final class ProgressDisplay {
     return (covered, infeasible, open, tests) ->
         show(
             unit,
-            "%s: %d of %d targets covered, %s%d open; %d test%s; %s"
+            "%s: %d of %d targets covered, %s%d open; %s; %s"
                 .formatted(
                     unit,
                     covered,
                     covered + infeasible + open,
                     infeasible == 0 ? "" : infeasible + " infeasible, ",
                     open,
-                    tests,
-                    tests == 1 ? "" : "s",
+                    Phrases.count(tests, "test"),
                     left(budget.remainingMillis())));
   }
 

@@ -196,8 +196,7 @@ public final class ProjectSummary {
                     Collectors.mapping(ModuleReport::file, Collectors.toList())));
     files.forEach(
         (model, names) -> {
-          String more = names.size() == 1 ? "" : " and " + (names.size() - 1) + " more";
-          String of = files.size() == 1 ? "" : " of " + names.getFirst() + more;
+          String of = files.size() == 1 ? "" : " of " + ShortList.of(names, 1);
           line("Data model" + of + ": " + model);
         });
   }

@@ -65,9 +65,7 @@ public final class RunText {
   private static String counts(List<TestOutcome> tests) {
     long passed = tests.stream().filter(TestOutcome::passed).count();
     StringBuilder text =
-        new StringBuilder(
-            "%d of %d %s passed"
-                .formatted(passed, tests.size(), tests.size() == 1 ? "test" : "tests"));
+        new StringBuilder("%d of %s passed".formatted(passed, Phrases.count(tests.size(), "test")));
     for (TestOutcome.Status status : TestOutcome.Status.values()) {
       long count = tests.stream().filter(test -> test.status() == status).count();
       if (count > 0 && status != TestOutcome.Status.PASSED) {

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.report.Totals;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -53,15 +54,11 @@ public record Counts(List<Part> parts, long byExistingTests) {
 
   /** The covered share of the required targets, rounded down; 100 if there are none. */
   public BigDecimal percent() {
-    return percentOf(required());
+    return Totals.percent(covered(), required());
   }
 
   public BigDecimal percentOfAll() {
-    return percentOf(total());
-  }
-
-  private BigDecimal percentOf(long whole) {
-    return BigDecimal.valueOf(whole == 0 ? 1_000 : 1_000 * covered() / whole, 1);
+    return Totals.percent(covered(), total());
   }
 
   /** Such as {@code 49 covered, 1 infeasible}. */

@@ -24,6 +24,12 @@ public record Explanation(
 
   public static final Explanation NONE = new Explanation("", "", "", List.of(), List.of(), false);
 
+  /** For a target without a proof. One that is justified needs no advice. */
+  public static Explanation of(String reason, String advice, String justification) {
+    String shown = justification.isEmpty() ? advice : "";
+    return new Explanation(reason, shown, justification, List.of(), List.of(), false);
+  }
+
   /** One line, for tables and messages. */
   public String summary() {
     if (!proofs.isEmpty()) {

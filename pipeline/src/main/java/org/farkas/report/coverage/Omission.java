@@ -52,8 +52,7 @@ public record Omission(Untested code, List<String> criteria, String justificatio
         own,
         status(),
         new TestList(List.of()),
-        new Explanation(
-            "not tested: " + code.reason(), "", justification, List.of(), List.of(), false),
+        Explanation.of("not tested: " + code.reason(), "", justification),
         Optional.empty(),
         false,
         List.of());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.base.ShortList;
 import org.farkas.report.BoardRun;
 import org.jspecify.annotations.NullMarked;
 
@@ -182,9 +183,7 @@ public final class OpenPoints {
   private void addNames(String section, String text, Stream<String> names) {
     List<String> all = names.distinct().toList();
     if (!all.isEmpty()) {
-      int shown = Math.min(MAX_NAMES, all.size());
-      String more = all.size() > shown ? " and %d more".formatted(all.size() - shown) : "";
-      add(section, "%s: %s%s.".formatted(text, String.join(", ", all.subList(0, shown)), more));
+      add(section, "%s: %s.".formatted(text, ShortList.of(all, MAX_NAMES)));
     }
   }
 

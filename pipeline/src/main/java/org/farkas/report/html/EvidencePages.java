@@ -23,10 +23,8 @@ import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Evidence;
 import org.farkas.report.coverage.Explanation;
 import org.farkas.report.coverage.Fault;
-import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.OpenPoints;
 import org.farkas.report.coverage.Proof;
-import org.farkas.report.coverage.Site;
 import org.farkas.report.coverage.Status;
 import org.farkas.report.coverage.TargetResult;
 import org.farkas.report.coverage.TestCase;
@@ -151,17 +149,9 @@ public record EvidencePages(Evidence evidence, ProjectPage project, List<OpenPoi
 
   List<GeneratedTest> generated() {
     Map<Integer, List<ProjectPage.InFile<TargetResult>>> covered = new HashMap<>();
-    for (FileCoverage file : evidence.coverage().files()) {
-      String page = HtmlReport.page(file);
-      for (Site site : file.sites()) {
-        for (TargetResult target : site.targets()) {
-          ProjectPage.InFile<TargetResult> placed =
-              new ProjectPage.InFile<>(
-                  file.name(), site.function(), page + "#" + site.id(), target);
-          for (TestCase test : target.tests().all()) {
-            covered.computeIfAbsent(test.number(), _ -> new ArrayList<>()).add(placed);
-          }
-        }
+    for (ProjectPage.InFile<TargetResult> placed : ProjectPage.placed(evidence.coverage())) {
+      for (TestCase test : placed.item().tests().all()) {
+        covered.computeIfAbsent(test.number(), _ -> new ArrayList<>()).add(placed);
       }
     }
     return evidence.tests().stream()

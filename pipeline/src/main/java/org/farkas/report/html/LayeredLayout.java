@@ -141,11 +141,7 @@ final class LayeredLayout {
   }
 
   private static int weight(Cell cell, List<Cell> neighbours) {
-    int sum = 0;
-    for (Cell each : neighbours) {
-      sum += weight(cell, each);
-    }
-    return Math.max(1, sum);
+    return Math.max(1, neighbours.stream().mapToInt(each -> weight(cell, each)).sum());
   }
 
   private void position(List<Route> routes) {

@@ -56,7 +56,7 @@ record ProjectPage(
     List<Row> files = new ArrayList<>();
     List<Row> functions = new ArrayList<>();
     List<InFile<Fault>> findings = new ArrayList<>();
-    List<InFile<TargetResult>> gaps = new ArrayList<>();
+    List<InFile<TargetResult>> targets = placed(coverage);
     for (FileCoverage file : coverage.files()) {
       String page = HtmlReport.page(file);
       files.add(new Row(file.name(), "", page, file.counts()));
@@ -67,17 +67,10 @@ record ProjectPage(
       for (Fault each : file.findings()) {
         findings.add(new InFile<>(file.name(), "", page + "#" + each.id(), each));
       }
-      for (Site site : file.sites()) {
-        String link = page + "#" + site.id();
-        site.targets().stream()
-            .filter(each -> each.status() != Status.COVERED)
-            .forEach(each -> gaps.add(new InFile<>(file.name(), site.function(), link, each)));
-      }
     }
     findings.sort(
         Comparator.comparingInt(
             each -> each.item().rank() == 0 ? Integer.MAX_VALUE : each.item().rank()));
-    gaps.sort(Comparator.comparing(each -> each.item().status()));
     List<String> names = coverage.criteria();
     return new ProjectPage(
         coverage,
@@ -89,25 +82,35 @@ record ProjectPage(
         functions,
         findings.stream().filter(each -> each.item().likely()).toList(),
         findings.stream().filter(each -> !each.item().likely()).toList(),
-        gaps,
-        coverage.boards().stream().map(board -> section(coverage, board)).toList());
+        targets.stream()
+            .filter(each -> each.item().status() != Status.COVERED)
+            .sorted(Comparator.comparing(each -> each.item().status()))
+            .toList(),
+        coverage.boards().stream().map(board -> section(targets, board)).toList());
   }
 
-  private static BoardSection section(Coverage coverage, BoardResult board) {
-    List<InFile<Unconfirmed>> unconfirmed = new ArrayList<>();
+  /** All targets, each with the link to its site. */
+  static List<InFile<TargetResult>> placed(Coverage coverage) {
+    List<InFile<TargetResult>> all = new ArrayList<>();
     for (FileCoverage file : coverage.files()) {
       String page = HtmlReport.page(file);
       for (Site site : file.sites()) {
         String link = page + "#" + site.id();
-        for (TargetResult target : site.targets()) {
-          target
-              .on(board.name())
-              .filter(verdict -> verdict.required() && !verdict.confirmed())
-              .map(verdict -> new Unconfirmed(target, verdict))
-              .ifPresent(
-                  each -> unconfirmed.add(new InFile<>(file.name(), site.function(), link, each)));
-        }
+        site.targets()
+            .forEach(each -> all.add(new InFile<>(file.name(), site.function(), link, each)));
       }
+    }
+    return all;
+  }
+
+  private static BoardSection section(List<InFile<TargetResult>> targets, BoardResult board) {
+    List<InFile<Unconfirmed>> unconfirmed = new ArrayList<>();
+    for (InFile<TargetResult> at : targets) {
+      at.item
+          .on(board.name())
+          .filter(verdict -> verdict.required() && !verdict.confirmed())
+          .map(verdict -> new Unconfirmed(at.item, verdict))
+          .ifPresent(each -> unconfirmed.add(new InFile<>(at.file, at.function, at.link, each)));
     }
     return new BoardSection(board, unconfirmed);
   }

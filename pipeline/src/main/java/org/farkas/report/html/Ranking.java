@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.farkas.base.Reachable;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives each box a row, so that edges go down and what follows a loop stands below its body. */
@@ -29,7 +30,8 @@ final class Ranking {
     forward.forEach(link -> above.get(link.to()).add(link.from()));
     for (Link loop : links.stream().filter(this::isBack).toList()) {
       for (Link link : forward) {
-        if (link.from() == loop.to() && !isAtOrAbove(link.to(), loop.from(), new BitSet())) {
+        if (link.from() == loop.to()
+            && !Reachable.from(loop.from(), above::get).contains(link.to())) {
           above.get(link.to()).add(loop.from());
         }
       }
@@ -44,19 +46,6 @@ final class Ranking {
       }
     }
     postorder.add(box);
-  }
-
-  private boolean isAtOrAbove(int box, int other, BitSet seen) {
-    seen.set(other);
-    if (box == other) {
-      return true;
-    }
-    for (int each : above.get(other)) {
-      if (!seen.get(each) && isAtOrAbove(box, each, seen)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** The ranked boxes, in the order in which they should stand side by side. */

@@ -2,7 +2,6 @@ package org.farkas.report.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.base.json.JsonText;
 import org.farkas.base.json.RecordJson;
@@ -140,11 +139,7 @@ public final class ProjectJson {
     json.writeStringField("reason", code.reason());
     json.writeNumberField("targets", code.targets());
     json.writeBooleanField("estimated", code.estimated());
-    json.writeObjectFieldStart("byCriterion");
-    for (String criterion : new TreeSet<>(code.byCriterion().keySet())) {
-      json.writeNumberField(criterion, code.targetsOf(criterion));
-    }
-    json.writeEndObject();
+    RecordJson.write(json, "byCriterion", code.byCriterion());
     justifiedBy(report.excused().get(code));
   }
 

@@ -2,7 +2,6 @@ package org.farkas.report.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,16 +40,17 @@ public final class ResultJson {
   private void report(Report report) throws IOException {
     json.writeStartObject();
     header(report);
-    array("items", report.items(), this::item);
-    array("conditions", report.conditions(), this::condition);
-    array("decisions", report.decisions(), this::decision);
-    array("tests", report.tests(), this::test);
+    JsonText.objects(json, "items", report.items(), this::item);
+    JsonText.objects(json, "conditions", report.conditions(), this::condition);
+    JsonText.objects(json, "decisions", report.decisions(), this::decision);
+    JsonText.objects(json, "tests", report.tests(), this::test);
     CommonMembers.flag(json, "minimalSuite", report.minimalSuite());
     paths(report.paths());
     boolean java = report.header().language().equals("java");
-    array("findings", report.findings(), each -> finding(each, java));
-    array("requiredPreconditions", report.requiredPreconditions(), this::precondition);
-    array("replayMismatches", report.replayMismatches(), this::mismatch);
+    JsonText.objects(json, "findings", report.findings(), each -> finding(each, java));
+    JsonText.objects(
+        json, "requiredPreconditions", report.requiredPreconditions(), this::precondition);
+    JsonText.objects(json, "replayMismatches", report.replayMismatches(), this::mismatch);
     effort(report.effort());
     json.writeEndObject();
   }
@@ -92,7 +92,7 @@ public final class ResultJson {
     json.writeNumberField("seed", header.seed());
     totals(report.totals());
     if (report.criteria().size() > 1) {
-      array("criteria", report.criteria(), name -> criterion(report, name));
+      JsonText.objects(json, "criteria", report.criteria(), name -> criterion(report, name));
     }
   }
 
@@ -203,7 +203,8 @@ public final class ResultJson {
     json.writeStringField("text", decision.text());
     RecordJson.write(json, "conditions", decision.conditions());
     RecordJson.write(json, "rows", decision.rows());
-    array(
+    JsonText.objects(
+        json,
         "missing",
         decision.missing(),
         row -> {
@@ -299,7 +300,8 @@ public final class ResultJson {
     json.writeNumberField("cut", found.cut());
     json.writeNumberField("faulty", found.faulty());
     RecordJson.write(json, "infeasiblePrefixes", found.infeasiblePrefixes());
-    array(
+    JsonText.objects(
+        json,
         "worst",
         found.worst(),
         worst -> {
@@ -350,10 +352,5 @@ public final class ResultJson {
       RecordJson.write(json, "refinement", effort.refinement().get());
     }
     json.writeEndObject();
-  }
-
-  private <T> void array(String name, Collection<T> elements, JsonText.Members<T> members)
-      throws IOException {
-    JsonText.objects(json, name, elements, members);
   }
 }

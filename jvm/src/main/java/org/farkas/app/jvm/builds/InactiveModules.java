@@ -47,13 +47,10 @@ public final class InactiveModules {
             .filter(MavenModules::hasCode)
             .forEach(each -> sources.put(root.named(each), reason));
       }
-      visitModules(file, pom, profile);
-      pom.all("profiles/profile").forEach(each -> visitModules(file, each, each.text("id")));
+      pom.modules(file).forEach(each -> visit(each, profile));
+      pom.all("profiles/profile")
+          .forEach(each -> each.modules(file).forEach(it -> visit(it, each.text("id"))));
     }
-  }
-
-  private void visitModules(Path file, Pom parent, String profile) {
-    parent.modules(file).forEach(each -> visit(each, profile));
   }
 
   private static Path sourceFolder(Path file, Pom pom) {

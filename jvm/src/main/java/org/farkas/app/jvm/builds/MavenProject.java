@@ -3,7 +3,6 @@ package org.farkas.app.jvm.builds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Executables;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.Reachable;
 import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
@@ -145,19 +145,16 @@ public final class MavenProject {
 
   /** A POM and those of its modules at any depth, in real folders. */
   private static Set<Path> tree(Path pom, boolean withProfiles) {
-    List<Path> found = new ArrayList<>(List.of(pom));
-    for (int i = 0; i < found.size(); i++) {
-      Path file = found.get(i);
-      Pom.read(file).stream()
-          .flatMap(
-              each ->
-                  Stream.concat(
-                      Stream.of(each), each.all("profiles/profile").filter(_ -> withProfiles)))
-          .flatMap(each -> each.modules(file))
-          .map(ProjectFiles::real)
-          .filter(each -> !found.contains(each))
-          .forEach(found::add);
-    }
-    return new LinkedHashSet<>(found);
+    return Reachable.fromAll(
+        List.of(pom),
+        file ->
+            Pom.read(file).stream()
+                .flatMap(
+                    each ->
+                        Stream.concat(
+                            Stream.of(each),
+                            each.all("profiles/profile").filter(_ -> withProfiles)))
+                .flatMap(each -> each.modules(file))
+                .map(ProjectFiles::real));
   }
 }
