@@ -21,7 +21,7 @@ class HeapLimitTest extends CommandLineFixture {
           return 1;
         }
         """
-            .formatted(MachineOptions.DEFAULT.maxObjectBytes()),
+            .formatted(MachineOptions.MAX_OBJECT_BYTES),
         "--all",
         "--criterion",
         "branch",

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.farkas.cfg.ranges.RangeMemo;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.Machine;
@@ -82,8 +83,7 @@ public final class GuardedExecution {
       GuardedEnd.Kind kind,
       List<CodePoint> stack,
       Set<ConditionOutcome> evaluated,
-      OpenReason reason,
-      Optional<Assumption> assumption) {}
+      OpenReason reason) {}
 
   /**
    * How far to go.
@@ -132,9 +132,16 @@ public final class GuardedExecution {
     this.interesting = interesting;
     this.terms = terms;
     this.joining = new Joining(machine);
-    this.facts = new LoopFacts(machine, terms, rejected, ranges, holding::apply);
+    this.facts = new LoopFacts(machine, terms, rejected, ranges, holding);
     this.havoc = new LoopHavoc(machine, module, orders, terms, facts);
-    this.loops = new LoopIterations(limits, orders, facts, havoc, new Left());
+    this.loops =
+        new LoopIterations(
+            limits,
+            orders,
+            facts,
+            havoc,
+            (state, reason) -> note(ends, GuardedEnd.Kind.UNROLLING, state, reason),
+            (state, reason) -> note(abstractions, GuardedEnd.Kind.UNROLLING, state, reason));
     machine.followManyPaths(this::reached);
   }
 
@@ -250,12 +257,7 @@ public final class GuardedExecution {
         if (beyond(beyond, assumption)) {
           running.push(new Strand(beyond, standing));
         } else {
-          note(
-              ends,
-              GuardedEnd.Kind.GUESS,
-              beyond,
-              new OpenReason.InputBound(assumption),
-              Optional.of(assumption));
+          note(ends, GuardedEnd.Kind.GUESS, beyond, new OpenReason.InputBound(assumption));
         }
       }
     }
@@ -273,7 +275,7 @@ public final class GuardedExecution {
     }
     if (standing.activations() > limits.activations()) {
       OpenReason reason = new OpenReason.RecursionBound(limits.activations());
-      note(ends, GuardedEnd.Kind.UNROLLING, state, reason, Optional.empty());
+      note(ends, GuardedEnd.Kind.UNROLLING, state, reason);
       return;
     }
     standing
@@ -281,19 +283,6 @@ public final class GuardedExecution {
         .map(loop -> loops.next(state, standing, loop))
         .orElseGet(() -> List.of(new Strand(state, standing)))
         .forEach(this::add);
-  }
-
-  /** Where loops end that were followed as far as the limits allow. */
-  private final class Left implements LoopIterations.Listener {
-    @Override
-    public void left(State state, OpenReason reason) {
-      note(ends, GuardedEnd.Kind.UNROLLING, state, reason, Optional.empty());
-    }
-
-    @Override
-    public void abstracted(State state, OpenReason reason) {
-      note(abstractions, GuardedEnd.Kind.UNROLLING, state, reason, Optional.empty());
-    }
   }
 
   /** Lets a state go on behind what was guessed of the inputs, if that can be. */
@@ -309,12 +298,7 @@ public final class GuardedExecution {
       return false;
     }
     if (!before.abstracted()) {
-      note(
-          abstractions,
-          GuardedEnd.Kind.GUESS,
-          before,
-          new OpenReason.InputBound(assumption),
-          Optional.of(assumption));
+      note(abstractions, GuardedEnd.Kind.GUESS, before, new OpenReason.InputBound(assumption));
     }
     return true;
   }
@@ -333,24 +317,16 @@ public final class GuardedExecution {
       }
       case PathEnd.Exited _, PathEnd.Aborted _ -> {}
       case PathEnd.Bound bound ->
-          note(
-              ends,
-              GuardedEnd.Kind.GUESS,
-              state,
-              new OpenReason.InputBound(bound.assumption()),
-              Optional.of(bound.assumption()));
+          note(ends, GuardedEnd.Kind.GUESS, state, new OpenReason.InputBound(bound.assumption()));
       case PathEnd.Unsupported unsupported ->
           note(
               ends,
               GuardedEnd.Kind.UNSUPPORTED,
               state,
-              new OpenReason.Unsupported(unsupported.reason()),
-              Optional.empty());
+              new OpenReason.Unsupported(unsupported.reason()));
       case PathEnd.Approximate approximate ->
-          note(
-              ends, GuardedEnd.Kind.APPROXIMATE, state, approximate.openReason(), Optional.empty());
-      case PathEnd.Cut cut ->
-          note(ends, GuardedEnd.Kind.LIMIT, state, cut.openReason(), Optional.empty());
+          note(ends, GuardedEnd.Kind.APPROXIMATE, state, approximate.openReason());
+      case PathEnd.Cut cut -> note(ends, GuardedEnd.Kind.LIMIT, state, cut.openReason());
     }
   }
 
@@ -358,19 +334,19 @@ public final class GuardedExecution {
   private void indeterminate(State state) {
     OpenReason reason =
         new OpenReason.UndefinedBehaviour("a branch depends on an indeterminate value");
-    note(ends, GuardedEnd.Kind.INDETERMINATE, state, reason, Optional.empty());
+    note(ends, GuardedEnd.Kind.INDETERMINATE, state, reason);
   }
 
   private void note(
-      Map<EndKey, GuardedEnd> where,
-      GuardedEnd.Kind kind,
-      State state,
-      OpenReason reason,
-      Optional<Assumption> assumption) {
+      Map<EndKey, GuardedEnd> where, GuardedEnd.Kind kind, State state, OpenReason reason) {
     if (loops.unseen(at)) {
       return; // what is first left there is left where it is seen, too
     }
     state.compact();
+    Optional<Assumption> assumption =
+        reason instanceof OpenReason.InputBound(Assumption guess)
+            ? Optional.of(guess)
+            : Optional.empty();
     GuardedEnd end =
         new GuardedEnd(
             kind,
@@ -381,7 +357,7 @@ public final class GuardedExecution {
             assumption,
             List.of(new Question.Bundle(state, Optional.empty())));
     where.merge(
-        new EndKey(kind, end.stack(), end.evaluated(), reason, assumption),
+        new EndKey(kind, end.stack(), end.evaluated(), reason),
         end,
         (known, more) ->
             new GuardedEnd(
@@ -391,14 +367,7 @@ public final class GuardedExecution {
                 reason,
                 known.where(),
                 assumption,
-                both(known.paths(), more.paths())));
-  }
-
-  private static List<Question.Bundle> both(
-      List<Question.Bundle> one, List<Question.Bundle> other) {
-    List<Question.Bundle> all = new ArrayList<>(one);
-    all.addAll(other);
-    return all;
+                Stream.concat(known.paths().stream(), more.paths().stream()).toList()));
   }
 
   /**

@@ -3,6 +3,7 @@ package org.farkas.exec.guarded;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.function.Function;
+import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -108,14 +109,8 @@ public record LoopFact(
   private static String text(Value value) {
     return switch (value) {
       case Value.Register register -> "%" + register.index();
-      case Value.IntConstant constant -> {
-        BigInteger unsigned = constant.value();
-        int bits = constant.type().bits();
-        yield (unsigned.testBit(bits - 1)
-                ? unsigned.subtract(BigInteger.ONE.shiftLeft(bits))
-                : unsigned)
-            .toString();
-      }
+      case Value.IntConstant constant ->
+          Bits.signed(constant.value(), constant.type().bits()).toString();
       default -> value.toString();
     };
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.farkas.cfg.LiveRegisters;
 import org.farkas.cfg.LoopEffects;
 import org.farkas.cfg.Loops;
@@ -46,16 +47,13 @@ final class LoopFacts {
   private final TermContext terms;
   private final Set<LoopFact> rejected;
   private final RangeMemo ranges;
-  private final Checker checker;
+
+  /** Which of some terms hold on all paths of a state, whatever was guessed about the inputs. */
+  private final BiFunction<State, List<Term>, Set<Term>> checker;
+
   private final Set<LoopFact> assumed = new LinkedHashSet<>();
   private final Map<String, List<LoopFact>> candidates = new HashMap<>();
   private boolean invalidated;
-
-  /** Which of some terms hold on all paths of a state, whatever was guessed about the inputs. */
-  @FunctionalInterface
-  interface Checker {
-    Set<Term> holding(State state, List<Term> facts);
-  }
 
   /**
    * @param rejected facts that are known to fail; added to
@@ -65,7 +63,7 @@ final class LoopFacts {
       TermContext terms,
       Set<LoopFact> rejected,
       RangeMemo ranges,
-      Checker checker) {
+      BiFunction<State, List<Term>, Set<Term>> checker) {
     this.machine = machine;
     this.terms = terms;
     this.rejected = rejected;
@@ -109,7 +107,7 @@ final class LoopFacts {
         about.put(fact, fact.about(terms, value -> machine.integer(state, value)));
       }
     }
-    Set<Term> holding = checker.holding(state, List.copyOf(new LinkedHashSet<>(about.values())));
+    Set<Term> holding = checker.apply(state, List.copyOf(new LinkedHashSet<>(about.values())));
     List<LoopFact> kept = new ArrayList<>();
     for (LoopFact fact : facts) {
       Term term = about.get(fact);

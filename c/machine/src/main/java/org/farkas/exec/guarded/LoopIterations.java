@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.farkas.exec.machine.State;
 import org.farkas.model.OpenReason;
 
@@ -28,31 +29,29 @@ final class LoopIterations {
   private final Standing.Orders orders;
   private final LoopFacts facts;
   private final LoopHavoc havoc;
-  private final Listener listener;
+
+  /** Is told where paths were left. */
+  private final BiConsumer<State, OpenReason> left;
+
+  /** Is told where paths were left, and an abstraction is followed instead. */
+  private final BiConsumer<State, OpenReason> abstracted;
 
   /** Headers behind the followed iterations to which paths come that stand for no others. */
   private final Set<Standing> unabstracted = new HashSet<>();
-
-  /** Is told where paths end. */
-  interface Listener {
-    /** Paths were left. */
-    void left(State state, OpenReason reason);
-
-    /** Paths were left, and an abstraction is followed instead. */
-    void abstracted(State state, OpenReason reason);
-  }
 
   LoopIterations(
       GuardedExecution.Limits limits,
       Standing.Orders orders,
       LoopFacts facts,
       LoopHavoc havoc,
-      Listener listener) {
+      BiConsumer<State, OpenReason> left,
+      BiConsumer<State, OpenReason> abstracted) {
     this.limits = limits;
     this.orders = orders;
     this.facts = facts;
     this.havoc = havoc;
-    this.listener = listener;
+    this.left = left;
+    this.abstracted = abstracted;
   }
 
   private OpenReason limitReached() {
@@ -80,10 +79,10 @@ final class LoopIterations {
     if (loop.iteration() > last) {
       State before = state.copy();
       if (!limits.abstraction() || !havoc.havoc(state, loop, true)) {
-        listener.left(state, limitReached());
+        left.accept(state, limitReached());
         return List.of();
       }
-      listener.abstracted(before, limitReached());
+      abstracted.accept(before, limitReached());
     }
     return List.of(new Strand(state, standing));
   }
@@ -101,7 +100,7 @@ final class LoopIterations {
       havoc.suppose(state, loop);
     } else if (iteration == followed() + 1) {
       if (seen && unabstracted.contains(standing)) {
-        listener.left(state, limitReached());
+        left.accept(state, limitReached());
       }
       return List.of(); // or else it is what the window begins with
     } else if (iteration == followed() + 1 - limits.window()) {
@@ -122,7 +121,7 @@ final class LoopIterations {
       return Optional.empty();
     }
     if (seen) {
-      listener.abstracted(before, limitReached());
+      abstracted.accept(before, limitReached());
     }
     return Optional.of(new Strand(state, standing));
   }

@@ -106,12 +106,9 @@ public record Question(List<Term> conditions, SequencedMap<Term, Assumption> gue
   }
 
   private static Term beyond(TermContext terms, Bundle bundle, int shared) {
-    Term all = bundle.when().orElse(terms.bool(true));
-    int size = bundle.state().pathCondition().size();
-    for (Term condition : bundle.state().conditions(shared, size)) {
-      all = terms.and(all, condition);
-    }
-    return all;
+    State state = bundle.state();
+    return state.conditions(shared, state.pathCondition().size()).stream()
+        .reduce(bundle.when().orElse(terms.bool(true)), terms::and);
   }
 
   /** The guesses, then the conditions. */

@@ -46,7 +46,7 @@ final class AccessChecks {
     if (write && object.constant()) {
       UndefinedKind kind =
           object.literal() ? UndefinedKind.WRITE_TO_LITERAL : UndefinedKind.WRITE_TO_CONSTANT;
-      throw x.undefined(kind, kind.label() + about(object), Optional.empty());
+      throw x.undefined(kind, kind.label() + about(object));
     }
     x.program
         .unreadable(x.memory(), object)
@@ -74,17 +74,17 @@ final class AccessChecks {
 
   /** Ends the path where another file of the program looks into what this one only declares. */
   private void complete(MemoryObject object) {
-    Optional<CType.Record> declared =
-        object
-            .input()
-            .map(InputObject::elementType)
-            .filter(type -> type instanceof CType.Record record && !record.complete())
-            .map(CType.Record.class::cast);
+    Optional<CType> declared =
+        object.input().map(InputObject::elementType).filter(AccessChecks::isIncomplete);
     if (declared.isPresent()) {
       throw x.unsupported(
           "an object of type '%s', which is defined only in another file"
               .formatted(declared.get()));
     }
+  }
+
+  static boolean isIncomplete(CType type) {
+    return type instanceof CType.Record record && !record.complete();
   }
 
   /** Ends or bounds the path where there is no byte to read. */
@@ -114,7 +114,7 @@ final class AccessChecks {
           long missing = alignBytes - (bits & alignBytes - 1);
           throw x.bound(Assumption.objectStart(object.name(), missing));
         }
-        throw x.undefined(kind, message, Optional.empty());
+        throw x.undefined(kind, message);
       }
       return;
     }
@@ -124,11 +124,11 @@ final class AccessChecks {
       return;
     }
     Term low = x.terms.make(Operator.AND, pointer.offset(), x.terms.constant(64, alignBytes - 1));
-    Term aligned = x.terms.eq(low, x.terms.constant(64, 0));
+    Term aligned = x.isZero(low);
     if (Leads.of(x.state, object).isPresent()) {
       x.decisions.bound(aligned, Assumption.objectStart(object.name()), message);
     } else {
-      x.decisions.require(aligned, kind, message, Optional.empty());
+      x.decisions.require(aligned, kind, message);
     }
   }
 
@@ -143,16 +143,15 @@ final class AccessChecks {
     }
     VariableArguments.requireSaid(x, passed.get());
     List<Integer> offsets = passed.get().offsets(widthBits, kind);
-    String message = OTHER_TYPE;
     Optional<String> guess = guess(passed.get());
     if (reference instanceof SymbolicPointer pointer) {
       Term fits =
           offsets.stream()
               .map(at -> x.terms.eq(pointer.offset(), x.terms.constant(64, at)))
               .reduce(x.terms.bool(false), x.terms::or);
-      x.decisions.require(fits, UndefinedKind.VARIABLE_ARGUMENT, message, guess);
+      x.decisions.require(fits, UndefinedKind.VARIABLE_ARGUMENT, OTHER_TYPE, guess);
     } else if (!offsets.contains((int) bits)) {
-      throw x.undefined(UndefinedKind.VARIABLE_ARGUMENT, message, guess);
+      throw x.undefined(UndefinedKind.VARIABLE_ARGUMENT, OTHER_TYPE, guess);
     }
   }
 
@@ -188,9 +187,7 @@ final class AccessChecks {
       case FUNCTION -> {
         functions.usedAsData(object.name());
         throw x.undefined(
-            UndefinedKind.INVALID_POINTER,
-            "access to function '" + object.name() + "' as data",
-            Optional.empty());
+            UndefinedKind.INVALID_POINTER, "access to function '" + object.name() + "' as data");
       }
       case BEYOND -> throw x.bound(Pointers.notFollowed(object));
       case GLOBAL -> {}
@@ -201,7 +198,7 @@ final class AccessChecks {
               object.kind() == Kind.STACK
                   ? UndefinedKind.DANGLING_LOCAL
                   : UndefinedKind.USE_AFTER_FREE;
-          throw x.undefined(kind, kind.label() + about(object), Optional.empty());
+          throw x.undefined(kind, kind.label() + about(object));
         }
       }
     }
@@ -245,9 +242,7 @@ final class AccessChecks {
         Taint taint = x.taints.of(pointer.offset());
         if (taint.indeterminate()) {
           return x.undefined(
-              UndefinedKind.INDETERMINATE_VALUE,
-              "access through an indeterminate pointer",
-              Optional.empty());
+              UndefinedKind.INDETERMINATE_VALUE, "access through an indeterminate pointer");
         }
         if (taint.approximate()) {
           return x.unsupported("access through a pointer that is not computed exactly");
@@ -310,15 +305,12 @@ final class AccessChecks {
     if (guessed.isEmpty()) {
       if (object.sizeTerm().isPresent()) {
         Term room = x.terms.make(Operator.ULE, x.terms.constant(64, size), sizeOf(object));
-        x.decisions.require(room, kind, kind.label() + about(object), Optional.empty());
+        x.decisions.require(room, kind, kind.label() + about(object));
       } else if (size > object.sizeBytes()) {
-        throw x.undefined(kind, kind.label() + about(object), Optional.empty());
+        throw x.undefined(kind, kind.label() + about(object));
       }
       x.decisions.require(
-          x.terms.make(Operator.ULE, offset, end),
-          kind,
-          kind.label() + about(object),
-          Optional.empty());
+          x.terms.make(Operator.ULE, offset, end), kind, kind.label() + about(object));
       return;
     }
     InputObject input = guessed.get();
@@ -338,7 +330,7 @@ final class AccessChecks {
 
   /** Requires that a symbolic number of bytes from an offset on lies in the object. */
   void room(MemoryObject object, Term offset, Term size) {
-    Term wide = size.widthBits() == 64 ? size : x.terms.convert(Operator.ZERO_EXTEND, size, 64);
+    Term wide = x.terms.convert(Operator.ZERO_EXTEND, size, 64);
     Term end =
         object.sizeTerm().isPresent() ? sizeOf(object) : x.terms.constant(64, object.sizeBytes());
     Term fits = x.terms.make(Operator.ULE, wide, x.terms.make(Operator.SUB, end, offset));
@@ -348,7 +340,7 @@ final class AccessChecks {
           fits, capacity(guessed.get()), "access beyond the assumed end of " + object.name());
     } else {
       UndefinedKind kind = UndefinedKind.OUT_OF_BOUNDS;
-      x.decisions.require(fits, kind, kind.label() + about(object), Optional.empty());
+      x.decisions.require(fits, kind, kind.label() + about(object));
     }
     x.placements.access(size);
   }
@@ -373,8 +365,7 @@ final class AccessChecks {
       throw x.undefined(
           kind,
           "%s%s, which has %d bytes, at offset %d"
-              .formatted(kind.label(), about(object), object.sizeBytes(), offset),
-          Optional.empty());
+              .formatted(kind.label(), about(object), object.sizeBytes(), offset));
     }
     if (offset < 0) {
       throw x.bound(Assumption.objectStart(guessed.get().name(), -offset));

@@ -19,7 +19,6 @@ import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.ir.Instruction.BinaryOperator;
 import org.farkas.ir.Instruction.Predicate;
-import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 
 /** Arithmetic on integers that are addresses, and comparison of pointers. */
@@ -94,8 +93,8 @@ record AddressArithmetic(Execution x, Pointers pointers) {
       return true;
     }
     if (first != second) {
-      followed(first);
-      followed(second);
+      x.requireFollowed(first);
+      x.requireFollowed(second);
       x.sharing.apart(option(left), option(right), false);
       x.sharing.subtracted();
       throw apart(UndefinedKind.POINTER_DIFFERENCE, first, second);
@@ -188,8 +187,8 @@ record AddressArithmetic(Execution x, Pointers pointers) {
         return;
       }
       if (first != second) {
-        followed(first);
-        followed(second);
+        x.requireFollowed(first);
+        x.requireFollowed(second);
         x.sharing.apart(option(left), option(right), false);
       }
       if (op.pointers() && first.kind() != second.kind()
@@ -216,13 +215,6 @@ record AddressArithmetic(Execution x, Pointers pointers) {
         .input()
         .filter(input -> input.origin() instanceof InputObject.Pointee)
         .map(input -> input.name().startsWith("*") ? input.name().substring(1) : input.name());
-  }
-
-  /** Where the inputs are not followed, a pointer may lead into any object. */
-  private void followed(MemoryObject object) {
-    if (object.kind() == Kind.BEYOND) {
-      throw x.bound(Pointers.notFollowed(object));
-    }
   }
 
   private static Predicate signed(Predicate predicate) {
@@ -354,7 +346,7 @@ record AddressArithmetic(Execution x, Pointers pointers) {
   private Term meet(Option end, Option start) {
     MemoryObject object = Pointers.object(end.reference());
     MemoryObject other = Pointers.object(start.reference());
-    boolean concrete = x.state.inputState().concrete().isPresent();
+    boolean concrete = x.concrete();
     if (!object.hasContents()
         || !other.hasContents()
         || !concrete && object.kind() == Kind.INPUT && other.kind() == Kind.INPUT) {
@@ -362,8 +354,13 @@ record AddressArithmetic(Execution x, Pointers pointers) {
     }
     Term zero = x.terms.constant(64, 0);
     Term offset = pointers.offset(end.bits(), end.reference());
+    // A test gives an incomplete object some bytes, although it has none in the machine.
     boolean guessed =
-        object.input().map(it -> concrete ? isIncomplete(it) : it.guessedCount()).orElse(false);
+        object
+            .input()
+            .filter(
+                it -> concrete ? AccessChecks.isIncomplete(it.elementType()) : it.guessedCount())
+            .isPresent();
     Term ends =
         guessed
             ? x.terms.not(x.terms.eq(offset, zero))
@@ -371,11 +368,6 @@ record AddressArithmetic(Execution x, Pointers pointers) {
                 offset,
                 object.sizeTerm().orElseGet(() -> x.terms.constant(64, object.sizeBytes())));
     return x.terms.and(ends, x.terms.eq(pointers.offset(start.bits(), start.reference()), zero));
-  }
-
-  /** A test gives such an object some bytes, although it has none in the machine. */
-  private static boolean isIncomplete(InputObject object) {
-    return object.elementType() instanceof CType.Record record && !record.complete();
   }
 
   private Term number(Option option, int width) {

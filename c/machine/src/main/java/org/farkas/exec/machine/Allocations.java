@@ -73,10 +73,10 @@ record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
       if (bytes < 0) {
         return Optional.empty(); // above PTRDIFF_MAX
       }
-      if (bytes > x.options.maxObjectBytes()) {
+      if (bytes > MachineOptions.MAX_OBJECT_BYTES) {
         throw x.unsupported("an allocation of " + bytes + " bytes");
       }
-      long most = LARGEST_OBJECTS * x.options.maxObjectBytes();
+      long most = LARGEST_OBJECTS * MachineOptions.MAX_OBJECT_BYTES;
       if (x.memory().heapBytes() + bytes > most) {
         throw x.unsupported("allocations of more than " + most + " bytes in all");
       }
@@ -84,10 +84,10 @@ record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
       x.decisions.bound(
           x.terms.make(
               Operator.ULE, size, x.terms.constant(size.widthBits(), SymbolicSizes.CAPACITY_BYTES)),
-          SymbolicSizes.assumption("allocation"),
+          SymbolicSizes.assumption("allocation", SymbolicSizes.CAPACITY_BYTES),
           "allocation of more than " + SymbolicSizes.CAPACITY_BYTES + " bytes");
     }
-    Term wide = size.widthBits() == 64 ? size : x.terms.convert(Operator.ZERO_EXTEND, size, 64);
+    Term wide = x.terms.convert(Operator.ZERO_EXTEND, size, 64);
     int number = x.state.inputState().takeAllocation();
     return Optional.of(blocks.allocate("allocation " + (number + 1), wide, zero));
   }
@@ -97,9 +97,6 @@ record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
     int number = inputs.allocations();
     if (inputs.concrete().isPresent()) {
       return inputs.concrete().get().failingAllocations().contains(number);
-    }
-    if (!x.options.allocationsMayFail()) {
-      return false;
     }
     Term variable = InputVectors.allocationFails(x.terms, number);
     return x.decisions.ask(variable);
@@ -112,7 +109,7 @@ record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
       return;
     }
     MemoryObject old = allocated(operand);
-    if (x.decisions.ask(x.terms.eq(size, x.terms.constant(size.widthBits(), 0)))) {
+    if (x.decisions.ask(x.isZero(size))) {
       // C11 7.22.3p1 leaves that open, as C17 does that it frees; in C23 it is undefined.
       x.decisions.presume("realloc() to no bytes frees the block and gives NULL");
       x.memory().free(old);
@@ -135,7 +132,7 @@ record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
     }
     if (x.reference(operand) instanceof SymbolicPointer pointer
         && pointer.object().kind() == Kind.ABSOLUTE) {
-      return x.decisions.ask(x.terms.eq(pointer.offset(), x.terms.constant(64, 0)));
+      return x.decisions.ask(x.isZero(pointer.offset()));
     }
     return false;
   }
@@ -150,9 +147,7 @@ record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
   /** The living allocation that a pointer is the start of; ends the path if there is none. */
   private MemoryObject allocated(int operand) {
     MemoryObject object = pointers.object(operand);
-    if (object.kind() == Kind.BEYOND) {
-      throw x.bound(Pointers.notFollowed(object));
-    }
+    x.requireFollowed(object);
     boolean pointee =
         object.kind() == Kind.INPUT
             && object
@@ -176,11 +171,7 @@ record Allocations(Execution x, Pointers pointers, MemoryBlocks blocks) {
           Assumption.NO_SHARING,
           UndefinedKind.INVALID_FREE.label());
     }
-    x.decisions.require(
-        x.terms.eq(pointers.offset(operand), x.terms.constant(64, 0)),
-        UndefinedKind.INVALID_FREE,
-        UndefinedKind.INVALID_FREE.label(),
-        Optional.empty());
+    x.decisions.require(x.isZero(pointers.offset(operand)), UndefinedKind.INVALID_FREE);
     return object;
   }
 }

@@ -170,8 +170,7 @@ public final class Alternative {
 
   /** Asks for inputs that take this side, starting from those that came here. */
   public Query query(WorkLimit limit) {
-    List<Term> constraints = new ArrayList<>();
-    pathCondition().forEach(each -> constraints.add(each.term()));
+    List<Term> constraints = PathConstraint.terms(pathCondition());
     constraints.add(constraint());
     return new Query(constraints, Optional.of(model()), limit);
   }

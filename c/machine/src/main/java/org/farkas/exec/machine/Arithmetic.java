@@ -85,18 +85,11 @@ record Arithmetic(Execution x, AddressArithmetic addresses) {
     switch (op.conversion()) {
       case POINTER_TO_INT -> {
         x.sharing.exposed(reference);
-        if (op.toWidth() == x.program.pointerBits()) {
-          boolean number =
-              reference instanceof MemoryObject object
-                  && object.kind() == MemoryObject.Kind.ABSOLUTE;
-          if (number) {
-            x.set(op.result(), x.term(op.operand(), op.toWidth()));
-          } else if (reference instanceof SymbolicPointer p
-              && p.object().kind() == MemoryObject.Kind.ABSOLUTE) {
-            x.set(op.result(), x.term(op.operand(), op.toWidth()));
-          } else {
-            x.set(op.result(), x.bits(op.operand()), reference);
-          }
+        boolean number =
+            (reference instanceof MemoryObject || reference instanceof SymbolicPointer)
+                && Pointers.object(reference).kind() == MemoryObject.Kind.ABSOLUTE;
+        if (op.toWidth() == x.program.pointerBits() && !number) {
+          x.set(op.result(), x.bits(op.operand()), reference);
         } else {
           x.set(op.result(), x.term(op.operand(), op.toWidth()));
         }

@@ -1,7 +1,6 @@
 package org.farkas.exec.machine;
 
 import java.util.List;
-import java.util.Optional;
 import org.farkas.exec.library.LibraryCalls;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.StreamFunctions;
@@ -122,9 +121,8 @@ final class Calls {
     if (op.argumentTypes()[number] instanceof Type.Pointer) {
       pointers.requireNotNull(op.arguments()[number]);
       int operand = pointers.resolve(op.arguments()[number], false);
-      if (x.reference(operand) instanceof MemoryObject object
-          && object.kind() == MemoryObject.Kind.BEYOND) {
-        throw x.bound(Pointers.notFollowed(object));
+      if (x.reference(operand) instanceof MemoryObject object) {
+        x.requireFollowed(object);
       }
       if (x.bits(operand) != 0) {
         return false;
@@ -149,7 +147,7 @@ final class Calls {
     if (x.reference(operand) == null) {
       return x.bits(operand) == 0;
     }
-    return x.decisions.ask(x.terms.eq(x.term(operand, width), x.terms.constant(width, 0)));
+    return x.decisions.ask(x.isZero(x.term(operand, width)));
   }
 
   private Callee indirect(Op.Call op) {
@@ -181,23 +179,20 @@ final class Calls {
         && pointer.object().kind() == MemoryObject.Kind.ABSOLUTE) {
       if (pointer.offset().tainted() && x.taints.of(pointer.offset()).indeterminate()) {
         throw x.undefined(
-            UndefinedKind.INDETERMINATE_VALUE,
-            "call through an indeterminate pointer",
-            Optional.empty());
+            UndefinedKind.INDETERMINATE_VALUE, "call through an indeterminate pointer");
       }
       throw x.unsupported("call through a pointer made from an integer");
     }
     throw x.undefined(
-        UndefinedKind.INVALID_POINTER,
-        "call through a pointer that does not point to a function",
-        Optional.empty());
+        UndefinedKind.INVALID_POINTER, "call through a pointer that does not point to a function");
   }
 
   private void enter(Code code, Op.Call op) {
     Function function = code.function();
     checkTypes(function, op);
-    if (x.state.depth() >= x.options.maxCallDepth()) {
-      throw x.tooDeep(x.options.maxCallDepth());
+    if (x.state.depth() >= MachineOptions.MAX_CALL_DEPTH) {
+      throw x.cut(
+          PathEnd.Limit.CALL_DEPTH, "more than " + MachineOptions.MAX_CALL_DEPTH + " nested calls");
     }
     int count = function.parameters().size();
     for (int i = 0; i < op.arguments().length; i++) {
@@ -277,9 +272,7 @@ final class Calls {
     }
     functions.calledThroughOtherType(name);
     return x.undefined(
-        UndefinedKind.CALL_MISMATCH,
-        "call of '" + name + "' through an incompatible type",
-        Optional.empty());
+        UndefinedKind.CALL_MISMATCH, "call of '" + name + "' through an incompatible type");
   }
 
   /** Returns from the innermost frame; the path ends when it is the unit's own. */

@@ -25,11 +25,6 @@ record Code(
     int[] registerWidths,
     RegisterSlots slots) {
 
-  /** Width of a register in bits; 0 if it holds an aggregate. */
-  int registerWidth(int register) {
-    return registerWidths[register];
-  }
-
   /** Whether a position is the start of a block with several ways in. */
   boolean isJoin(int position) {
     return joins.get(position);
@@ -41,9 +36,5 @@ record Code(
 
   SourceSpan place(int position) {
     return places[Math.clamp(position, 0, places.length - 1)];
-  }
-
-  SourceSpan functionPlace() {
-    return function.where();
   }
 }

@@ -35,7 +35,15 @@ record Decisions(Execution x) {
   }
 
   void require(Requirement requirement) {
-    require(requirement.holds(), requirement.kind(), requirement.kind().label(), Optional.empty());
+    require(requirement.holds(), requirement.kind());
+  }
+
+  void require(Term holds, UndefinedKind kind) {
+    require(holds, kind, kind.label());
+  }
+
+  void require(Term holds, UndefinedKind kind, String message) {
+    require(holds, kind, message, Optional.empty());
   }
 
   /**
@@ -68,7 +76,7 @@ record Decisions(Execution x) {
 
   /** Takes for granted, as an assumption that blocks what lies behind, what no test can change. */
   void presume(String what) {
-    if (x.state.inputState().concrete().isEmpty()) {
+    if (!x.concrete()) {
       setAside(new Assumption(Assumption.Kind.ENVIRONMENT, "", what, false), what);
     }
   }
@@ -79,11 +87,11 @@ record Decisions(Execution x) {
   }
 
   private void setAside(Assumption assumption, String what) {
-    if (!x.options.presume() || x.state.inputState().concrete().isPresent()) {
+    if (!x.options.presume() || x.concrete()) {
       throw x.bound(assumption);
     }
     Term otherwise = x.terms.variable("otherwise." + what, 1, Term.VariableKind.INPUT);
-    bound(x.terms.eq(otherwise, x.terms.constant(1, 0)), assumption, what);
+    bound(x.isZero(otherwise), assumption, what);
   }
 
   static Side boundSide(Assumption assumption, String message, CodePoint here) {
@@ -108,9 +116,8 @@ record Decisions(Execution x) {
     }
     Optional<Assumption> approximation = checkTaint(condition);
     boolean value = x.state.evaluator().holds(condition);
-    throw value
-        ? fork(List.of(condition, negated), List.of(whenTrue, whenFalse), 0, approximation)
-        : fork(List.of(condition, negated), List.of(whenTrue, whenFalse), 1, approximation);
+    throw fork(
+        List.of(condition, negated), List.of(whenTrue, whenFalse), value ? 0 : 1, approximation);
   }
 
   /**
@@ -177,7 +184,7 @@ record Decisions(Execution x) {
 
   private Side approximate(Side side, Optional<Assumption> approximation) {
     // For a run on given inputs nothing is guessed of these, but addresses are what they are.
-    boolean run = x.state.inputState().concrete().isPresent();
+    boolean run = x.concrete();
     if (approximation.isEmpty() || side.assumption().isPresent() && !run) {
       return side;
     }
@@ -196,11 +203,7 @@ record Decisions(Execution x) {
     Taint taint = x.taints.of(condition);
     if (taint.indeterminate()) {
       Term defined = x.definedness.of(condition);
-      require(
-          defined,
-          UndefinedKind.INDETERMINATE_VALUE,
-          UndefinedKind.INDETERMINATE_VALUE.label(),
-          Optional.empty());
+      require(defined, UndefinedKind.INDETERMINATE_VALUE);
       if (!taint.approximate()) {
         return Optional.empty();
       }
@@ -210,7 +213,7 @@ record Decisions(Execution x) {
       return Optional.empty(); // it takes the value of a union's number, not of its pointer, say
     }
     // Only of a run that is to be credited it matters whether every program would go that way.
-    boolean run = x.state.inputState().concrete().isPresent();
+    boolean run = x.concrete();
     if (run && taint.unset()) {
       throw x.unsupported(
           PathEnd.Unsupported.UNWRITTEN_OUTPUT + taint.unsetBy() + "() does not write");

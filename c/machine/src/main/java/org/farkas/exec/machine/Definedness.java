@@ -116,11 +116,9 @@ final class Definedness {
   }
 
   private Term anyOperand(Term term) {
-    Term result = terms.bool(false);
-    for (Term operand : term.operands()) {
-      result = terms.or(result, any(mask(operand)));
-    }
-    return result;
+    return term.operands().stream()
+        .map(each -> any(mask(each)))
+        .reduce(terms.bool(false), terms::or);
   }
 
   /** bool: whether any bit of a mask is one. */

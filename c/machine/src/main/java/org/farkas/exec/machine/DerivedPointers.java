@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.exec.library.LengthNames;
-import org.farkas.exec.memory.ChoicePointer;
 import org.farkas.exec.memory.ChoicePointer.Option;
 import org.farkas.exec.memory.Contents;
 import org.farkas.exec.memory.MemoryObject;
@@ -112,7 +111,7 @@ record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
         Map.of(offset, BigInteger.ZERO),
         "make '%s' point into '%s'".formatted(fact.pointer(), fact.array()));
     int operand = fact.structure() == RESULT ? site.op().result() : site.argument(fact.structure());
-    for (Option structure : options(x.bits(operand), x.reference(operand))) {
+    for (Option structure : x.choices(x.bits(operand), x.reference(operand))) {
       if (structure.reference() instanceof MemoryObject object
           && object.hasContents()
           && x.memory().find(object) != null) {
@@ -134,7 +133,7 @@ record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
     ValueSlot value = new ValueSlot();
     value.set(0, MemoryObject.ABSOLUTE);
     x.access.pointerAt(x.memory(), object, at, value);
-    options(value.bits, value.reference)
+    x.choices(value.bits, value.reference)
         .forEach(
             old ->
                 all.add(new Option(x.terms.and(kept, old.guard()), old.bits(), old.reference())));
@@ -146,19 +145,13 @@ record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
   private List<Option> sources(StubSite site, PointsInto fact) {
     int operand = site.argument(fact.buffer());
     if (fact.buffer() != fact.pointer()) {
-      return options(x.bits(operand), x.reference(operand));
+      return x.choices(x.bits(operand), x.reference(operand));
     }
     ValueSlot cursor = new ValueSlot();
     return x.access.pointerAt(
             x.memory(), (MemoryObject) x.reference(operand), (int) x.bits(operand), cursor)
-        ? options(cursor.bits, cursor.reference)
+        ? x.choices(cursor.bits, cursor.reference)
         : List.of();
-  }
-
-  private List<Option> options(long bits, Object pointer) {
-    return pointer instanceof ChoicePointer choice
-        ? choice.options()
-        : List.of(new Option(x.terms.bool(true), bits, pointer));
   }
 
   private Option moved(Option source, Term when, Term bytes) {
@@ -181,7 +174,7 @@ record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
       if (type instanceof CType.Int && type.sizeBytes() <= Long.BYTES && isLength(site, i)) {
         limits.add(x.terms.make(Operator.ULE, bytes, site.number(x, i, Long.SIZE)));
       } else if (type instanceof CType.Pointer) {
-        options(x.bits(operand), x.reference(operand)).stream()
+        x.choices(x.bits(operand), x.reference(operand)).stream()
             .filter(other -> Pointers.object(other.reference()).equals(object))
             .forEach(
                 other ->
@@ -220,7 +213,6 @@ record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
   private Term withinString(MemoryObject object, long start, Term bytes) {
     Contents contents = x.memory().find(object);
     List<Term> conditions = new ArrayList<>();
-    ValueSlot slot = new ValueSlot();
     int passed = 0;
     for (;
         contents != null
@@ -229,8 +221,7 @@ record DerivedPointers(Execution x, Pointers pointers, StubRules rules) {
             && start + passed < object.sizeBytes() - 1
             && !contents.isIndeterminate((int) start + passed);
         passed++) {
-      x.access.load(x.memory(), object, (int) start + passed, Byte.SIZE, false, slot);
-      Term character = x.addresses.number(x.memory(), slot.bits, slot.reference, Byte.SIZE);
+      Term character = x.load(object, (int) start + passed, Byte.SIZE);
       conditions.add(
           x.terms.or(
               x.terms.make(Operator.ULE, bytes, number(passed)), x.terms.not(is(character, 0))));

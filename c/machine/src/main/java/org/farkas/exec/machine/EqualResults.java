@@ -81,13 +81,10 @@ record EqualResults(Execution x) {
   }
 
   private int otherCalls() {
-    int calls = 0;
-    for (Map.Entry<String, Integer> each : x.state.inputState().callCounts().entrySet()) {
-      if (!promised(each.getKey())) {
-        calls += each.getValue();
-      }
-    }
-    return calls;
+    return x.state.inputState().callCounts().entrySet().stream()
+        .filter(each -> !promised(each.getKey()))
+        .mapToInt(Map.Entry::getValue)
+        .sum();
   }
 
   private boolean promised(String function) {
@@ -133,7 +130,7 @@ record EqualResults(Execution x) {
       holds = x.terms.and(holds, x.terms.or(x.terms.not(same.when()), equal));
     }
     if (holds.isFalse()) {
-      throw x.state.inputState().concrete().isPresent()
+      throw x.concrete()
           ? x.unsupported("different results of %s()".formatted(question.function()))
           : x.bound(assumption);
     }

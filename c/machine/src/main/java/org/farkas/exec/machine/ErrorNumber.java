@@ -8,9 +8,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
-import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
-import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Term;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -83,13 +81,8 @@ final class ErrorNumber {
         .errorNumber()
         .ifPresent(
             object -> {
-              ValueSlot slot = new ValueSlot();
-              x.access.load(x.memory(), object, 0, Integer.SIZE, false, slot);
-              Term old = x.addresses.number(x.memory(), slot.bits, slot.reference, Integer.SIZE);
-              MemoryAccess.setTerm(
-                  x.terms.ite(x.terms.eq(value, x.terms.constant(Integer.SIZE, 0)), old, value),
-                  slot);
-              x.access.store(x.memory(), object, 0, Integer.SIZE, slot.bits, slot.reference);
+              Term old = x.load(object, 0, Integer.SIZE);
+              x.store(object, 0, x.terms.ite(x.isZero(value), old, value));
             });
   }
 

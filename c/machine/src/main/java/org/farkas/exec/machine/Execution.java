@@ -2,10 +2,12 @@ package org.farkas.exec.machine;
 
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.memory.Addresses;
+import org.farkas.exec.memory.ChoicePointer;
 import org.farkas.exec.memory.Memory;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
@@ -73,6 +75,11 @@ final class Execution {
     return marks.haveListener();
   }
 
+  /** Whether the run is one on given inputs. */
+  boolean concrete() {
+    return state.inputState().concrete().isPresent();
+  }
+
   /** Notes an access for {@link #accessed}. */
   void access(MemoryObject object, long offset, long size) {
     if (accessed != null
@@ -127,6 +134,36 @@ final class Execution {
     return addresses.number(memory(), bits(operand), reference(operand), width);
   }
 
+  Term isZero(Term number) {
+    return terms.eq(number, terms.constant(number.widthBits(), 0));
+  }
+
+  /** The guarded pointers that a value may be: itself, unless it is a choice. */
+  List<ChoicePointer.Option> choices(long bits, Object reference) {
+    return reference instanceof ChoicePointer choice
+        ? choice.options()
+        : List.of(new ChoicePointer.Option(terms.bool(true), bits, reference));
+  }
+
+  /** A number in memory; the access is not checked. */
+  Term load(MemoryObject object, int offset, int width) {
+    ValueSlot value = new ValueSlot();
+    access.load(memory(), object, offset, width, false, value);
+    return addresses.number(memory(), value.bits, value.reference, width);
+  }
+
+  void store(MemoryObject object, int offset, Term number) {
+    ValueSlot value = new ValueSlot();
+    MemoryAccess.setTerm(number, value);
+    access.store(memory(), object, offset, number.widthBits(), value.bits, value.reference);
+  }
+
+  /** A new approximate value for the result of a function. */
+  Term unknownResult(String function, int width) {
+    String name = function + "#" + state.inputState().takeUnknownResult() + "." + width;
+    return terms.variable(name, width, Term.VariableKind.APPROXIMATE);
+  }
+
   void set(int result, long bits, Object reference) {
     if (result >= 0) {
       frame.bits[result] = bits;
@@ -156,7 +193,11 @@ final class Execution {
   }
 
   Interruption undefined(UndefinedKind kind) {
-    return undefined(kind, kind.label(), Optional.empty());
+    return undefined(kind, kind.label());
+  }
+
+  Interruption undefined(UndefinedKind kind, String message) {
+    return undefined(kind, message, Optional.empty());
   }
 
   Interruption undefined(UndefinedKind kind, String message, Optional<String> guess) {
@@ -171,12 +212,14 @@ final class Execution {
     return Interruption.end(new PathEnd.Bound(assumption, where()));
   }
 
-  Interruption cut(PathEnd.Limit limit, String reason) {
-    return Interruption.end(new PathEnd.Cut(limit, reason, where()));
+  /** Ends the path where the inputs are not followed: the pointer may lead into any object. */
+  void requireFollowed(MemoryObject object) {
+    if (object.kind() == MemoryObject.Kind.BEYOND) {
+      throw bound(Pointers.notFollowed(object));
+    }
   }
 
-  /** Ends the path: calls are nested deeper than the machine follows them. */
-  Interruption tooDeep(int calls) {
-    return cut(PathEnd.Limit.CALL_DEPTH, "more than " + calls + " nested calls");
+  Interruption cut(PathEnd.Limit limit, String reason) {
+    return Interruption.end(new PathEnd.Cut(limit, reason, where()));
   }
 }

@@ -78,8 +78,7 @@ record FunctionsOfInputs(Execution x) {
     return switch (declared) {
       case CType.Int integer ->
           passed instanceof Type.Int i
-              && (i.bits() == integer.widthBits()
-                  || integer.kind() == CType.IntKind.BOOL && i.bits() == 1);
+              && (i.bits() == integer.widthBits() || integer.isBool() && i.bits() == 1);
       case CType.Enumeration enumeration -> fits(enumeration.underlying(), passed);
       case CType.Floating floating ->
           passed instanceof Type.Float f && f.format().bits() == floating.valueBits();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import org.farkas.base.ExtendedFloat;
 import org.farkas.exec.semantics.ConcreteFloats;
+import org.farkas.expr.Bits;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.Type;
@@ -33,9 +34,7 @@ record InexactFunctions(Execution x) {
     if (likely.isEmpty()) {
       return false;
     }
-    int number = x.state.inputState().takeUnknownResult();
-    Term result =
-        x.terms.variable(name + "#" + number + "." + width, width, Term.VariableKind.APPROXIMATE);
+    Term result = x.unknownResult(name, width);
     x.state.suggest(Map.of(result, bitsOf(likely.getAsDouble(), width)));
     x.set(op.result(), 0, result);
     return true;
@@ -77,16 +76,12 @@ record InexactFunctions(Execution x) {
 
   private static BigInteger bitsOf(double number, int width) {
     long bits = width == 32 ? ConcreteFloats.bits((float) number) : ConcreteFloats.bits(number);
-    return width == ExtendedFloat.BITS
-        ? ExtendedFloat.of(number).bits()
-        : new BigInteger(Long.toUnsignedString(bits));
+    return width == ExtendedFloat.BITS ? ExtendedFloat.of(number).bits() : Bits.unsigned(bits);
   }
 
   private double argument(Op.Call op, int index, int width) {
     Term term = x.term(op.arguments()[index], width);
-    if (term.tainted()) {
-      x.taints.of(term).suggestValues(x.state);
-    }
+    x.taints.of(term).suggestValues(x.state);
     return width == ExtendedFloat.BITS
         ? ExtendedFloat.ofBits(x.state.evaluator().value(term)).approximately()
         : ConcreteFloats.value(width, x.state.evaluator().narrow(term));

@@ -123,7 +123,7 @@ final class InputMemory {
     streams.start(state, object, memory);
     Optional<Term> only = given ? facts.condition(object) : Optional.empty();
     for (ScalarCell cell : cells) {
-      InputRanges.constraint(x.terms, variable(object.id(), cell), cell, options)
+      InputRanges.constraint(x.terms, variable(x.terms, object.id(), cell), cell, options)
           .map(term -> only.map(when -> x.terms.or(x.terms.not(when), term)).orElse(term))
           .ifPresent(term -> state.assume(term, asGiven(cell.path())));
     }
@@ -144,7 +144,7 @@ final class InputMemory {
     Map<Term, BigInteger> values = new IdentityHashMap<>();
     Term fixed = x.terms.bool(true);
     for (ScalarCell cell : cells) {
-      Term variable = variable(object.id(), cell);
+      Term variable = variable(x.terms, object.id(), cell);
       Term constant = x.terms.constant(cell.valueBits(), model.narrow(variable));
       int offset = (int) (cell.bitOffset() / Byte.SIZE);
       x.access.store(state.memory(), memory, offset, cell.valueBits(), constant.value(), null);
@@ -167,7 +167,7 @@ final class InputMemory {
       ShapeOptions options) {
     int width = input.valueBits();
     Term constant = x.terms.constant(width, address);
-    Term cell = variable(object.id(), input);
+    Term cell = variable(x.terms, object.id(), input);
     x.access.store(
         state.memory(),
         memory,
@@ -205,10 +205,6 @@ final class InputMemory {
 
   private static Assumption asGiven(String path) {
     return new Assumption(Assumption.Kind.RANGE, path, "as given", true);
-  }
-
-  Term variable(int object, ScalarCell cell) {
-    return variable(x.terms, object, cell);
   }
 
   /**
@@ -303,13 +299,13 @@ final class InputMemory {
     if (cells.isEmpty()) {
       return;
     }
-    Term last = variable(object.id(), cells.getLast());
+    Term last = variable(x.terms, object.id(), cells.getLast());
     boolean opened =
         object.isStream() && object.id() >= state.inputState().layout().objects().size();
     String name = opened ? InputLayout.OPENED : object.name();
     boolean fixed = !object.terminatorGuessed();
     state.assume(
-        x.terms.eq(last, x.terms.constant(last.widthBits(), 0)),
+        x.isZero(last),
         object.holdsInput()
             ? Assumption.atMost(
                 Assumption.Kind.STRING_CAPACITY,
@@ -332,7 +328,7 @@ final class InputMemory {
     Memory before = state.memory().copy();
     new SymbolicCells(x).write(state, object.id(), memory, cells);
     for (ScalarCell cell : cells) {
-      Term variable = variable(object.id(), cell);
+      Term variable = variable(x.terms, object.id(), cell);
       BigInteger value = initial.number(cell.bitOffset(), cell.valueBits());
       Term constant = x.terms.constant(cell.valueBits(), value);
       values.put(variable, constant.bigValue());
@@ -353,7 +349,7 @@ final class InputMemory {
     ValueSlot value = new ValueSlot();
     x.access.load(before, memory, offset, x.program.pointerBits(), true, value);
     Term selector = selector(x.terms, object.id(), slot);
-    Term asInitialised = x.terms.eq(selector, x.terms.constant(8, 0));
+    Term asInitialised = x.isZero(selector);
     List<ChoicePointer.Option> options = new ArrayList<>();
     options.add(new ChoicePointer.Option(asInitialised, value.bits, value.reference));
     Assumption first = new Assumption(Assumption.Kind.INITIAL_STATE, slot.path(), oneCall(), false);

@@ -47,13 +47,8 @@ final class InputRanges {
       return terms.bool(false);
     }
     return terms.and(
-        terms.make(atMost, constant(terms, from.max(low), width), variable),
-        terms.make(atMost, variable, constant(terms, to.min(high), width)));
-  }
-
-  private static Term constant(TermContext terms, BigInteger value, int width) {
-    BigInteger modulus = BigInteger.ONE.shiftLeft(width);
-    return terms.constant(width, value.mod(modulus));
+        terms.make(atMost, terms.constant(width, from.max(low)), variable),
+        terms.make(atMost, variable, terms.constant(width, to.min(high))));
   }
 
   private static Term number(TermContext terms, String text, int width) {

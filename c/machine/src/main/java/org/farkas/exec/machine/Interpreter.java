@@ -3,7 +3,6 @@ package org.farkas.exec.machine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.farkas.exec.machine.Alternative.Side;
 import org.farkas.exec.memory.AggregateValue;
 import org.farkas.exec.memory.MemoryObject;
@@ -44,7 +43,7 @@ final class Interpreter {
             x.access,
             pointers::combine,
             x.ranges,
-            x.options.maxSymbolicElements());
+            MachineOptions.MAX_SYMBOLIC_ELEMENTS);
     this.memory = new MemoryOperations(x, pointers, checks, symbolic);
     this.calls = new Calls(x, pointers, checks, symbolic, inputMemory);
     this.switches = new SwitchTerms(x.terms);
@@ -279,8 +278,7 @@ final class Interpreter {
             left,
             right);
     if (violated != null) {
-      throw x.undefined(
-          violated, violated.label() + ": " + OperandText.of(op, left, right), Optional.empty());
+      throw x.undefined(violated, violated.label() + ": " + OperandText.of(op, left, right));
     }
     bits[op.result()] = ConcreteIntegers.binary(op.operator(), op.width(), left, right);
     refs[op.result()] = null;

@@ -108,8 +108,7 @@ final class Intrinsics {
     UndefinedKind kind = absolute ? UndefinedKind.SIGNED_OVERFLOW : UndefinedKind.LIBRARY_ARGUMENT;
     String message =
         absolute ? "absolute value of the smallest integer" : "count of zero bits of 0";
-    x.decisions.require(
-        x.terms.not(x.terms.eq(operand, forbidden)), kind, message, Optional.empty());
+    x.decisions.require(x.terms.not(x.terms.eq(operand, forbidden)), kind, message);
   }
 
   private boolean memory(String base, Op.Call op) {
@@ -142,8 +141,7 @@ final class Intrinsics {
           x.decisions.require(
               x.term(op.arguments()[0], 1),
               UndefinedKind.UNREACHABLE,
-              "a compiler assumption is false",
-              Optional.empty());
+              "a compiler assumption is false");
         }
       }
       case "trap", "debugtrap", "ubsantrap" ->

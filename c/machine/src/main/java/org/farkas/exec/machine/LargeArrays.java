@@ -113,12 +113,12 @@ record LargeArrays(Execution x, SymbolicAccess symbolic) {
   }
 
   private boolean isLarge(MemoryObject object) {
-    return object.sizeBytes() > x.options.maxSymbolicElements();
+    return object.sizeBytes() > MachineOptions.MAX_SYMBOLIC_ELEMENTS;
   }
 
   /** Logs of different paths are not merged, and a concrete run has no symbolic offsets. */
   private boolean available() {
-    return !x.manyPaths() && x.options.presume() && x.state.inputState().concrete().isEmpty();
+    return !x.manyPaths() && x.options.presume() && !x.concrete();
   }
 
   private boolean prepare(MemoryObject object) {
@@ -136,8 +136,7 @@ record LargeArrays(Execution x, SymbolicAccess symbolic) {
     Term elsewhere =
         x.terms.variable("otherwise.array" + object.serial(), 1, Term.VariableKind.INPUT);
     Assumption assumption = assumption(object);
-    x.decisions.bound(
-        x.terms.eq(elsewhere, x.terms.constant(1, 0)), assumption, assumption.detail());
+    x.decisions.bound(x.isZero(elsewhere), assumption, assumption.detail());
   }
 
   private Assumption assumption(MemoryObject object) {

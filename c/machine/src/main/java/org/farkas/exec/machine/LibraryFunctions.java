@@ -35,8 +35,7 @@ final class LibraryFunctions {
               new PathEnd.Aborted(
                   x.where(), text(op.arguments()[0]), PathEnd.AbortCause.ASSERTION));
       case "__farkas_undefined" ->
-          throw x.undefined(
-              UndefinedKind.LIBRARY_ARGUMENT, text(op.arguments()[0]), Optional.empty());
+          throw x.undefined(UndefinedKind.LIBRARY_ARGUMENT, text(op.arguments()[0]));
       case NotNull.REQUIRED -> pointers.requireNotNull(op.arguments()[0]);
       case NotNull.PROMISED -> pointers.requirePromised(op.arguments()[0]);
       case "__farkas_unsupported" -> throw x.unsupported(text(op.arguments()[0]));

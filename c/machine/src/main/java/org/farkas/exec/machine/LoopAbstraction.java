@@ -270,14 +270,8 @@ record LoopAbstraction(Execution x) {
     if (!isNull) {
       return Optional.empty();
     }
-    List<ChoicePointer.Option> options =
-        x.reference(pointer) instanceof ChoicePointer choice
-            ? choice.options()
-            : List.of(
-                new ChoicePointer.Option(
-                    x.terms.bool(true), x.bits(pointer), x.reference(pointer)));
     Term result = x.terms.bool(false);
-    for (ChoicePointer.Option option : options) {
+    for (ChoicePointer.Option option : x.choices(x.bits(pointer), x.reference(pointer))) {
       Optional<Term> each = isNull(option);
       if (each.isEmpty()) {
         return Optional.empty();

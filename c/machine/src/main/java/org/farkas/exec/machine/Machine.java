@@ -237,7 +237,7 @@ public final class Machine {
 
   /** How many constraints two states' paths share. */
   public static int sharedConstraints(State one, State other) {
-    return PathCondition.shared(one.path(), other.path());
+    return PathCondition.commonBeginning(one.path(), other.path()).size();
   }
 
   /**

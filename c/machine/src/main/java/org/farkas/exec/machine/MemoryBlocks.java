@@ -2,7 +2,6 @@ package org.farkas.exec.machine;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.SymbolicAccess;
@@ -57,14 +56,14 @@ final class MemoryBlocks {
     pointers.requireNotNull(target);
     pointers.requireNotNull(source);
     Term size = x.term(length, lengthWidth);
-    if (x.decisions.ask(x.terms.eq(size, x.terms.constant(lengthWidth, 0)))) {
+    if (x.decisions.ask(x.isZero(size))) {
       return; // nothing is touched
     }
     Place to = place(target, size, true);
     Place from = place(source, size, false);
     if (!to.fixed()
         || !from.fixed()
-        || Math.min(to.room(), from.room()) > x.options.maxSymbolicElements()) {
+        || Math.min(to.room(), from.room()) > MachineOptions.MAX_SYMBOLIC_ELEMENTS) {
       size = arrays.copyLength(to.object, from.object, size);
     }
     if (to.fixed() && from.fixed()) {
@@ -155,14 +154,13 @@ final class MemoryBlocks {
   /** Every byte below the symbolic length is replaced by the source's. */
   private void copySymbolic(Place to, Place from, Term size) {
     int most = limit(Math.min(to.room(), from.room()));
-    ValueSlot slot = new ValueSlot();
     Term[] bytes = new Term[most];
     for (int i = 0; i < most; i++) {
-      bytes[i] = load(from, i, slot);
+      bytes[i] = load(from, i);
     }
     for (int i = 0; i < most; i++) {
       Term copied = x.terms.make(Operator.ULT, x.terms.constant(size.widthBits(), i), size);
-      store(to, i, x.terms.ite(copied, bytes[i], load(to, i, slot)), slot);
+      store(to, i, x.terms.ite(copied, bytes[i], load(to, i)));
     }
   }
 
@@ -188,45 +186,43 @@ final class MemoryBlocks {
       // no place in the source: then no byte of it lands here
       if (!copied.isFalse() && symbolic.load(x.memory(), from.object, source, 8, false, slot)) {
         Term value = x.addresses.number(x.memory(), slot.bits, slot.reference, 8);
-        bytes[i] = x.terms.ite(copied, value, load(to, i, slot));
+        bytes[i] = x.terms.ite(copied, value, load(to, i));
       }
     }
     for (int i = 0; i < count; i++) {
       if (bytes[i] != null) {
-        store(to, i, bytes[i], slot);
+        store(to, i, bytes[i]);
       }
     }
   }
 
   private int limit(long bytes) {
-    if (bytes > x.options.maxSymbolicElements()) {
+    if (bytes > MachineOptions.MAX_SYMBOLIC_ELEMENTS) {
       throw x.unsupported("a memory operation of symbolic length on " + bytes + " bytes");
     }
     return (int) bytes;
   }
 
-  private Term load(Place place, int index, ValueSlot slot) {
-    x.access.load(x.memory(), place.object, place.offset + index, 8, false, slot);
-    return x.addresses.number(x.memory(), slot.bits, slot.reference, 8);
+  private Term load(Place place, int index) {
+    return x.load(place.object, place.offset + index, 8);
   }
 
-  private void store(Place place, int index, Term value, ValueSlot slot) {
-    MemoryAccess.setTerm(value, slot);
-    x.access.store(x.memory(), place.object, place.offset + index, 8, slot.bits, slot.reference);
+  private void store(Place place, int index, Term value) {
+    x.store(place.object, place.offset + index, value);
   }
 
   /** {@code memset}; the value's low byte counts. */
   void fill(int target, int value, int valueWidth, int length, int lengthWidth) {
     pointers.requireNotNull(target);
     Term size = x.term(length, lengthWidth);
-    if (x.decisions.ask(x.terms.eq(size, x.terms.constant(lengthWidth, 0)))) {
+    if (x.decisions.ask(x.isZero(size))) {
       return; // nothing is touched
     }
     Place to = place(target, size, true);
     boolean tooMany =
         size.isConstant()
             ? !to.fixed() && x.access.hasLog(x.memory(), to.object)
-            : to.room() > x.options.maxSymbolicElements();
+            : to.room() > MachineOptions.MAX_SYMBOLIC_ELEMENTS;
     if ((tooMany
             || !to.fixed() && symbolic.possibleOffsets(to.object, to.symbolicOffset, 8).isEmpty())
         && arrays.fill(to.object, to.offsetTerm(x.terms), size, x.term(value, valueWidth))) {
@@ -236,7 +232,6 @@ final class MemoryBlocks {
       fillElsewhere(to, x.term(value, valueWidth), size);
       return;
     }
-    ValueSlot slot = new ValueSlot();
     if (x.reference(length) == null && x.reference(value) == null) {
       x.access.fill(x.memory(), to.object, to.offset, (int) x.bits(length), (byte) x.bits(value));
       return;
@@ -246,8 +241,8 @@ final class MemoryBlocks {
     int most = x.reference(length) == null ? (int) x.bits(length) : limit(to.room());
     for (int i = 0; i < most; i++) {
       Term filled = x.terms.make(Operator.ULT, x.terms.constant(size.widthBits(), i), size);
-      Term byteValue = filled.isTrue() ? low : x.terms.ite(filled, low, load(to, i, slot));
-      store(to, i, byteValue, slot);
+      Term byteValue = filled.isTrue() ? low : x.terms.ite(filled, low, load(to, i));
+      store(to, i, byteValue);
     }
   }
 
@@ -260,7 +255,7 @@ final class MemoryBlocks {
       for (int i = 0; i < count; i++) {
         Term distance = x.terms.make(Operator.SUB, x.terms.constant(64, i), to.offsetTerm(x.terms));
         Term filled = x.terms.make(Operator.ULT, distance, length);
-        store(to, i, x.terms.ite(filled, low, load(to, i, slot)), slot);
+        store(to, i, x.terms.ite(filled, low, load(to, i)));
       }
       return;
     }
@@ -278,8 +273,7 @@ final class MemoryBlocks {
     if (size.isConstant()) {
       long bytes = size.value();
       if (bytes < 0) {
-        throw x.undefined(
-            UndefinedKind.OUT_OF_BOUNDS, "a memory operation of huge length", Optional.empty());
+        throw x.undefined(UndefinedKind.OUT_OF_BOUNDS, "a memory operation of huge length");
       }
       checks.check(bits, reference, bytes, write);
     } else {

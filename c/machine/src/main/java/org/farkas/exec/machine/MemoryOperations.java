@@ -190,7 +190,7 @@ final class MemoryOperations {
       size = count * op.elementBytes();
       boolean overflow =
           count < 0 || op.elementBytes() > 0 && count > Long.MAX_VALUE / op.elementBytes();
-      if (overflow || size > x.options.maxObjectBytes()) {
+      if (overflow || size > MachineOptions.MAX_OBJECT_BYTES) {
         throw x.unsupported("a local object of " + Long.toUnsignedString(size) + " bytes");
       }
     } else {
@@ -200,9 +200,7 @@ final class MemoryOperations {
       long most = SymbolicSizes.arrayCapacity(x, count, op.elementBytes());
       x.decisions.require(
           x.terms.make(Operator.SLT, x.terms.constant(op.countWidth(), 0), count),
-          UndefinedKind.VARIABLE_ARRAY_SIZE,
-          UndefinedKind.VARIABLE_ARRAY_SIZE.label(),
-          java.util.Optional.empty());
+          UndefinedKind.VARIABLE_ARRAY_SIZE);
       x.decisions.bound(
           x.terms.make(Operator.ULE, wide, x.terms.constant(64, most)),
           SymbolicSizes.assumption("array " + op.variable(), most * op.elementBytes()),

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.exec.memory.MemoryObject;
-import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Term;
 import org.farkas.ir.Type;
 import org.jspecify.annotations.NullMarked;
@@ -105,9 +104,7 @@ public final class MutantPaths {
 
   private Term byteAt(Path path, MemoryObject object, int offset) {
     x.enter(path.state());
-    ValueSlot slot = new ValueSlot();
-    x.access.load(x.memory(), object, offset, Byte.SIZE, false, slot);
-    return x.addresses.number(x.memory(), slot.bits, slot.reference, Byte.SIZE);
+    return x.load(object, offset, Byte.SIZE);
   }
 
   private Term differ(Term one, Term other) {

@@ -50,12 +50,7 @@ record NumberTexts(Execution x) {
       x.set(op.result(), likely, null);
       return;
     }
-    int number = x.state.inputState().takeUnknownResult();
-    Term result =
-        x.terms.variable(
-            "printf#" + number + "." + CHARACTER_BITS,
-            CHARACTER_BITS,
-            Term.VariableKind.APPROXIMATE);
+    Term result = x.unknownResult("printf", CHARACTER_BITS);
     x.state.suggest(Map.of(result, BigInteger.valueOf(likely)));
     x.set(op.result(), 0, result);
   }
@@ -66,9 +61,7 @@ record NumberTexts(Execution x) {
       throw x.unsupported("a precision of more than " + MOST_PRECISION + " in a format");
     }
     Term term = x.term(op.arguments()[0], NUMBER_BITS);
-    if (term.tainted()) {
-      x.taints.of(term).suggestValues(x.state);
-    }
+    x.taints.of(term).suggestValues(x.state);
     double value = ConcreteFloats.value(NUMBER_BITS, x.state.evaluator().narrow(term));
     return FloatText.of(value, (char) constant(op, 1), precision, constant(op, 3) != 0);
   }
@@ -80,9 +73,7 @@ record NumberTexts(Execution x) {
   private String address(Op.Call op) {
     Term term = x.term(op.arguments()[0], x.program.pointerBits());
     x.placements.requireIndependent(term); // it decides how many characters are written
-    if (term.tainted()) {
-      x.taints.of(term).suggestValues(x.state);
-    }
+    x.taints.of(term).suggestValues(x.state);
     long address = x.state.evaluator().narrow(term);
     return address == 0 ? "(nil)" : "0x" + Long.toHexString(address);
   }

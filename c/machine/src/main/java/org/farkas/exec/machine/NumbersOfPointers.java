@@ -17,7 +17,6 @@ import org.farkas.testcase.PointerSlot;
  * {@code _Bool} can be, among others.
  */
 final class NumbersOfPointers {
-  private static final int BYTE_BITS = 8;
 
   private final Execution x;
   private final TruthValues truthValues = new TruthValues();
@@ -29,13 +28,11 @@ final class NumbersOfPointers {
   /** Whether a range of an object's bytes may be part of something else than the object's type. */
   boolean concern(MemoryObject object, long offset, int size) {
     Optional<InputObject> input = object.input().filter(InputObject::guessedCount);
-    return input.isPresent()
-        && x.state.inputState().concrete().isEmpty()
-        && overlaps(input.get().slots(), offset, size);
+    return input.isPresent() && !x.concrete() && overlaps(input.get().slots(), offset, size);
   }
 
   private boolean overlaps(List<PointerSlot> slots, long offset, int size) {
-    int pointerBytes = x.program.pointerBits() / BYTE_BITS;
+    int pointerBytes = x.program.pointerBits() / Byte.SIZE;
     int low = 0;
     int high = slots.size();
     while (low < high) {
@@ -54,14 +51,14 @@ final class NumbersOfPointers {
     MemoryObject object = Pointers.object(reference);
     boolean known = !(reference instanceof SymbolicPointer);
     if (known
-        && widthBits > BYTE_BITS
+        && widthBits > Byte.SIZE
         && value.reference != null
         && holdsTruth(object, bits, widthBits)) {
       presume(object, value);
       return;
     }
     if (object.input().isEmpty()
-        || known && !concern(object, bits, (widthBits + BYTE_BITS - 1) / BYTE_BITS)) {
+        || known && !concern(object, bits, (widthBits + Byte.SIZE - 1) / Byte.SIZE)) {
       return;
     }
     boolean zero = value.reference == null && value.bits == 0;
@@ -78,7 +75,7 @@ final class NumbersOfPointers {
     return object
         .input()
         .filter(InputObject::guessedCount)
-        .map(input -> truthValues.within(input.contents().element(), bits, widthBits / BYTE_BITS))
+        .map(input -> truthValues.within(input.contents().element(), bits, widthBits / Byte.SIZE))
         .orElse(false);
   }
 

@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import org.farkas.expr.Bits;
 import org.jspecify.annotations.NullMarked;
 
 /** An integer operation with the values of its operands, for the message of a finding. */
@@ -25,10 +26,9 @@ final class OperandText {
   }
 
   private static String number(Op.Binary op, long bits) {
-    int unused = Long.SIZE - op.width();
     return switch (op.operator()) {
       case UDIV, UREM, LSHR -> Long.toUnsignedString(bits);
-      default -> Long.toString(bits << unused >> unused);
+      default -> Long.toString(Bits.signed(bits, op.width()));
     };
   }
 }

@@ -177,11 +177,6 @@ final class PathCondition extends AbstractList<PathConstraint> {
     return a;
   }
 
-  /** Number of constraints that two paths share. */
-  static int shared(PathCondition one, PathCondition other) {
-    return commonBeginning(one, other).size;
-  }
-
   private List<PathCondition> after(PathCondition beginning) {
     List<PathCondition> result = new ArrayList<>();
     for (PathCondition at = this; at != beginning; at = at.parent) {
@@ -191,11 +186,7 @@ final class PathCondition extends AbstractList<PathConstraint> {
   }
 
   private static Term all(TermContext terms, List<PathCondition> constraints) {
-    Term result = terms.bool(true);
-    for (PathCondition each : constraints) {
-      result = terms.and(result, each.last.term());
-    }
-    return result;
+    return terms.all(constraints.stream().map(each -> each.last.term()).toList());
   }
 
   /** With every constraint where a condition holds. */

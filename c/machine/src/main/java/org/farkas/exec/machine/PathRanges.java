@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.exec.memory.KnownRanges;
+import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 
@@ -149,8 +150,7 @@ final class PathRanges implements KnownRanges {
   }
 
   private static long signed(Term constant) {
-    int shift = 64 - constant.widthBits();
-    return constant.value() << shift >> shift;
+    return Bits.signed(constant.value(), constant.widthBits());
   }
 
   private static long smallest(Term term) {

@@ -42,7 +42,7 @@ final class Placements {
 
   /** Ends a run on given inputs if the value of a term depends on an address. */
   void requireIndependent(Term term) {
-    if (!term.tainted() || x.state.inputState().concrete().isEmpty()) {
+    if (!term.tainted() || !x.concrete()) {
       return;
     }
     Taint taint = x.taints.of(term);
@@ -60,7 +60,7 @@ final class Placements {
    */
   void access(Term term) {
     if (term.tainted() && !x.manyPaths() && x.taints.of(term).addresses()) {
-      if (x.state.inputState().concrete().isPresent()) {
+      if (x.concrete()) {
         requireIndependent(term);
       } else {
         x.decisions.ask(x.exactness.of(term));

@@ -85,11 +85,9 @@ final class Pointers {
 
   /** A number of the pointer's width or less, sign-extended to 64 bits. */
   Term extended(Term number) {
-    return number.widthBits() == 64
-        ? number
-        : number.widthBits() > 64
-            ? x.terms.extract(number, 0, 64)
-            : x.terms.convert(Operator.SIGN_EXTEND, number, 64);
+    return number.widthBits() > 64
+        ? x.terms.extract(number, 0, 64)
+        : x.terms.convert(Operator.SIGN_EXTEND, number, 64);
   }
 
   /** By how many bytes an instruction moves a pointer, 64 bits wide. */
@@ -172,16 +170,12 @@ final class Pointers {
       return choice.options();
     }
     if (Addresses.isPointer(reference)) {
-      if (object(reference).kind() == MemoryObject.Kind.BEYOND) {
-        throw x.bound(notFollowed(object(reference)));
-      }
+      x.requireFollowed(object(reference));
       return List.of(new Option(x.terms.bool(true), bits, reference));
     }
     Term number = x.addresses.number(x.memory(), bits, reference, width);
     x.addresses.pointer(x.memory(), 0, number, x.slot);
-    return x.slot.reference instanceof ChoicePointer choice
-        ? choice.options()
-        : List.of(new Option(x.terms.bool(true), x.slot.bits, x.slot.reference));
+    return x.choices(x.slot.bits, x.slot.reference);
   }
 
   /** What a path gives up that goes beyond the layout. */
@@ -275,7 +269,7 @@ final class Pointers {
     }
     if (Addresses.isPointer(reference) && isAbsolute(reference)) {
       Term address = offset(operand);
-      Term isNull = x.terms.eq(address, x.terms.constant(address.widthBits(), 0));
+      Term isNull = x.isZero(address);
       MemoryObject object = object(reference);
       x.decisions.require(
           x.terms.not(isNull), UndefinedKind.NULL_DEREFERENCE, nullMessage(object), object.guess());
@@ -288,13 +282,9 @@ final class Pointers {
     if (reference instanceof MemoryObject && !isAbsolute(reference)) {
       return;
     }
-    List<Option> options =
-        reference instanceof ChoicePointer choice
-            ? choice.options()
-            : List.of(new Option(x.terms.bool(true), x.bits(operand), reference));
     Term isNull = x.terms.bool(false);
     Optional<String> guess = Optional.empty();
-    for (Option option : options) {
+    for (Option option : x.choices(x.bits(operand), reference)) {
       boolean pointer = Addresses.isPointer(option.reference());
       if (pointer && !isAbsolute(option.reference())) {
         continue;
@@ -303,7 +293,7 @@ final class Pointers {
           pointer
               ? offset(option.bits(), option.reference())
               : x.term(operand, x.program.pointerBits());
-      Term zero = x.terms.eq(address, x.terms.constant(address.widthBits(), 0));
+      Term zero = x.isZero(address);
       isNull = x.terms.or(isNull, x.terms.and(option.guard(), zero));
       if (pointer) {
         guess = guess.or(object(option.reference())::guess);

@@ -15,8 +15,6 @@ import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.memory.ChoicePointer.Option;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.OffsetShape;
-import org.farkas.exec.memory.SymbolicPointer;
-import org.farkas.expr.Term;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -340,11 +338,7 @@ final class SharingWatch {
   }
 
   private OffsetShape shape(Option option) {
-    Term offset =
-        option.reference() instanceof SymbolicPointer pointer
-            ? pointer.offset()
-            : x.terms.constant(64, option.bits());
-    return OffsetShape.of(offset, x.ranges);
+    return OffsetShape.of(new Pointers(x).offset(option.bits(), option.reference()), x.ranges);
   }
 
   /** Addresses of different objects are about to be subtracted, which only C's numbers may be. */

@@ -225,7 +225,7 @@ public final class State {
         return place;
       }
     }
-    return depth == 0 ? SourceSpan.UNKNOWN : frames[depth - 1].code.functionPlace();
+    return depth == 0 ? SourceSpan.UNKNOWN : frames[depth - 1].code.function().where();
   }
 
   /** The library's function that the user's own code has called; empty while that code runs. */

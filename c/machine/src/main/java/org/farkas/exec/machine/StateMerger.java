@@ -82,20 +82,15 @@ final class StateMerger {
 
     /** A choice between values whose width only their form tells; false if they don't fit. */
     boolean register(ValueSlot one, ValueSlot other, int width) {
-      boolean aggregates = one.reference instanceof AggregateValue;
-      if (aggregates != other.reference instanceof AggregateValue) {
+      if (one.reference instanceof AggregateValue
+          || other.reference instanceof AggregateValue
+          || width == 0
+              && !Addresses.isPointer(one.reference)
+              && !Addresses.isPointer(other.reference)) {
         return false;
       }
-      if (!aggregates) {
-        if (width == 0
-            && !Addresses.isPointer(one.reference)
-            && !Addresses.isPointer(other.reference)) {
-          return false;
-        }
-        choose(width, false, one, other);
-        return true;
-      }
-      return false;
+      choose(width, false, one, other);
+      return true;
     }
   }
 
@@ -170,7 +165,7 @@ final class StateMerger {
       }
       one.set(mine.bits(r), mine.reference(r));
       two.set(theirs.bits(r), theirs.reference(r));
-      if (!choice.register(one, two, mine.code.registerWidth(number))) {
+      if (!choice.register(one, two, mine.code.registerWidths()[number])) {
         return false;
       }
       mine = result.writableFrame(depth);

@@ -26,7 +26,7 @@ public final class StateReader {
             x.access,
             new Pointers(x)::combine,
             x.ranges,
-            x.options.maxSymbolicElements());
+            MachineOptions.MAX_SYMBOLIC_ELEMENTS);
   }
 
   /**
@@ -77,9 +77,7 @@ public final class StateReader {
         if (!readable(object) || bits < 0 || bits > object.sizeBytes() - bytes) {
           yield Optional.empty();
         }
-        ValueSlot slot = new ValueSlot();
-        x.access.load(x.memory(), object, (int) bits, 8 * bytes, false, slot);
-        yield Optional.of(x.addresses.number(x.memory(), slot.bits, slot.reference, 8 * bytes));
+        yield Optional.of(x.load(object, (int) bits, 8 * bytes));
       }
       case SymbolicPointer at -> {
         ValueSlot slot = new ValueSlot();

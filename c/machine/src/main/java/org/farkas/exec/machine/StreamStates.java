@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.farkas.exec.library.RequiredArguments;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.memory.MemoryObject;
-import org.farkas.exec.memory.ValueSlot;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Term;
 import org.farkas.ir.Type;
@@ -141,15 +140,10 @@ record StreamStates(Execution x, Pointers pointers) {
   private void requireOpen(MemoryObject stream) {
     Place place = place(stream).orElseThrow();
     x.sharing.accessed(stream, false);
-    ValueSlot slot = new ValueSlot();
     int offset = place.offsetBytes() + Mark.CLOSED.offsetBytes;
-    x.access.load(x.memory(), place.object(), offset, INT_BITS, false, slot);
-    Term closed = x.addresses.number(x.memory(), slot.bits, slot.reference, INT_BITS);
+    Term closed = x.load(place.object(), offset, INT_BITS);
     x.decisions.require(
-        x.terms.eq(closed, x.terms.constant(INT_BITS, 0)),
-        UndefinedKind.LIBRARY_ARGUMENT,
-        "a stream is used after it was closed",
-        Optional.empty());
+        x.isZero(closed), UndefinedKind.LIBRARY_ARGUMENT, "a stream is used after it was closed");
   }
 
   /** A function without model is given a stream that is an input. */

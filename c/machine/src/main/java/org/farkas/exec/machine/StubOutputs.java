@@ -124,9 +124,7 @@ final class StubOutputs {
     if (!(x.reference(operand) instanceof MemoryObject object)) {
       return Optional.empty(); // somewhere in an object of which nothing is known from now on
     }
-    if (object.kind() == MemoryObject.Kind.BEYOND) {
-      throw x.bound(Pointers.notFollowed(object));
-    }
+    x.requireFollowed(object);
     boolean room =
         object.hasContents()
             && !object.constant()
@@ -151,6 +149,6 @@ final class StubOutputs {
     Optional<StubBuffers.Extent> extent =
         buffers.extent(name, type, op, first, parameter, operand, arrayBytes);
     // A test's stub writes what is planned for it, whatever the number says in its run.
-    return x.state.inputState().concrete().isPresent() ? extent.or(() -> Optional.of(one)) : extent;
+    return x.concrete() ? extent.or(() -> Optional.of(one)) : extent;
   }
 }

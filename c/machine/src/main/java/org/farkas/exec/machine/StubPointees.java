@@ -176,7 +176,7 @@ final class StubPointees {
 
   private long capacity(String path, CType element, boolean untyped) {
     long first = element.isChar() || untyped ? STRING_ELEMENTS : 1;
-    if (declared(element)) {
+    if (AccessChecks.isIncomplete(element)) {
       return first;
     }
     long most =
@@ -188,10 +188,8 @@ final class StubPointees {
 
   /** Of a type that is only declared there are objects all the same, of which nothing is read. */
   private static boolean unknowable(CType pointee) {
-    return !(pointee instanceof CType.Void) && pointee.sizeBytes() == 0 && !declared(pointee);
-  }
-
-  private static boolean declared(CType type) {
-    return type instanceof CType.Record record && !record.complete();
+    return !(pointee instanceof CType.Void)
+        && pointee.sizeBytes() == 0
+        && !AccessChecks.isIncomplete(pointee);
   }
 }

@@ -59,7 +59,7 @@ final class StubRules {
    * @return false if a concrete run violates it
    */
   boolean require(StubSite site, Term holds, Map<Term, BigInteger> repair, String what) {
-    if (x.state.inputState().concrete().isPresent()) {
+    if (x.concrete()) {
       if (holds.isFalse()) {
         violated(site, what);
       }
@@ -210,8 +210,8 @@ final class StubRules {
       if (written.isTrue() || length.tainted() || contents.isIndeterminate(start + i)) {
         continue;
       }
-      Term before = byteAt(buffer, start + i);
-      Term after = byteAt(output, i);
+      Term before = x.load(buffer, start + i, Byte.SIZE);
+      Term after = x.load(output, i, Byte.SIZE);
       if (!before.tainted()) {
         kept.add(x.terms.or(written, x.terms.eq(before, after)));
         if (made.isPresent() && !x.manyPaths()) {
@@ -224,12 +224,6 @@ final class StubRules {
         x.terms.all(kept),
         repair,
         "write at most as many bytes as argument %d says".formatted(parameter + 2));
-  }
-
-  private Term byteAt(MemoryObject object, int offset) {
-    ValueSlot slot = new ValueSlot();
-    x.access.load(x.memory(), object, offset, Byte.SIZE, false, slot);
-    return x.addresses.number(x.memory(), slot.bits, slot.reference, Byte.SIZE);
   }
 
   /** Checks that a pointer which the call must write on success points to an object. */
@@ -266,7 +260,7 @@ final class StubRules {
                       InputMemory.selector(x.terms, object.id(), slot),
                       BigInteger.valueOf(slot.choices().indexOf(target))));
     }
-    boolean possible = !repair.isEmpty() || x.state.inputState().concrete().isPresent();
+    boolean possible = !repair.isEmpty() || x.concrete();
     return !possible || require(site, x.terms.or(unless, isObject(pointer)), repair, what);
   }
 
@@ -292,7 +286,7 @@ final class StubRules {
   /** Checks the value that the call gives {@code errno}. */
   void errorNumber(StubSite site, Term value) {
     Term known = x.terms.make(Operator.ULE, value, x.terms.constant(Integer.SIZE, ErrorNames.LAST));
-    Term unchanged = x.terms.eq(value, x.terms.constant(Integer.SIZE, 0));
+    Term unchanged = x.isZero(value);
     boolean exactly = site.summary().has(new SetsErrno());
     Term succeeded = succeeded(site);
     boolean fails = exactly && !x.manyPaths() && !x.state.evaluator().holds(succeeded);

@@ -36,10 +36,8 @@ record StubSite(String name, CType.Function type, Op.Call op, StubSummary summar
   }
 
   private static Term extended(Execution x, Term number, CType type, int widthBits) {
-    return number.widthBits() == widthBits
-        ? number
-        : x.terms.convert(
-            isSigned(type) ? Operator.SIGN_EXTEND : Operator.ZERO_EXTEND, number, widthBits);
+    return x.terms.convert(
+        isSigned(type) ? Operator.SIGN_EXTEND : Operator.ZERO_EXTEND, number, widthBits);
   }
 
   static boolean isSigned(CType type) {

@@ -128,7 +128,7 @@ final class Stubs {
 
   /** From here on, a symbolic run leaves out some of what a stub may do, and gives no proofs. */
   private void followSummary() {
-    if (x.state.inputState().concrete().isEmpty()) {
+    if (!x.concrete()) {
       x.decisions.setAside(Assumption.FAITHFUL_STUBS);
     }
   }
@@ -144,8 +144,7 @@ final class Stubs {
     List<Optional<StubBuffers.Extent>> targets = written.resolve(site, opaque);
     SortedMap<Integer, StubSummary.DerivedPointer> offsets = derived.of(site, targets);
     boolean exactErrno = faithful && errorNumber.isRead();
-    boolean keepsHandle =
-        faithful && x.state.inputState().concrete().isEmpty() && getsHandle(site, targets);
+    boolean keepsHandle = faithful && !x.concrete() && getsHandle(site, targets);
     boolean guessed =
         described
             || exactErrno
@@ -165,7 +164,7 @@ final class Stubs {
       checks.check(x.bits(operand), x.reference(operand), site.type().result().sizeBytes(), true);
     }
     Optional<EqualResults.Question> repeated = equalResults.asked(name, site.op());
-    if (x.state.inputState().concrete().isPresent()) {
+    if (x.concrete()) {
       planned.call(site, targets, offsets);
     } else {
       if (keepsHandle) {

@@ -45,10 +45,7 @@ record SymbolicCells(Execution x) {
         value = above(value, x.terms.constant((int) (cell.bitOffset() - at), 0));
       }
       Term variable = InputMemory.variable(x.terms, id, cell);
-      Term stored =
-          cell.valueBits() == cell.bitWidth()
-              ? variable
-              : x.terms.convert(Operator.ZERO_EXTEND, variable, cell.bitWidth());
+      Term stored = x.terms.convert(Operator.ZERO_EXTEND, variable, cell.bitWidth());
       value = above(value, cell.extended() ? ExtendedTerms.value(x.terms, stored) : stored);
       at = cell.bitOffset() + cell.bitWidth();
     }

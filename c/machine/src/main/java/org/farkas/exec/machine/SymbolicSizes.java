@@ -29,10 +29,6 @@ final class SymbolicSizes {
     return shape.low() >= 0 ? Math.clamp(shape.high(), 1, most) : most;
   }
 
-  static Assumption assumption(String what) {
-    return assumption(what, CAPACITY_BYTES);
-  }
-
   static Assumption assumption(String what, long bytes) {
     return new Assumption(
         Assumption.Kind.APPROXIMATION, what, "at most " + bytes + " bytes", false);

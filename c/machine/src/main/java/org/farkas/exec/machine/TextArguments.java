@@ -70,7 +70,7 @@ record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
       return;
     }
     int operand = op.arguments()[argument];
-    if (x.state.inputState().concrete().isPresent()) {
+    if (x.concrete()) {
       pointers.resolve(operand, false);
     }
     if (x.reference(operand) instanceof MemoryObject object
@@ -91,7 +91,7 @@ record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
   /** Empty if it can't be told which these are. */
   private Optional<Characters> read(MemoryObject object, int offset, int bytes, long most) {
     Contents contents = x.memory().find(object);
-    boolean concrete = x.state.inputState().concrete().isPresent();
+    boolean concrete = x.concrete();
     if (object.sizeTerm().isPresent()) {
       return Optional.empty();
     }
@@ -113,7 +113,7 @@ record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
         return Optional.empty();
       } else {
         characters.add(term);
-        if (x.state.path().holds(isZero(term))) {
+        if (x.state.path().holds(x.isZero(term))) {
           return Optional.of(new Characters(characters, true));
         }
       }
@@ -121,15 +121,11 @@ record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
     return Optional.of(new Characters(characters, most >= 0 && count == most));
   }
 
-  private Term isZero(Term character) {
-    return x.terms.eq(character, x.terms.constant(character.widthBits(), 0));
-  }
-
   private void require(String name, MemoryObject object, Characters text) {
     Term defined = x.terms.bool(true);
     Term ends = x.terms.bool(text.ended());
     for (Term character : text.terms().reversed()) {
-      Term here = isZero(character);
+      Term here = x.isZero(character);
       if (character.tainted()) {
         defined = x.terms.and(x.definedness.of(character), x.terms.or(here, defined));
       } else {
@@ -141,24 +137,19 @@ record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
       return;
     }
     x.sharing.accessed(object, false);
-    x.decisions.require(
-        defined,
-        UndefinedKind.INDETERMINATE_VALUE,
-        UndefinedKind.INDETERMINATE_VALUE.label(),
-        Optional.empty());
+    x.decisions.require(defined, UndefinedKind.INDETERMINATE_VALUE);
     Optional<InputObject> guessed = object.input().filter(InputObject::guessedCount);
     if (guessed.isPresent()) {
-      Set<Term> zeros = text.terms().stream().map(this::isZero).collect(Collectors.toSet());
+      Set<Term> zeros = text.terms().stream().map(x::isZero).collect(Collectors.toSet());
       if (ends.isConstant() || !taken(ends, zeros)) {
-        Term last = text.terms().isEmpty() ? ends : isZero(text.terms().getLast());
+        Term last = text.terms().isEmpty() ? ends : x.isZero(text.terms().getLast());
         guessed(guessed.get(), ends, last);
       }
     } else {
       x.decisions.require(
           ends,
           UndefinedKind.LIBRARY_ARGUMENT,
-          name + ": a string that is not terminated within " + x.program.nameOf(object),
-          Optional.empty());
+          name + ": a string that is not terminated within " + x.program.nameOf(object));
     }
   }
 
@@ -169,7 +160,7 @@ record TextArguments(Execution x, Pointers pointers, AccessChecks checks) {
    */
   private void guessed(InputObject input, Term ends, Term last) {
     Assumption capacity = AccessChecks.capacity(input);
-    boolean search = !x.manyPaths() && x.state.inputState().concrete().isEmpty();
+    boolean search = !x.manyPaths() && !x.concrete();
     if (search && x.state.evaluator().holds(last)) {
       x.state.assume(last, capacity);
     } else if (search && x.state.evaluator().holds(ends)) {

@@ -6,7 +6,6 @@ import org.farkas.source.CType;
 
 /** Where types have members of type {@code _Bool}, whose bytes are 0 or 1. */
 final class TruthValues {
-  private static final int BYTE_BITS = 8;
 
   /** Per type, whether there is one at all. */
   private final Map<CType, Boolean> known = new IdentityHashMap<>();
@@ -27,7 +26,7 @@ final class TruthValues {
       return false;
     }
     return switch (type) {
-      case CType.Int integer -> integer.kind() == CType.IntKind.BOOL;
+      case CType.Int integer -> integer.isBool();
       case CType.Array array -> {
         long size = Math.max(1, array.element().sizeBytes());
         long end = Math.min(array.count(), (to + size - 1) / size);
@@ -43,7 +42,7 @@ final class TruthValues {
                   .filter(field -> !field.bitField())
                   .anyMatch(
                       field -> {
-                        long start = field.offsetBits() / BYTE_BITS;
+                        long start = field.offsetBits() / Byte.SIZE;
                         return overlaps(field.type(), from - start, to - start);
                       });
       case CType.Void _,

@@ -29,7 +29,7 @@ final class UnionNumbers {
 
   /** Before {@code size} bytes are read that are no pointer. */
   void read(MemoryObject object, long offset, int size) {
-    if (!object.hasContents() || x.state.inputState().concrete().isPresent()) {
+    if (!object.hasContents() || x.concrete()) {
       return;
     }
     Contents contents = x.memory().find(object);
@@ -59,7 +59,7 @@ final class UnionNumbers {
         || numbers.stream().noneMatch(option -> option.reference() instanceof SymbolicPointer)) {
       return;
     }
-    Term number = guard(numbers);
+    Term number = x.terms.any(numbers.stream().map(Option::guard).toList());
     Side here = Side.branch(x.frame.codePoint());
     boolean holdsNumber =
         x.decisions.choose(List.of(number, x.terms.not(number)), List.of(here, here)) == 0;
@@ -73,13 +73,5 @@ final class UnionNumbers {
 
   private static boolean isNumber(Option option) {
     return Pointers.object(option.reference()).kind() == MemoryObject.Kind.ABSOLUTE;
-  }
-
-  private Term guard(List<Option> options) {
-    Term any = x.terms.bool(false);
-    for (Option option : options) {
-      any = x.terms.or(any, option.guard());
-    }
-    return any;
   }
 }

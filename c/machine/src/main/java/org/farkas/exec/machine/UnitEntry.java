@@ -95,13 +95,9 @@ record UnitEntry(Execution x) {
   }
 
   private static List<InputObject> parameters(State state) {
-    List<InputObject> result = new ArrayList<>();
-    for (InputObject object : state.inputState().layout().objects()) {
-      if (object.origin() instanceof InputObject.Parameter) {
-        result.add(object);
-      }
-    }
-    return result;
+    return state.inputState().layout().objects().stream()
+        .filter(object -> object.origin() instanceof InputObject.Parameter)
+        .toList();
   }
 
   /** Passes one C parameter; returns the next IR parameter's number. */

@@ -6,7 +6,6 @@ import org.farkas.expr.Term;
 
 /** Gives bytes of memory values of which nothing is known, and which no input chooses. */
 record UnknownContents(Execution x) {
-  private static final int BYTE_BITS = 8;
 
   /**
    * Bytes that are parts of one value, so that large buffers cost little as long as none is read.
@@ -37,7 +36,7 @@ record UnknownContents(Execution x) {
         to++;
       }
       int at = offsets.get(from);
-      int width = BYTE_BITS * (to - from);
+      int width = Byte.SIZE * (to - from);
       String name = "%s#%d.%d.%d".formatted(whose, number, at, width);
       Term value = x.terms.variable(name, width, Term.VariableKind.APPROXIMATE);
       x.access.store(x.memory(), object, at, width, 0, value);

@@ -102,7 +102,7 @@ final class UnknownEffects {
   /** Whether a write may change memory that the program knows more of than its bytes. */
   private boolean matters(Place place) {
     return !place.unsetOnly()
-        && (x.state.inputState().concrete().isPresent()
+        && (x.concrete()
             || place
                 .object()
                 .input()
@@ -115,12 +115,10 @@ final class UnknownEffects {
    * forks once: tests come from the quiet side, and proofs must hold on both.
    */
   private boolean quiet() {
-    return x.state.inputState().concrete().isPresent()
+    return x.concrete()
         || x.options.quietStubs()
             && x.decisions.ask(
-                x.terms.eq(
-                    x.terms.variable("stubs.write", 1, Term.VariableKind.INPUT),
-                    x.terms.constant(1, 0)));
+                x.isZero(x.terms.variable("stubs.write", 1, Term.VariableKind.INPUT)));
   }
 
   /** Adds everything from so many bytes behind a pointer on, with the registers that follow it. */
@@ -188,9 +186,7 @@ final class UnknownEffects {
   /** Everything from so many bytes behind a pointer on. */
   private Optional<Place> place(String function, int operand, long behind, boolean unsetOnly) {
     MemoryObject object = Pointers.object(x.reference(operand));
-    if (object.kind() == MemoryObject.Kind.BEYOND) {
-      throw x.bound(Pointers.notFollowed(object));
-    }
+    x.requireFollowed(object);
     boolean fixed = x.reference(operand) == object && x.bits(operand) >= 0;
     return place(function, object, fixed ? x.bits(operand) + behind : 0, unsetOnly);
   }
@@ -235,7 +231,7 @@ final class UnknownEffects {
       Contents before = x.memory().find(place.object());
       List<Integer> changed = new ArrayList<>();
       List<Integer> unset = new ArrayList<>();
-      boolean concrete = x.state.inputState().concrete().isPresent();
+      boolean concrete = x.concrete();
       for (int at = place.from(); at < before.sizeBytes(); at++) {
         if (before.isIndeterminate(at)) {
           (concrete ? unset : changed).add(at);

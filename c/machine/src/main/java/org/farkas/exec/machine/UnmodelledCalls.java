@@ -8,7 +8,6 @@ import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.OutputFunctions;
 import org.farkas.exec.library.PlainOutput;
 import org.farkas.exec.library.RequiredArguments;
-import org.farkas.expr.Term;
 import org.farkas.ir.Type;
 
 /** Calls of functions of the C library that have no model: what they require of their arguments. */
@@ -28,11 +27,7 @@ final class UnmodelledCalls {
     requireArguments(name, op);
     requireOnlyOutput(name, op);
     if (op.result() >= 0) {
-      int width = x.program.width(op.resultType());
-      int number = x.state.inputState().takeUnknownResult();
-      Term result =
-          x.terms.variable(name + "#" + number + "." + width, width, Term.VariableKind.APPROXIMATE);
-      x.set(op.result(), 0, result);
+      x.set(op.result(), 0, x.unknownResult(name, x.program.width(op.resultType())));
     }
   }
 

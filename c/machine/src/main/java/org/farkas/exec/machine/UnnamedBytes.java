@@ -18,25 +18,23 @@ record UnnamedBytes(Execution x) {
   /** How names of their variables begin. */
   static final String PREFIX = "unnamed";
 
-  private static final int BYTE_BITS = 8;
-
   void write(State state, InputObject object, MemoryObject memory, List<ScalarCell> cells) {
     BitSet covered = object.sparse() ? SparseInputs.largeBytes(object) : new BitSet();
     for (ScalarCell cell : cells) {
-      long end = cell.bitOffset() + cell.bitWidth() + BYTE_BITS - 1;
-      covered.set((int) (cell.bitOffset() / BYTE_BITS), (int) (end / BYTE_BITS));
+      long end = cell.bitOffset() + cell.bitWidth() + Byte.SIZE - 1;
+      covered.set((int) (cell.bitOffset() / Byte.SIZE), (int) (end / Byte.SIZE));
     }
     for (PointerSlot slot : object.slots()) {
       if (!slot.mayBeNumber()) {
         int offset = (int) slot.offsetBytes();
-        covered.set(offset, offset + x.program.pointerBits() / BYTE_BITS);
+        covered.set(offset, offset + x.program.pointerBits() / Byte.SIZE);
       }
     }
     int size = Math.toIntExact(object.sizeBytes());
     for (int at = covered.nextClearBit(0); at < size; at = covered.nextClearBit(at + 1)) {
       String name = (PREFIX + "%d.%d").formatted(object.id(), at);
-      Term value = x.terms.variable(name, BYTE_BITS, Term.VariableKind.APPROXIMATE);
-      x.access.store(state.memory(), memory, at, BYTE_BITS, 0, value);
+      Term value = x.terms.variable(name, Byte.SIZE, Term.VariableKind.APPROXIMATE);
+      x.access.store(state.memory(), memory, at, Byte.SIZE, 0, value);
     }
   }
 }

@@ -4,7 +4,7 @@ import java.util.BitSet;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
-import org.farkas.ir.Terminator;
+import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 
 /**
@@ -27,7 +27,7 @@ final class UseOfPointers {
       for (Block block : function.blocks()) {
         block.phis().forEach(phi -> phi.incoming().values().forEach(v -> mark(v, escaping)));
         block.instructions().forEach(i -> markUses(i, escaping));
-        markUses(block.terminator(), escaping);
+        Operands.of(block.terminator()).forEach(v -> mark(v, escaping));
       }
       changed = escaping.cardinality() != before;
     }
@@ -77,15 +77,6 @@ final class UseOfPointers {
           Instruction.ExtractMember _,
           Instruction.Uninitialised _,
           Instruction.Unsupported _ -> {}
-    }
-  }
-
-  private static void markUses(Terminator terminator, BitSet escaping) {
-    switch (terminator) {
-      case Terminator.Return r -> r.value().ifPresent(v -> mark(v, escaping));
-      case Terminator.Branch b -> mark(b.condition(), escaping);
-      case Terminator.Switch s -> mark(s.operand(), escaping);
-      case Terminator.Jump _, Terminator.Unreachable _, Terminator.Unsupported _ -> {}
     }
   }
 }

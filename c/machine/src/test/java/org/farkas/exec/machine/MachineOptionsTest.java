@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class MachineOptionsTest {
   @Test
   void noSingleObjectBringsTheHeapNearItsEnd() {
-    assertThat(MachineOptions.DEFAULT.maxObjectBytes())
+    assertThat(MachineOptions.MAX_OBJECT_BYTES)
         .isBetween(1L << 16, Runtime.getRuntime().maxMemory() / 64);
   }
 }
