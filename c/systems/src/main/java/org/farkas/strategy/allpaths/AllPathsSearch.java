@@ -350,7 +350,8 @@ public final class AllPathsSearch {
   private void refuted(Pending side) {
     Alternative each = side.side();
     outcome(each)
-        .ifPresent(outcome -> account.refuted(nextOutcome.path(each, outcome), side.split()));
+        .map(outcome -> nextOutcome.path(each, outcome))
+        .ifPresent(prefix -> account.refuted(prefix.size(), () -> prefix, side.split()));
   }
 
   private Optional<NextOutcome.Outcome> outcome(Alternative side) {
@@ -387,7 +388,8 @@ public final class AllPathsSearch {
               state.trace(),
               task.source(),
               counted,
-              (outcome, size, split) -> account.ruledOut(path, size, outcome, split));
+              (outcome, size, split) ->
+                  account.refuted(size, () -> outcome.behind(path.first(size)), split));
           return true;
         }
         case StepResult.Paused _ -> {}

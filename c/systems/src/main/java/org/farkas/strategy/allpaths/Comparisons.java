@@ -47,7 +47,7 @@ final class Comparisons {
   /** Adds a decided comparison; false if it is not one of inputs and constants. */
   boolean add(int node) {
     Operator operator = network.operator(node);
-    if (!isComparison(operator) || !network.decided(node)) {
+    if (!Operator.COMPARISONS.contains(operator) || !network.decided(node)) {
       return false;
     }
     int one = plain(network.operands(node)[0]);
@@ -197,12 +197,5 @@ final class Comparisons {
       clipped = true;
     }
     order.between(i + 1, low, high);
-  }
-
-  static boolean isComparison(Operator operator) {
-    return switch (operator) {
-      case EQ, ULT, ULE, SLT, SLE -> true;
-      default -> false;
-    };
   }
 }

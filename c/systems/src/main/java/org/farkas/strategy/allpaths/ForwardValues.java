@@ -2,7 +2,6 @@ package org.farkas.strategy.allpaths;
 
 import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
-import org.farkas.expr.eval.Operations;
 
 /** What a node may be by what its operands may be. */
 abstract class ForwardValues extends ValueSets {
@@ -168,8 +167,7 @@ abstract class ForwardValues extends ValueSets {
       }
     }
     if (all) {
-      resultConstant(
-          Operations.narrow(shapes[node], low[ops[0]], ops.length > 1 ? low[ops[1]] : 0, 0));
+      resultConstant(compute(node, low[ops[0]], ops.length > 1 ? low[ops[1]] : 0));
       return;
     }
     if (widths[node] == 1 && shapes[node].operator() != Operator.EXTRACT && logic(node, ops)) {
@@ -185,7 +183,7 @@ abstract class ForwardValues extends ValueSets {
     long[] seconds = ops.length > 1 ? values(ops[1]) : NO_OPERAND;
     for (long a : values(ops[0])) {
       for (long b : seconds) {
-        long value = Operations.narrow(shapes[node], a, b, 0);
+        long value = compute(node, a, b);
         l = Long.compareUnsigned(value, l) < 0 ? value : l;
         h = Long.compareUnsigned(value, h) > 0 ? value : h;
         s |= 1L << value;

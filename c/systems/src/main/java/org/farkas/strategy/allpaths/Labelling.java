@@ -128,7 +128,7 @@ final class Labelling {
         return node;
       }
     }
-    if (Comparisons.isComparison(network.operator(relation))) {
+    if (Operator.COMPARISONS.contains(network.operator(relation))) {
       return -1;
     }
     throw new GivenUp();
@@ -209,11 +209,7 @@ final class Labelling {
   /** The value that the input had, if it may keep it. */
   private long kept(int node) {
     long value = before.value(network.term(node)).longValue();
-    boolean inside =
-        Long.compareUnsigned(network.low(node), value) <= 0
-            && Long.compareUnsigned(value, network.high(node)) <= 0
-            && (!network.small(node) || (network.set(node) >>> value & 1) != 0);
-    return inside ? value : network.low(node);
+    return network.possible(node, value) ? value : network.low(node);
   }
 
   /** Labels that were tried. */

@@ -109,7 +109,7 @@ final class LoopIterations {
     boolean decided = markDecision(loop, complete);
     // At the header, so that it is there on every edge back, which the header dominates.
     List<Instruction> start = atBlockStart.computeIfAbsent(header, _ -> new ArrayList<>());
-    start.add(add(next, complete));
+    start.add(add(next, complete, constant(1)));
     // A decision that the loop does not always come by would leave some rounds without a limit.
     start.add(iteration(complete, decided ? limit + 1 : limit, constant(decided ? 0 : 1), 2));
   }
@@ -132,7 +132,7 @@ final class LoopIterations {
                   new Instruction.Load(before, most, INT_BYTES, false, NOWHERE),
                   new Instruction.Compare(more, Instruction.Predicate.EQ, been, before, NOWHERE),
                   new Instruction.Convert(begun, Instruction.Conversion.ZERO_EXTEND, more, NOWHERE),
-                  add(next, been),
+                  add(next, been, constant(1)),
                   add(highest, before, begun),
                   new Instruction.Store(next, counter, INT_BYTES, false, NOWHERE),
                   new Instruction.Store(highest, most, INT_BYTES, false, NOWHERE),
@@ -157,10 +157,6 @@ final class LoopIterations {
       }
     }
     return address;
-  }
-
-  private static Instruction add(Value.Register result, Value left) {
-    return add(result, left, constant(1));
   }
 
   private static Instruction add(Value.Register result, Value left, Value right) {

@@ -137,29 +137,16 @@ final class PathAccount implements EarlierPaths.Reader {
   }
 
   /**
-   * No input follows this prefix.
+   * No input follows a prefix.
    *
+   * @param size about that of the prefix
    * @param split whether a fork that is none of the source's own lies before its end
    */
-  void refuted(SourcePath prefix, boolean split) {
+  void refuted(int size, Supplier<SourcePath> prefix, boolean split) {
     if (split) {
-      doubtful.refuted(prefix.size(), () -> prefix);
+      doubtful.refuted(size, prefix);
     } else {
-      refuted(() -> prefix);
-    }
-  }
-
-  /**
-   * No input goes to an outcome behind the beginning of a path.
-   *
-   * @param size of the beginning
-   * @param split whether a fork that is none of the source's own lies before the outcome
-   */
-  void ruledOut(SourcePath path, int size, NextOutcome.Outcome outcome, boolean split) {
-    if (split) {
-      doubtful.refuted(size, () -> outcome.behind(path.first(size)));
-    } else {
-      refuted(() -> outcome.behind(path.first(size)));
+      refuted(prefix);
     }
   }
 

@@ -38,9 +38,7 @@ final class SideAnswers {
 
   /** Inputs that go there. */
   Answer ask(Alternative side) {
-    List<Term> constraints = terms(side.pathCondition());
-    constraints.add(side.constraint());
-    return solver.check(new Query(constraints, Optional.of(side.model()), limit()));
+    return solver.check(side.query(limit()));
   }
 
   /**
@@ -58,9 +56,9 @@ final class SideAnswers {
               .get(i - 1)
               .pathCondition()
               .subList(side.pathCondition().size(), sides.get(i - 1).pathCondition().size());
-      any = this.terms.or(side.constraint(), this.terms.and(this.terms.all(terms(between)), any));
+      any = terms.or(side.constraint(), terms.and(terms.all(PathConstraint.terms(between)), any));
     }
-    List<Term> constraints = terms(first.pathCondition());
+    List<Term> constraints = PathConstraint.terms(first.pathCondition());
     constraints.add(any);
     return solver.check(new Query(constraints, Optional.of(first.model()), limit()));
   }
@@ -111,11 +109,5 @@ final class SideAnswers {
       }
     }
     return Optional.empty();
-  }
-
-  static List<Term> terms(List<PathConstraint> path) {
-    List<Term> terms = new ArrayList<>(path.size() + 1);
-    path.forEach(constraint -> terms.add(constraint.term()));
-    return terms;
   }
 }

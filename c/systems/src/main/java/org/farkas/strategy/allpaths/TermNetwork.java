@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
-import org.farkas.expr.eval.Operations;
 
 /**
  * The terms of a query with what each may be: an interval, and, where all values are below 64, a
@@ -211,8 +210,7 @@ final class TermNetwork extends ForwardValues {
     }
     long kept = 0;
     for (long a : values(operand)) {
-      if (possible(
-          node, Operations.narrow(shapes[node], isFirst ? a : other, isFirst ? other : a, 0))) {
+      if (possible(node, compute(node, isFirst ? a : other, isFirst ? other : a))) {
         kept |= 1L << a;
       }
     }

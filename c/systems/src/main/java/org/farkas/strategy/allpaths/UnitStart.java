@@ -3,6 +3,7 @@ package org.farkas.strategy.allpaths;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.SharingPlace;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.TermContext;
@@ -61,7 +62,7 @@ final class UnitStart {
   /** The entry with any inputs; empty if there are none. */
   Optional<State> first(SideAnswers answers, PathAccount account) {
     State probe = at(Assignment.EMPTY);
-    return switch (answers.ask(SideAnswers.terms(probe.pathCondition()))) {
+    return switch (answers.ask(PathConstraint.terms(probe.pathCondition()))) {
       case Answer.Sat sat -> Optional.of(at(sat.model()));
       // No input is meant: no path is feasible, and that is all there is to say.
       case Answer.Unsat unsat -> {

@@ -1,7 +1,6 @@
 package org.farkas.strategy.evolve;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,16 +35,12 @@ final class ControllingMarks {
   private final Dominators dominators;
   private final PostDominators postDominators;
   private final DirectedGraph predecessors;
-  private final Map<Value, Instruction> instructions = new HashMap<>();
+  private final Map<Integer, Instruction> definitions;
 
   ControllingMarks(Function function, SourceModel source) {
     this.function = function;
     this.source = source;
-    for (Block block : function.blocks()) {
-      block
-          .instructions()
-          .forEach(each -> each.defines().ifPresent(result -> instructions.put(result, each)));
-    }
+    this.definitions = function.definitions();
     DirectedGraph graph = DirectedGraph.of(function.blocks().stream().map(this::next).toList());
     this.dominators = Dominators.of(graph, FunctionGraph.ENTRY);
     this.postDominators = PostDominators.of(graph);
@@ -104,7 +99,8 @@ final class ControllingMarks {
     if (value instanceof Value.IntConstant constant) {
       return Optional.of(constant.bits() != 0);
     }
-    Instruction definition = instructions.get(value);
+    Instruction definition =
+        value instanceof Value.Register register ? definitions.get(register.index()) : null;
     return definition instanceof Instruction.Compare compare
             && compare.predicate() == Instruction.Predicate.NE
             && compare.right() instanceof Value.IntConstant zero

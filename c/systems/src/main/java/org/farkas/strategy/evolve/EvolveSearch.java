@@ -23,6 +23,7 @@ import org.farkas.evolve.fitness.FitnessFunction;
 import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.evolve.fitness.Optimiser;
 import org.farkas.evolve.fitness.Problem;
+import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.model.OpenReason;
 import org.farkas.search.Precondition;
@@ -118,8 +119,7 @@ public final class EvolveSearch implements Search {
     boolean floats =
         task.functions().stream()
             .flatMap(name -> Stream.ofNullable(task.module().functions().get(name)))
-            .flatMap(function -> function.blocks().stream())
-            .flatMap(block -> block.instructions().stream())
+            .flatMap(Function::instructions)
             .anyMatch(Instruction.FloatCompare.class::isInstance);
     return alone ? 0 : floats ? JOINS_WITH_FLOATS_AFTER_MILLIS : JOINS_AFTER_MILLIS;
   }

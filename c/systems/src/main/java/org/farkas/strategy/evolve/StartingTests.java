@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.farkas.criteria.Label;
 import org.farkas.search.Candidate;
+import org.farkas.search.OpenLabels;
 import org.farkas.search.StartingPoint;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
@@ -89,17 +90,10 @@ final class StartingTests {
   }
 
   private boolean reaches(Observations seen, Label goal) {
-    return switch (goal) {
-      case Label.SwitchCase each ->
-          seen.selections().stream().anyMatch(other -> other.switchId() == each.switchId());
-      case Label.Row each -> evaluates(seen, each.row().decision());
-      case Label.DecisionOutcome each -> evaluates(seen, each.decision());
-      case Label.ConditionOutcome each ->
-          evaluates(seen, task.source().conditions().get(each.condition()).decision());
-    };
-  }
-
-  private static boolean evaluates(Observations seen, int decision) {
+    if (goal instanceof Label.SwitchCase each) {
+      return seen.selections().stream().anyMatch(other -> other.switchId() == each.switchId());
+    }
+    int decision = OpenLabels.decision(task.source(), goal).orElseThrow();
     return seen.rows().stream().anyMatch(row -> row.decision() == decision);
   }
 }

@@ -1,10 +1,7 @@
 package org.farkas.strategy.evolve;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,13 +92,13 @@ final class StaticInfluence {
         Node result = new Operand(function.name(), phi.result());
         link(result, function, List.copyOf(phi.incoming().values()));
         int top = dominators.immediateDominator(block.index()).orElse(block.index());
-        Set<Integer> choosers = new HashSet<>(phi.incoming().keySet());
-        for (Deque<Integer> pending = new ArrayDeque<>(choosers); !pending.isEmpty(); ) {
-          dependence.edgesOf(pending.pop()).stream()
-              .map(ControlDependence.Edge::source)
-              .filter(each -> dominators.dominates(top, each) && choosers.add(each))
-              .forEach(pending::add);
-        }
+        Set<Integer> choosers =
+            Reachable.fromAll(
+                phi.incoming().keySet(),
+                from ->
+                    dependence.edgesOf(from).stream()
+                        .map(ControlDependence.Edge::source)
+                        .filter(each -> dominators.dominates(top, each)));
         choosers.forEach(each -> linkToTest(result, function, each));
       }
       for (Instruction instruction : block.instructions()) {

@@ -1,7 +1,6 @@
 package org.farkas.strategy.refine;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -97,7 +96,7 @@ final class FrontierTests {
     if (!waiting.isEmpty()) {
       Assignment wanted = waiting.remove();
       UnitEntrance entrance = entrance(layout);
-      List<Term> fit = constraints(entrance.at(Assignment.EMPTY).pathCondition());
+      List<Term> fit = PathConstraint.terms(entrance.at(Assignment.EMPTY).pathCondition());
       if (new Evaluator(wanted).holdAll(fit)) {
         test(entrance, wanted);
       } else if (solver.check(new Query(fit, task.budget().work(TEST_MILLIS)))
@@ -118,10 +117,6 @@ final class FrontierTests {
   private UnitEntrance entrance(InputLayout over) {
     return entrances.computeIfAbsent(
         over, _ -> UnitEntrance.of(task, machine, over, guess.sharing(), terms, solver));
-  }
-
-  private static List<Term> constraints(List<PathConstraint> path) {
-    return path.stream().map(PathConstraint::term).toList();
   }
 
   /** Follows a run, and notes which nodes it covers. */
@@ -231,7 +226,7 @@ final class FrontierTests {
   /** Whether a path, which some inputs take, can go on under one more condition. */
   private Answer extended(
       List<PathConstraint> path, Assignment inputs, Term condition, long millis) {
-    List<Term> asked = new ArrayList<>(constraints(path));
+    List<Term> asked = PathConstraint.terms(path);
     asked.add(condition);
     return solver.check(new Query(asked, Optional.of(inputs), task.budget().work(millis)));
   }

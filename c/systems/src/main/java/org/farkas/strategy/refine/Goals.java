@@ -87,13 +87,8 @@ final class Goals {
     return claims.isEmpty()
         ? List.of()
         : List.of(
-            new Certificate(
-                id(),
-                task.source().file().getFileName().toString(),
-                task.function().name(),
-                claims.stream().map(Certificate.Claim::of).toList(),
-                new InvariantText(unit.words()).of(method, invariant),
-                assumptions));
+            task.certificate(
+                id(), claims, new InvariantText(unit.words()).of(method, invariant), assumptions));
   }
 
   /** Gives a reason to the open targets that no other search has tried. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.Reachable;
 import org.farkas.base.SourceSpan;
 import org.farkas.expr.Term;
@@ -51,7 +52,7 @@ final class Model {
           from.place() instanceof Place.Code code
               ? code.activation().function().where()
               : SourceSpan.UNKNOWN;
-      return new Blocker(List.of(), reason, where, Optional.empty());
+      return new Blocker(List.of(), reason, where);
     }
   }
 
@@ -142,21 +143,11 @@ final class Model {
 
   /** Whether any way from a covered node leads to a node. */
   boolean comesFromCovered(Node node) {
-    Deque<Node> queue = new ArrayDeque<>(List.of(node));
-    Set<Node> seen = new HashSet<>(queue);
-    while (!queue.isEmpty()) {
-      for (Set<Node> before : queue.remove().in.values()) {
-        for (Node each : before) {
-          if (each.covered) {
-            return true;
-          }
-          if (seen.add(each)) {
-            queue.add(each);
-          }
-        }
-      }
-    }
-    return node.covered;
+    return Reachable.<Node>fromAll(
+            List.of(node),
+            each -> each.covered ? Stream.empty() : each.in.values().stream().flatMap(Set::stream))
+        .stream()
+        .anyMatch(each -> each.covered);
   }
 
   /** The nodes that no way from the entry leads to. */

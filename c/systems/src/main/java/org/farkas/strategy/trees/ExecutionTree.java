@@ -141,9 +141,8 @@ final class ExecutionTree implements AutoCloseable {
     List<PathConstraint> path = state.pathCondition();
     node.pathLength = result instanceof StepResult.Forked ? path.size() - 1 : path.size();
     node.constraints =
-        path.subList(node.parent == null ? 0 : node.parent.pathLength, node.pathLength).stream()
-            .map(PathConstraint::term)
-            .toList();
+        PathConstraint.terms(
+            path.subList(node.parent == null ? 0 : node.parent.pathLength, node.pathLength));
     node.hits = List.copyOf(hits);
     node.decisions = List.copyOf(decisions);
     if (progress.isPresent()) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.Terms;
@@ -70,11 +71,9 @@ final class Packs {
     if (!part.isConstant()) {
       return Optional.empty();
     }
-    boolean negative =
-        part.widthBits() >= Short.SIZE && part.bigValue().testBit(part.widthBits() - 1);
     return Optional.of(
-        negative
-            ? part.bigValue().subtract(BigInteger.ONE.shiftLeft(part.widthBits()))
+        part.widthBits() >= Short.SIZE
+            ? Bits.signed(part.bigValue(), part.widthBits())
             : part.bigValue());
   }
 
