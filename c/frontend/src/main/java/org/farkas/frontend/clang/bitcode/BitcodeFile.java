@@ -3,11 +3,11 @@ package org.farkas.frontend.clang.bitcode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.llvm.LLVM.LLVMContextRef;
 import org.bytedeco.llvm.LLVM.LLVMErrorRef;
@@ -65,7 +65,7 @@ public final class BitcodeFile implements AutoCloseable {
     BitcodeFile loaded = new BitcodeFile(file, context, module);
     BytePointer verdict = new BytePointer((BytePointer) null);
     if (LLVM.LLVMVerifyModule(module, LLVM.LLVMReturnStatusAction, verdict) != 0) {
-      String reason = takeMessage(verdict);
+      String reason = Llvm.take(verdict).strip();
       loaded.close();
       throw damaged(file, reason);
     }
@@ -93,22 +93,13 @@ public final class BitcodeFile implements AutoCloseable {
         LLVM.LLVMCreateMemoryBufferWithMemoryRangeCopy(
             new BytePointer(content), content.length, new BytePointer("bitcode"));
     if (LLVM.LLVMParseIRInContext(context, buffer, module, message) != 0) {
-      throw damaged(file, takeMessage(message));
+      throw damaged(file, Llvm.take(message).strip());
     }
     return module;
   }
 
   private static boolean startsWithMagic(byte[] content) {
     return content.length > MAGIC.length && Arrays.equals(content, 0, 4, MAGIC, 0, 4);
-  }
-
-  private static String takeMessage(BytePointer message) {
-    if (message.isNull()) {
-      return "";
-    }
-    String text = message.getString().strip();
-    LLVM.LLVMDisposeMessage(message);
-    return text;
   }
 
   private static DiagnosticException damaged(Path file, String reason) {
@@ -132,19 +123,16 @@ public final class BitcodeFile implements AutoCloseable {
 
   /** The functions, variables and aliases. */
   List<LLVMValueRef> symbols() {
-    List<LLVMValueRef> symbols = new ArrayList<>();
-    Llvm.functions(module).forEach(symbols::add);
-    Llvm.globals(module).forEach(symbols::add);
-    Llvm.aliases(module).forEach(symbols::add);
-    return symbols;
+    return Stream.of(Llvm.functions(module), Llvm.globals(module), Llvm.aliases(module))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Removes the definitions that neither these names nor the initialisers use. */
   void keepOnly(Set<String> names) {
     for (LLVMValueRef each : symbols()) {
       // This linkage lets LLVM drop a definition that nothing uses, and keeps its name.
-      if (LLVM.LLVMIsDeclaration(each) == 0
-          && LLVM.LLVMGetLinkage(each) == LLVM.LLVMExternalLinkage
+      if (ModuleContext.strong(each)
           && !names.contains(Llvm.name(each))
           && (!Llvm.exists(LLVM.LLVMIsAGlobalAlias(each)) || Llvm.name(each).startsWith("_Z"))) {
         LLVM.LLVMSetLinkage(each, LLVM.LLVMLinkOnceODRLinkage);

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.LLVM.LLVMDiagnosticHandler;
@@ -69,18 +70,15 @@ public final class BitcodeLinker {
   }
 
   private static Set<String> bodies(LLVMModuleRef module) {
-    Set<String> names = new HashSet<>();
-    for (LLVMValueRef function : Llvm.functions(module)) {
-      if (LLVM.LLVMIsDeclaration(function) == 0) {
-        names.add(Llvm.name(function));
-      }
-    }
-    return names;
+    return Llvm.functions(module).stream()
+        .filter(function -> LLVM.LLVMIsDeclaration(function) == 0)
+        .map(Llvm::name)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private static void prepare(LLVMModuleRef other, Path source, String suffix, LLVMModuleRef own) {
     for (LLVMValueRef variable : Llvm.globals(other)) {
-      if (isLocal(variable) && LLVM.LLVMIsGlobalConstant(variable) == 0) {
+      if (ModuleContext.internal(variable) && LLVM.LLVMIsGlobalConstant(variable) == 0) {
         rename(variable, suffix);
       }
       requireUnique(variable, source, own);
@@ -108,23 +106,14 @@ public final class BitcodeLinker {
     LLVMValueRef function = LLVM.LLVMGetNamedFunction(own, name);
     LLVMValueRef present = Llvm.exists(function) ? function : LLVM.LLVMGetNamedGlobal(own, name);
     if (Llvm.exists(present)
-        && !isLocal(symbol)
-        && (isLocal(present) || (isStrong(present) && isStrong(symbol)))) {
+        && !ModuleContext.internal(symbol)
+        && (ModuleContext.internal(present)
+            || (ModuleContext.strong(present) && ModuleContext.strong(symbol)))) {
       throw DiagnosticException.user(
           "defined-twice",
           "%s is defined in %s and in another file of the program"
               .formatted(Demangler.readable(name), source),
           "give only one of the two files");
     }
-  }
-
-  private static boolean isLocal(LLVMValueRef symbol) {
-    int linkage = LLVM.LLVMGetLinkage(symbol);
-    return linkage == LLVM.LLVMInternalLinkage || linkage == LLVM.LLVMPrivateLinkage;
-  }
-
-  private static boolean isStrong(LLVMValueRef symbol) {
-    return LLVM.LLVMIsDeclaration(symbol) == 0
-        && LLVM.LLVMGetLinkage(symbol) == LLVM.LLVMExternalLinkage;
   }
 }

@@ -108,12 +108,9 @@ public final class BitcodeOutline {
   private Set<Value> usedBy(LLVMValueRef function) {
     Set<Value> used = new LinkedHashSet<>();
     Set<LLVMValueRef> seen = new HashSet<>();
-    Deque<LLVMValueRef> users = new ArrayDeque<>();
-    Llvm.blocks(function).forEach(block -> Llvm.instructions(block).forEach(users::add));
+    Deque<LLVMValueRef> users = new ArrayDeque<>(Llvm.instructions(function));
     while (!users.isEmpty()) {
-      LLVMValueRef user = users.remove();
-      for (int i = 0; i < LLVM.LLVMGetNumOperands(user); i++) {
-        LLVMValueRef operand = LLVM.LLVMGetOperand(user, i);
+      for (LLVMValueRef operand : Llvm.operands(users.remove())) {
         if (!Llvm.exists(operand)
             || !Llvm.exists(LLVM.LLVMIsAConstant(operand))
             || !seen.add(operand)) {

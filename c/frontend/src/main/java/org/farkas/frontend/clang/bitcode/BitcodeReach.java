@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import org.bytedeco.javacpp.PointerScope;
-import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.jspecify.annotations.NullMarked;
@@ -28,13 +27,11 @@ public record BitcodeReach(Set<String> needed, boolean accessesVolatile) {
         }
       }
       for (LLVMValueRef function : Llvm.functions(file.module())) {
-        for (LLVMBasicBlockRef block : Llvm.blocks(function)) {
-          for (LLVMValueRef each : Llvm.instructions(block)) {
-            int opcode = LLVM.LLVMGetInstructionOpcode(each);
-            accessesVolatile |=
-                (opcode == LLVM.LLVMLoad || opcode == LLVM.LLVMStore)
-                    && LLVM.LLVMGetVolatile(each) != 0;
-          }
+        for (LLVMValueRef each : Llvm.instructions(function)) {
+          int opcode = LLVM.LLVMGetInstructionOpcode(each);
+          accessesVolatile |=
+              (opcode == LLVM.LLVMLoad || opcode == LLVM.LLVMStore)
+                  && LLVM.LLVMGetVolatile(each) != 0;
         }
       }
       return new BitcodeReach(needed, accessesVolatile);

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
@@ -112,17 +114,11 @@ public final class BitcodeReader {
   private static Set<String> strong(Path path) {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
-      Set<String> names = new LinkedHashSet<>();
-      Llvm.functions(file.module()).forEach(each -> addStrong(each, names));
-      Llvm.globals(file.module()).forEach(each -> addStrong(each, names));
-      return names;
-    }
-  }
-
-  private static void addStrong(LLVMValueRef global, Set<String> names) {
-    if (LLVM.LLVMIsDeclaration(global) == 0
-        && LLVM.LLVMGetLinkage(global) == LLVM.LLVMExternalLinkage) {
-      names.add(Llvm.name(global));
+      return Stream.concat(
+              Llvm.functions(file.module()).stream(), Llvm.globals(file.module()).stream())
+          .filter(ModuleContext::strong)
+          .map(Llvm::name)
+          .collect(Collectors.toSet());
     }
   }
 

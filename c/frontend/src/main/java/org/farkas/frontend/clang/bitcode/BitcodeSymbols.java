@@ -32,7 +32,7 @@ public record BitcodeSymbols(
           .forEach(functions::add);
       Set<String> variables = defined(Llvm.globals(file.module()), needed);
       boolean indivisible =
-          Llvm.aliases(file.module()).iterator().hasNext()
+          !Llvm.aliases(file.module()).isEmpty()
               || Llvm.exists(LLVM.LLVMGetNamedGlobal(file.module(), "llvm.global_ctors"))
               || Llvm.exists(LLVM.LLVMGetNamedGlobal(file.module(), "llvm.global_dtors"));
       functions.remove("main");

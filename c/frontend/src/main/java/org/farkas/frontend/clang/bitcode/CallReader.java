@@ -10,7 +10,6 @@ import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.lowering.CppLowering;
 import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
-import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
 /** Calls, also of the compiler's built-in functions and of assembler text. */
@@ -59,7 +58,7 @@ final class CallReader {
     }
     out.add(
         new Instruction.Call(
-            result(call),
+            function.result(call),
             target,
             arguments,
             byValueBytes,
@@ -67,15 +66,9 @@ final class CallReader {
             where));
   }
 
-  private Optional<Value.Register> result(LLVMValueRef call) {
-    return function.types().typeOf(call) instanceof Type.Void
-        ? Optional.empty()
-        : Optional.of(function.register(call));
-  }
-
   /** An empty assembler text without operands only holds back the optimiser. */
   private void assembler(LLVMValueRef call, LLVMValueRef text, List<Instruction> out) {
-    boolean operands = LLVM.LLVMGetNumArgOperands(call) > 0 || result(call).isPresent();
+    boolean operands = LLVM.LLVMGetNumArgOperands(call) > 0 || function.result(call).isPresent();
     if (operands || !text(text).isBlank()) {
       out.add(function.unsupported(call, "assembler code (asm)"));
     } else {

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.bitcode;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
@@ -31,13 +30,10 @@ final class CompilerKnowledge {
   }
 
   private static List<LLVMValueRef> calls(LLVMModuleRef module, String prefix) {
-    List<LLVMValueRef> calls = new ArrayList<>();
-    for (LLVMValueRef function : Llvm.functions(module)) {
-      if (Llvm.name(function).startsWith(prefix)) {
-        Llvm.users(function).forEach(calls::add);
-      }
-    }
-    return calls;
+    return Llvm.functions(module).stream()
+        .filter(function -> Llvm.name(function).startsWith(prefix))
+        .flatMap(function -> Llvm.users(function).stream())
+        .toList();
   }
 
   private static void replace(LLVMValueRef call, long answer) {

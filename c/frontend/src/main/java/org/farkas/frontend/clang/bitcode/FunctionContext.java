@@ -98,10 +98,13 @@ final class FunctionContext {
 
   /** What stands for an instruction without meaning here. */
   Instruction unsupported(LLVMValueRef instruction, String reason) {
-    boolean nothing = types().typeOf(instruction) instanceof Type.Void;
-    return new Instruction.Unsupported(
-        nothing ? Optional.empty() : Optional.of(register(instruction)),
-        reason,
-        where(instruction));
+    return new Instruction.Unsupported(result(instruction), reason, where(instruction));
+  }
+
+  /** The register of an instruction, unless it gives no value. */
+  Optional<Value.Register> result(LLVMValueRef instruction) {
+    return types().typeOf(instruction) instanceof Type.Void
+        ? Optional.empty()
+        : Optional.of(register(instruction));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
@@ -75,11 +76,8 @@ final class FunctionReader {
   }
 
   private Function read() {
-    List<LLVMBasicBlockRef> sources = new ArrayList<>();
-    for (LLVMBasicBlockRef source : Llvm.blocks(function)) {
-      blocks.add(new BlockUnderWay(Labels.name(source, sources.size())));
-      sources.add(source);
-    }
+    List<LLVMBasicBlockRef> sources = Llvm.blocks(function);
+    sources.forEach(source -> blocks.add(new BlockUnderWay(Labels.name(source, blocks.size()))));
     sources.forEach(this::readBody);
     sources.forEach(this::readPhis);
     List<Block> finished = new ArrayList<>();
@@ -172,11 +170,9 @@ final class FunctionReader {
   }
 
   private List<Value.Register> parameters() {
-    List<Value.Register> parameters = new ArrayList<>();
-    for (int i = 0; i < LLVM.LLVMCountParams(function); i++) {
-      parameters.add(context.register(LLVM.LLVMGetParam(function, i)));
-    }
-    return parameters;
+    return IntStream.range(0, LLVM.LLVMCountParams(function))
+        .mapToObj(i -> context.register(LLVM.LLVMGetParam(function, i)))
+        .toList();
   }
 
   private List<ParameterAttribute> parameterAttributes() {

@@ -52,8 +52,8 @@ final class InitialiserReader {
           LLVM.LLVMPoisonValueValueKind -> {
         // The bytes are zero already.
       }
-      case LLVM.LLVMConstantIntValueKind -> writeInteger(constant, offset);
-      case LLVM.LLVMConstantFPValueKind -> writeFloating(constant, offset);
+      case LLVM.LLVMConstantIntValueKind, LLVM.LLVMConstantFPValueKind ->
+          writeScalar(constant, offset);
       case LLVM.LLVMConstantStructValueKind -> writeStruct(constant, offset);
       case LLVM.LLVMConstantArrayValueKind, LLVM.LLVMConstantVectorValueKind ->
           writeElements(constant, LLVM.LLVMGetNumOperands(constant), offset);
@@ -64,18 +64,11 @@ final class InitialiserReader {
     }
   }
 
-  private void writeInteger(LLVMValueRef constant, long offset) {
+  private void writeScalar(LLVMValueRef constant, long offset) {
     LLVMTypeRef type = LLVM.LLVMTypeOf(constant);
     if (types.read(type) instanceof Type.Int integer) {
       write(Numbers.integer(constant, integer).value(), types.storeBytes(type), offset);
-    } else {
-      fail("the constant " + Llvm.print(constant));
-    }
-  }
-
-  private void writeFloating(LLVMValueRef constant, long offset) {
-    LLVMTypeRef type = LLVM.LLVMTypeOf(constant);
-    if (types.read(type) instanceof Type.Float floating) {
+    } else if (types.read(type) instanceof Type.Float floating) {
       write(Numbers.floating(constant, floating).bits(), types.storeBytes(type), offset);
     } else {
       fail("the constant " + Llvm.print(constant));

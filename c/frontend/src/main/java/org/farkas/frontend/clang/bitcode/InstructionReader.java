@@ -10,7 +10,6 @@ import org.farkas.base.SourceSpan;
 import org.farkas.ir.Barrier;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Type;
-import org.farkas.ir.Value;
 
 /** Instructions that are neither phis nor terminators. */
 final class InstructionReader {
@@ -31,7 +30,7 @@ final class InstructionReader {
     }
     Optional<String> obstacle = Obstacles.of(instruction, function.types());
     if (obstacle.isPresent()) {
-      out.add(unsupported(instruction, obstacle.get()));
+      out.add(function.unsupported(instruction, obstacle.get()));
       return;
     }
     int opcode = LLVM.LLVMGetInstructionOpcode(instruction);
@@ -56,28 +55,28 @@ final class InstructionReader {
               new Instruction.FloatBinary(
                   function.register(instruction),
                   Operators.floating(opcode).orElseThrow(),
-                  operand(instruction, 0, out),
-                  operand(instruction, 1, out),
+                  function.operand(instruction, 0, out),
+                  function.operand(instruction, 1, out),
                   where));
       case LLVM.LLVMFNeg ->
           out.add(
               new Instruction.FloatNegate(
-                  function.register(instruction), operand(instruction, 0, out), where));
+                  function.register(instruction), function.operand(instruction, 0, out), where));
       case LLVM.LLVMICmp ->
           out.add(
               new Instruction.Compare(
                   function.register(instruction),
                   Operators.predicate(LLVM.LLVMGetICmpPredicate(instruction)),
-                  operand(instruction, 0, out),
-                  operand(instruction, 1, out),
+                  function.operand(instruction, 0, out),
+                  function.operand(instruction, 1, out),
                   where));
       case LLVM.LLVMFCmp ->
           out.add(
               new Instruction.FloatCompare(
                   function.register(instruction),
                   Operators.floatPredicate(LLVM.LLVMGetFCmpPredicate(instruction)),
-                  operand(instruction, 0, out),
-                  operand(instruction, 1, out),
+                  function.operand(instruction, 0, out),
+                  function.operand(instruction, 1, out),
                   where));
       case LLVM.LLVMTrunc,
           LLVM.LLVMZExt,
@@ -95,33 +94,33 @@ final class InstructionReader {
               new Instruction.Convert(
                   function.register(instruction),
                   Operators.conversion(opcode).orElseThrow(),
-                  operand(instruction, 0, out),
+                  function.operand(instruction, 0, out),
                   where));
       case LLVM.LLVMSelect ->
           out.add(
               new Instruction.Select(
                   function.register(instruction),
-                  operand(instruction, 0, out),
-                  operand(instruction, 1, out),
-                  operand(instruction, 2, out),
+                  function.operand(instruction, 0, out),
+                  function.operand(instruction, 1, out),
+                  function.operand(instruction, 2, out),
                   where));
       case LLVM.LLVMFreeze ->
           out.add(
               new Instruction.Freeze(
-                  function.register(instruction), operand(instruction, 0, out), where));
+                  function.register(instruction), function.operand(instruction, 0, out), where));
       case LLVM.LLVMExtractValue ->
           out.add(
               new Instruction.ExtractMember(
                   function.register(instruction),
-                  operand(instruction, 0, out),
+                  function.operand(instruction, 0, out),
                   path(instruction),
                   where));
       case LLVM.LLVMInsertValue ->
           out.add(
               new Instruction.InsertMember(
                   function.register(instruction),
-                  operand(instruction, 0, out),
-                  operand(instruction, 1, out),
+                  function.operand(instruction, 0, out),
+                  function.operand(instruction, 1, out),
                   path(instruction),
                   where));
       case LLVM.LLVMExtractElement -> out.add(extractElement(instruction, where, out));
@@ -135,7 +134,7 @@ final class InstructionReader {
           memory.read(instruction, opcode, out);
       case LLVM.LLVMFence -> out.add(Barrier.at(where));
       case LLVM.LLVMCall -> calls.read(instruction, out);
-      default -> out.add(unsupported(instruction, Obstacles.name(opcode)));
+      default -> out.add(function.unsupported(instruction, Obstacles.name(opcode)));
     }
   }
 
@@ -154,8 +153,8 @@ final class InstructionReader {
     return new Instruction.Binary(
         function.register(instruction),
         Operators.binary(opcode).orElseThrow(),
-        operand(instruction, 0, out),
-        operand(instruction, 1, out),
+        function.operand(instruction, 0, out),
+        function.operand(instruction, 1, out),
         wraps && LLVM.LLVMGetNSW(instruction) != 0,
         wraps && LLVM.LLVMGetNUW(instruction) != 0,
         drops && LLVM.LLVMGetExact(instruction) != 0,
@@ -175,10 +174,10 @@ final class InstructionReader {
       LLVMValueRef instruction, SourceSpan where, List<Instruction> out) {
     Optional<Integer> index = elementIndex(instruction, 1);
     return index.isEmpty()
-        ? unsupported(instruction, "a vector element chosen at run time")
+        ? function.unsupported(instruction, "a vector element chosen at run time")
         : new Instruction.ExtractMember(
             function.register(instruction),
-            operand(instruction, 0, out),
+            function.operand(instruction, 0, out),
             List.of(index.get()),
             where);
   }
@@ -187,11 +186,11 @@ final class InstructionReader {
       LLVMValueRef instruction, SourceSpan where, List<Instruction> out) {
     Optional<Integer> index = elementIndex(instruction, 2);
     return index.isEmpty()
-        ? unsupported(instruction, "a vector element chosen at run time")
+        ? function.unsupported(instruction, "a vector element chosen at run time")
         : new Instruction.InsertMember(
             function.register(instruction),
-            operand(instruction, 0, out),
-            operand(instruction, 1, out),
+            function.operand(instruction, 0, out),
+            function.operand(instruction, 1, out),
             List.of(index.get()),
             where);
   }
@@ -207,13 +206,5 @@ final class InstructionReader {
     return value >= 0 && value < aggregate.members().size()
         ? Optional.of((int) value)
         : Optional.empty();
-  }
-
-  private Value operand(LLVMValueRef instruction, int index, List<Instruction> out) {
-    return function.operand(instruction, index, out);
-  }
-
-  private Instruction unsupported(LLVMValueRef instruction, String reason) {
-    return function.unsupported(instruction, reason);
   }
 }

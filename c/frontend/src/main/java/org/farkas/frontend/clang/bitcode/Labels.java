@@ -29,7 +29,7 @@ final class Labels {
   Value address(LLVMValueRef function, LLVMBasicBlockRef block, String functionName) {
     String known = names.get(block);
     if (known == null) {
-      known = functionName + ".label." + name(block, index(function, block));
+      known = functionName + ".label." + name(block, Llvm.blocks(function).indexOf(block));
       names.put(block, known);
       globals.add(
           new Global(
@@ -41,17 +41,6 @@ final class Labels {
               Optional.of(new Global.Initialiser(new byte[1], List.of(), Optional.empty()))));
     }
     return new Value.GlobalAddress(known, 0);
-  }
-
-  private static int index(LLVMValueRef function, LLVMBasicBlockRef block) {
-    int index = 0;
-    for (LLVMBasicBlockRef each : Llvm.blocks(function)) {
-      if (each.equals(block)) {
-        return index;
-      }
-      index++;
-    }
-    throw new IllegalArgumentException("a label outside its function");
   }
 
   /** The constants that stand for the labels asked for so far. */

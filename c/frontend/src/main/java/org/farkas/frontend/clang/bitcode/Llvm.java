@@ -1,18 +1,16 @@
 package org.farkas.frontend.clang.bitcode;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.javacpp.SizeTPointer;
 import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
-import org.bytedeco.llvm.LLVM.LLVMUseRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 
@@ -20,58 +18,46 @@ import org.bytedeco.llvm.global.LLVM;
 final class Llvm {
   private Llvm() {}
 
-  static Iterable<LLVMValueRef> functions(LLVMModuleRef module) {
+  static List<LLVMValueRef> functions(LLVMModuleRef module) {
     return chain(LLVM.LLVMGetFirstFunction(module), f -> LLVM.LLVMGetNextFunction(f));
   }
 
-  static Iterable<LLVMValueRef> globals(LLVMModuleRef module) {
+  static List<LLVMValueRef> globals(LLVMModuleRef module) {
     return chain(LLVM.LLVMGetFirstGlobal(module), g -> LLVM.LLVMGetNextGlobal(g));
   }
 
-  static Iterable<LLVMValueRef> aliases(LLVMModuleRef module) {
+  static List<LLVMValueRef> aliases(LLVMModuleRef module) {
     return chain(LLVM.LLVMGetFirstGlobalAlias(module), a -> LLVM.LLVMGetNextGlobalAlias(a));
   }
 
-  static Iterable<LLVMBasicBlockRef> blocks(LLVMValueRef function) {
+  static List<LLVMBasicBlockRef> blocks(LLVMValueRef function) {
     return chain(LLVM.LLVMGetFirstBasicBlock(function), b -> LLVM.LLVMGetNextBasicBlock(b));
   }
 
   /** What uses a value now: the list stays as it is while users are replaced. */
   static List<LLVMValueRef> users(LLVMValueRef value) {
-    List<LLVMValueRef> users = new ArrayList<>();
-    for (LLVMUseRef use = LLVM.LLVMGetFirstUse(value);
-        exists(use);
-        use = LLVM.LLVMGetNextUse(use)) {
-      users.add(LLVM.LLVMGetUser(use));
-    }
-    return users;
+    return chain(LLVM.LLVMGetFirstUse(value), u -> LLVM.LLVMGetNextUse(u)).stream()
+        .map(LLVM::LLVMGetUser)
+        .toList();
   }
 
-  static Iterable<LLVMValueRef> instructions(LLVMBasicBlockRef block) {
+  static List<LLVMValueRef> instructions(LLVMBasicBlockRef block) {
     return chain(LLVM.LLVMGetFirstInstruction(block), i -> LLVM.LLVMGetNextInstruction(i));
   }
 
-  /** The elements of a list; each may be erased once the next one was not asked for yet. */
-  private static <T extends Pointer> Iterable<T> chain(T first, UnaryOperator<T> successor) {
-    return () ->
-        new Iterator<>() {
-          private T next = first;
+  static List<LLVMValueRef> instructions(LLVMValueRef function) {
+    return blocks(function).stream().flatMap(block -> instructions(block).stream()).toList();
+  }
 
-          @Override
-          public boolean hasNext() {
-            return next != null && !next.isNull();
-          }
+  static List<LLVMValueRef> operands(LLVMValueRef user) {
+    return IntStream.range(0, LLVM.LLVMGetNumOperands(user))
+        .mapToObj(i -> LLVM.LLVMGetOperand(user, i))
+        .toList();
+  }
 
-          @Override
-          public T next() {
-            if (!hasNext()) {
-              throw new NoSuchElementException();
-            }
-            T result = next;
-            next = successor.apply(result);
-            return result;
-          }
-        };
+  /** A copy of a list, so the module may change under a loop. */
+  private static <T extends Pointer> List<T> chain(T first, UnaryOperator<T> successor) {
+    return Stream.iterate(first, Llvm::exists, successor).toList();
   }
 
   static boolean exists(Pointer pointer) {
@@ -96,20 +82,20 @@ final class Llvm {
 
   /** A value as LLVM prints it; slow. */
   static String print(LLVMValueRef value) {
-    BytePointer text = LLVM.LLVMPrintValueToString(value);
-    try {
-      return text.getString();
-    } finally {
-      LLVM.LLVMDisposeMessage(text);
-    }
+    return take(LLVM.LLVMPrintValueToString(value));
   }
 
   static String print(LLVMTypeRef type) {
-    BytePointer text = LLVM.LLVMPrintTypeToString(type);
-    try {
-      return text.getString();
-    } finally {
-      LLVM.LLVMDisposeMessage(text);
+    return take(LLVM.LLVMPrintTypeToString(type));
+  }
+
+  /** The text of a message, which is freed. */
+  static String take(BytePointer message) {
+    if (message.isNull()) {
+      return "";
     }
+    String text = message.getString();
+    LLVM.LLVMDisposeMessage(message);
+    return text;
   }
 }

@@ -54,12 +54,9 @@ final class LocalNames {
 
   /** The blocks that a backward jump spans. Clang lays blocks out in the order of the source. */
   private static List<LLVMBasicBlockRef> blocksInLoops(LLVMValueRef function) {
-    List<LLVMBasicBlockRef> blocks = new ArrayList<>();
+    List<LLVMBasicBlockRef> blocks = Llvm.blocks(function);
     Map<LLVMBasicBlockRef, Integer> positions = new HashMap<>();
-    for (LLVMBasicBlockRef block : Llvm.blocks(function)) {
-      positions.put(block, blocks.size());
-      blocks.add(block);
-    }
+    blocks.forEach(block -> positions.put(block, positions.size()));
     List<LLVMBasicBlockRef> spanned = new ArrayList<>();
     int firstTarget = blocks.size();
     for (int i = blocks.size() - 1; i >= 0; i--) {

@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerPointer;
-import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMBuilderRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
@@ -49,15 +48,13 @@ final class Lowering {
   }
 
   private void replace(LLVMValueRef function, Rule rule) {
-    for (LLVMBasicBlockRef block : Llvm.blocks(function)) {
-      for (LLVMValueRef instruction : Llvm.instructions(block)) {
-        LLVM.LLVMPositionBuilderBefore(builder, instruction);
-        LLVM.LLVMSetCurrentDebugLocation2(builder, LLVM.LLVMInstructionGetDebugLoc(instruction));
-        Optional<LLVMValueRef> replacement = rule.lowered(instruction);
-        if (replacement.isPresent()) {
-          LLVM.LLVMReplaceAllUsesWith(instruction, replacement.get());
-          LLVM.LLVMInstructionEraseFromParent(instruction);
-        }
+    for (LLVMValueRef instruction : Llvm.instructions(function)) {
+      LLVM.LLVMPositionBuilderBefore(builder, instruction);
+      LLVM.LLVMSetCurrentDebugLocation2(builder, LLVM.LLVMInstructionGetDebugLoc(instruction));
+      Optional<LLVMValueRef> replacement = rule.lowered(instruction);
+      if (replacement.isPresent()) {
+        LLVM.LLVMReplaceAllUsesWith(instruction, replacement.get());
+        LLVM.LLVMInstructionEraseFromParent(instruction);
       }
     }
   }

@@ -126,6 +126,12 @@ final class ModuleContext {
     return linkage == LLVM.LLVMInternalLinkage || linkage == LLVM.LLVMPrivateLinkage;
   }
 
+  /** Whether it is defined for other modules, and not as weak. */
+  static boolean strong(LLVMValueRef global) {
+    return LLVM.LLVMIsDeclaration(global) == 0
+        && LLVM.LLVMGetLinkage(global) == LLVM.LLVMExternalLinkage;
+  }
+
   /** Whether another module's definition takes precedence. */
   static boolean weak(LLVMValueRef global) {
     return switch (LLVM.LLVMGetLinkage(global)) {

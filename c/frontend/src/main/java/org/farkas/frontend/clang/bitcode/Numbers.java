@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import org.bytedeco.javacpp.IntPointer;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
+import org.farkas.expr.Bits;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
@@ -27,8 +28,7 @@ final class Numbers {
 
   /** A constant of a type, from a number that is taken modulo its width. */
   static Value.IntConstant of(Type.Int type, BigInteger value) {
-    BigInteger modulus = BigInteger.ONE.shiftLeft(type.bits());
-    return new Value.IntConstant(type, value.mod(modulus));
+    return new Value.IntConstant(type, Bits.pattern(value, type.bits()));
   }
 
   static Value.FloatConstant floating(LLVMValueRef constant, Type.Float type) {
@@ -47,7 +47,7 @@ final class Numbers {
         double value = asDouble(constant);
         yield Double.isNaN(value)
             ? hexadecimal(constant, "0x")
-            : unsigned(Double.doubleToRawLongBits(value));
+            : Bits.unsigned(Double.doubleToRawLongBits(value));
       }
       case HALF -> hexadecimal(constant, "0xH");
       case BFLOAT -> hexadecimal(constant, "0xR");
@@ -74,11 +74,6 @@ final class Numbers {
     try (IntPointer losesInformation = new IntPointer(1)) {
       return LLVM.LLVMConstRealGetDouble(constant, losesInformation);
     }
-  }
-
-  private static BigInteger unsigned(long bits) {
-    BigInteger value = BigInteger.valueOf(bits);
-    return bits < 0 ? value.add(BigInteger.ONE.shiftLeft(Long.SIZE)) : value;
   }
 
   private static BigInteger hexadecimal(LLVMValueRef constant, String prefix) {

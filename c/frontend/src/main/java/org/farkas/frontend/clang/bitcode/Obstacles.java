@@ -18,12 +18,13 @@ final class Obstacles {
     }
     boolean choosesLanes =
         opcode == LLVM.LLVMSelect
-            && LLVM.LLVMGetTypeKind(LLVM.LLVMTypeOf(LLVM.LLVMGetOperand(instruction, 0)))
-                != LLVM.LLVMIntegerTypeKind;
+            && Lowering.typeKind(LLVM.LLVMGetOperand(instruction, 0)) != LLVM.LLVMIntegerTypeKind;
     if (choosesLanes) {
       return Optional.of("arithmetic on vectors");
     }
-    if (opcode == LLVM.LLVMTrunc && bits(instruction) == 1 && computed(instruction)) {
+    if (opcode == LLVM.LLVMTrunc
+        && types.typeOf(instruction).equals(Type.BOOL)
+        && computed(instruction)) {
       return Optional.of(
           "arithmetic with overflow, or on an atomic object, whose result is a _Bool");
     }
@@ -57,14 +58,6 @@ final class Obstacles {
               true;
           default -> false; // a load, or the shifts and masks by which a bit-field is read
         };
-  }
-
-  /** The width of an integer's type; 0 of other values. */
-  private static int bits(LLVMValueRef value) {
-    LLVMTypeRef type = LLVM.LLVMTypeOf(value);
-    return LLVM.LLVMGetTypeKind(type) == LLVM.LLVMIntegerTypeKind
-        ? LLVM.LLVMGetIntTypeWidth(type)
-        : 0;
   }
 
   private static Optional<String> ofType(LLVMTypeRef type, int opcode, TypeReader types) {

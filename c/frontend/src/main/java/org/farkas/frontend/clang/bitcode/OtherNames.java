@@ -20,10 +20,7 @@ final class OtherNames {
     for (String list : KEPT) {
       LLVMValueRef kept = LLVM.LLVMGetNamedGlobal(module, list);
       if (Llvm.exists(kept) && Llvm.exists(LLVM.LLVMGetInitializer(kept))) {
-        LLVMValueRef members = LLVM.LLVMGetInitializer(kept);
-        for (int i = 0; i < LLVM.LLVMGetNumOperands(members); i++) {
-          add(LLVM.LLVMGetOperand(members, i));
-        }
+        Llvm.operands(LLVM.LLVMGetInitializer(kept)).forEach(this::add);
       }
     }
     Llvm.aliases(module).forEach(alias -> add(LLVM.LLVMAliasGetAliasee(alias)));
@@ -34,9 +31,7 @@ final class OtherNames {
     if (Llvm.exists(LLVM.LLVMIsAGlobalVariable(value))) {
       names.add(Llvm.name(value));
     } else if (Llvm.exists(LLVM.LLVMIsAConstantExpr(value))) {
-      for (int i = 0; i < LLVM.LLVMGetNumOperands(value); i++) {
-        add(LLVM.LLVMGetOperand(value, i));
-      }
+      Llvm.operands(value).forEach(this::add);
     }
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.bitcode;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,13 +43,11 @@ final class Promises {
     LLVMBuilderRef builder = LLVM.LLVMCreateBuilderInContext(file.context());
     try {
       Promises promises = new Promises(file, builder);
-      List<LLVMValueRef> defined = new ArrayList<>();
       for (LLVMValueRef function : Llvm.functions(file.module())) {
         if (LLVM.LLVMCountBasicBlocks(function) > 0) {
-          defined.add(function);
+          promises.check(function);
         }
       }
-      defined.forEach(promises::check);
     } finally {
       LLVM.LLVMDisposeBuilder(builder);
     }
@@ -58,17 +55,15 @@ final class Promises {
 
   private void check(LLVMValueRef function) {
     moveChecks(function);
-    for (LLVMBasicBlockRef block : Llvm.blocks(function)) {
-      for (LLVMValueRef instruction : instructions(block)) {
-        switch (LLVM.LLVMGetInstructionOpcode(instruction)) {
-          case LLVM.LLVMCall -> {
-            if (ModuleContext.resultNotNullAtCall(instruction)) {
-              require(instruction, LLVM.LLVMGetNextInstruction(instruction), instruction);
-            }
+    for (LLVMValueRef instruction : Llvm.instructions(function)) {
+      switch (LLVM.LLVMGetInstructionOpcode(instruction)) {
+        case LLVM.LLVMCall -> {
+          if (ModuleContext.resultNotNullAtCall(instruction)) {
+            require(instruction, LLVM.LLVMGetNextInstruction(instruction), instruction);
           }
-          case LLVM.LLVMRet -> returned(function, instruction);
-          default -> {}
         }
+        case LLVM.LLVMRet -> returned(function, instruction);
+        default -> {}
       }
     }
     LLVMValueRef first = LLVM.LLVMGetFirstInstruction(LLVM.LLVMGetEntryBasicBlock(function));
@@ -156,8 +151,7 @@ final class Promises {
         if (LLVM.LLVMGetInstructionOpcode(call) == LLVM.LLVMCall
             && Intrinsics.name(call).isEmpty()
             && !isMark(call)) {
-          for (int i = 0; i < LLVM.LLVMGetNumArgOperands(call); i++) {
-            LLVMValueRef argument = LLVM.LLVMGetOperand(call, i);
+          for (LLVMValueRef argument : Lowering.arguments(call)) {
             if (Llvm.exists(LLVM.LLVMIsAConstantPointerNull(argument))) {
               require(argument, call, call);
               return;
@@ -178,12 +172,7 @@ final class Promises {
   }
 
   private boolean takes(LLVMValueRef call, LLVMValueRef value) {
-    for (int i = 0; i < LLVM.LLVMGetNumArgOperands(call); i++) {
-      if (LLVM.LLVMGetOperand(call, i).equals(value)) {
-        return !isMark(call);
-      }
-    }
-    return false;
+    return List.of(Lowering.arguments(call)).contains(value) && !isMark(call);
   }
 
   private boolean isMark(LLVMValueRef call) {
@@ -226,11 +215,5 @@ final class Promises {
         ? LLVM.LLVMDIBuilderCreateDebugLocation(
             file.context(), LLVM.LLVMDISubprogramGetLine(subprogram), 0, subprogram, null)
         : null;
-  }
-
-  private static List<LLVMValueRef> instructions(LLVMBasicBlockRef block) {
-    List<LLVMValueRef> all = new ArrayList<>();
-    Llvm.instructions(block).forEach(all::add);
-    return all;
   }
 }

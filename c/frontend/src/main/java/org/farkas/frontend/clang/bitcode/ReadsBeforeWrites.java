@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
-import org.bytedeco.llvm.LLVM.LLVMUseRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 
@@ -36,10 +35,7 @@ final class ReadsBeforeWrites {
     Set<Long> accesses = new HashSet<>();
     Map<Long, LLVMBasicBlockRef> reading = new HashMap<>();
     Set<Long> writing = new HashSet<>();
-    for (LLVMUseRef use = LLVM.LLVMGetFirstUse(slot);
-        Llvm.exists(use);
-        use = LLVM.LLVMGetNextUse(use)) {
-      LLVMValueRef user = LLVM.LLVMGetUser(use);
+    for (LLVMValueRef user : Llvm.users(slot)) {
       LLVMBasicBlockRef block = LLVM.LLVMGetInstructionParent(user);
       boolean load = LLVM.LLVMGetInstructionOpcode(user) == LLVM.LLVMLoad;
       if (!load && !storesTo(slot, user)) {

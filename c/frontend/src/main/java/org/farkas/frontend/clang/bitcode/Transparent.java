@@ -35,11 +35,7 @@ final class Transparent {
   }
 
   private static boolean allIndicesZero(LLVMValueRef address) {
-    for (int i = 1; i < LLVM.LLVMGetNumOperands(address); i++) {
-      if (LLVM.LLVMIsNull(LLVM.LLVMGetOperand(address, i)) == 0) {
-        return false;
-      }
-    }
-    return LLVM.LLVMGetTypeKind(LLVM.LLVMTypeOf(address)) == LLVM.LLVMPointerTypeKind;
+    return Llvm.operands(address).stream().skip(1).allMatch(index -> LLVM.LLVMIsNull(index) != 0)
+        && Lowering.typeKind(address) == LLVM.LLVMPointerTypeKind;
   }
 }

@@ -8,7 +8,6 @@ import java.util.Set;
 import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.LLVM.LLVMBuilderRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
-import org.bytedeco.llvm.LLVM.LLVMUseRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 
@@ -126,8 +125,7 @@ final class UninitialisedLocals {
         .keySet()
         .removeIf(
             call -> {
-              LLVMUseRef use = LLVM.LLVMGetFirstUse(call);
-              if (Llvm.exists(use)) {
+              if (Llvm.exists(LLVM.LLVMGetFirstUse(call))) {
                 return false;
               }
               LLVM.LLVMInstructionEraseFromParent(call);

@@ -3,7 +3,6 @@ package org.farkas.frontend.clang.bitcode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 
@@ -45,15 +44,13 @@ final class VectorOperations {
 
   /** Whether a function does more with vectors than move them, as calls do with small structs. */
   static boolean occurIn(LLVMValueRef function) {
-    for (LLVMBasicBlockRef block : Llvm.blocks(function)) {
-      for (LLVMValueRef instruction : Llvm.instructions(block)) {
-        int opcode = LLVM.LLVMGetInstructionOpcode(instruction);
-        if (Lowering.typeKind(instruction) == LLVM.LLVMVectorTypeKind
-            && (Obstacles.computes(opcode)
-                || opcode == LLVM.LLVMShuffleVector
-                || opcode == LLVM.LLVMCall && !Intrinsics.name(instruction).isEmpty())) {
-          return true;
-        }
+    for (LLVMValueRef instruction : Llvm.instructions(function)) {
+      int opcode = LLVM.LLVMGetInstructionOpcode(instruction);
+      if (Lowering.typeKind(instruction) == LLVM.LLVMVectorTypeKind
+          && (Obstacles.computes(opcode)
+              || opcode == LLVM.LLVMShuffleVector
+              || opcode == LLVM.LLVMCall && !Intrinsics.name(instruction).isEmpty())) {
+        return true;
       }
     }
     return false;

@@ -147,13 +147,11 @@ public final class UnorderedEffects {
 
   private static boolean unordered(AstNode node) {
     return switch (node.kind()) {
-      case CXCursor_BinaryOperator -> {
-        int operator = clang_getCursorBinaryOperatorKind(node.cursor());
-        yield operator != CXBinaryOperator_LAnd
-            && operator != CXBinaryOperator_LOr
-            && operator != CXBinaryOperator_Comma
-            && !(operator == CXBinaryOperator_Assign && isVariable(node.child(0)));
-      }
+      case CXCursor_BinaryOperator ->
+          !Expressions.and(node)
+              && !Expressions.or(node)
+              && !node.binary(CXBinaryOperator_Comma)
+              && !(node.binary(CXBinaryOperator_Assign) && isVariable(node.child(0)));
       case CXCursor_CompoundAssignOperator,
           CXCursor_CallExpr,
           CXCursor_ArraySubscriptExpr,

@@ -11,6 +11,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.source.CType;
 import org.farkas.source.PointeeTypes;
 
@@ -30,14 +31,10 @@ public final class WrittenArguments {
 
   /** Adds the definition of a function. */
   public void add(AstNode definition) {
-    add(definition, DeclarationDescriber.irName(definition));
-  }
-
-  private void add(AstNode node, String caller) {
-    if (node.kind() == CXCursor_CallExpr) {
-      call(node, caller);
-    }
-    node.children().forEach(child -> add(child, caller));
+    String caller = DeclarationDescriber.irName(definition);
+    Syntax.descendants(definition)
+        .filter(node -> node.kind() == CXCursor_CallExpr)
+        .forEachOrdered(node -> call(node, caller));
   }
 
   private void call(AstNode call, String caller) {

@@ -8,9 +8,7 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_getStorageClass;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.TranslationUnit;
@@ -113,15 +113,13 @@ public final class CallMarker {
   }
 
   private Set<String> reachedFrom(String function) {
-    Set<String> reached = new HashSet<>();
-    Deque<String> pending = new ArrayDeque<>(List.of(function));
-    while (!pending.isEmpty()) {
-      References named = references.get(pending.element());
-      if (named != null && reached.add(pending.element())) {
-        pending.addAll(named.functions().keySet());
-      }
-      pending.remove();
-    }
+    Set<String> reached =
+        Reachable.fromAll(
+            List.of(function),
+            name ->
+                Stream.ofNullable(references.get(name))
+                    .flatMap(named -> named.functions().keySet().stream()));
+    reached.retainAll(references.keySet());
     return reached;
   }
 

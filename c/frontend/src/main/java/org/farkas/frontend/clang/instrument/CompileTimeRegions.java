@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
@@ -144,12 +143,8 @@ final class CompileTimeRegions {
   }
 
   private static boolean isInTemplate(AstNode node) {
-    for (CXCursor scope : Cursors.scopes(clang_getCursorSemanticParent(node.cursor()))) {
-      if (clang_getTemplateCursorKind(scope) != CXCursor_NoDeclFound) {
-        return true;
-      }
-    }
-    return false;
+    return Cursors.scopes(clang_getCursorSemanticParent(node.cursor())).stream()
+        .anyMatch(scope -> clang_getTemplateCursorKind(scope) != CXCursor_NoDeclFound);
   }
 
   /** Whether the first operand that is no literal or function may be a constant. */

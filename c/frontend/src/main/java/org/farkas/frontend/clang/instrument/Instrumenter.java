@@ -197,7 +197,7 @@ public final class Instrumenter {
               .formatted(definition.name()));
     }
     if (definition.name().equals("main") && definition.returnsInt()) {
-      returnZero(definition.end());
+      returnZero(definition.end(), " return 0; ");
     }
   }
 
@@ -275,10 +275,6 @@ public final class Instrumenter {
     return body.kind() == CXCursor_CXXTryStmt
         ? body.children().stream().map(AstNode::end).toList()
         : List.of(body.end());
-  }
-
-  private void returnZero(int end) {
-    returnZero(end, " return 0; ");
   }
 
   private void returnZero(int end, String statement) {

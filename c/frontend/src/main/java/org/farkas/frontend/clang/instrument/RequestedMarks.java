@@ -12,12 +12,13 @@ import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
 import org.farkas.model.Evaluation;
+import org.farkas.model.Probe;
 
 /**
  * What is marked on request besides decisions. It is numbered last, so that decisions have the same
  * numbers whatever is asked for.
  */
-final class RequestedMarks {
+public final class RequestedMarks {
   private final List<Decision> decisions;
   private final List<Condition> conditions;
   private final List<Site> sites;
@@ -32,13 +33,37 @@ final class RequestedMarks {
    *
    * @param negated whether its value is that of the condition, negated
    */
-  record Mark(
+  public record Mark(
       Decision.Kind kind,
       String function,
       SourceSpan where,
       String text,
       String conditionText,
-      boolean negated) {}
+      boolean negated) {
+
+    /** Adds its decision and its condition, and returns the number of the latter. */
+    public int appendTo(
+        List<Decision> decisions, List<Condition> conditions, Optional<Probe> probe) {
+      int condition = conditions.size();
+      int decision = decisions.size();
+      DecisionTree leaf = new DecisionTree.Leaf(condition);
+      DecisionTree tree = negated ? new DecisionTree.Not(leaf) : leaf;
+      conditions.add(new Condition(condition, decision, where, conditionText, Optional.empty()));
+      decisions.add(
+          new Decision(
+              decision,
+              function,
+              kind,
+              where,
+              text,
+              tree,
+              List.of(condition),
+              false,
+              probe,
+              Evaluation.RUN_TIME));
+      return condition;
+    }
+  }
 
   /** All three lists are added to. */
   RequestedMarks(List<Decision> decisions, List<Condition> conditions, List<Site> sites) {
@@ -68,32 +93,11 @@ final class RequestedMarks {
         .sorted(Comparator.comparing(each -> each.getValue().mark().kind() == Decision.Kind.ENTRY))
         .forEachOrdered(
             each -> {
-              Site site = each.getValue().site().apply(number(each.getValue().mark()));
+              int number = each.getValue().mark().appendTo(decisions, conditions, Optional.empty());
+              Site site = each.getValue().site().apply(number);
               sites.set(each.getKey(), site);
               offsets.put(decisions.getLast().id(), site.start());
             });
     pending.clear();
-  }
-
-  private int number(Mark mark) {
-    int condition = conditions.size();
-    int decision = decisions.size();
-    DecisionTree leaf = new DecisionTree.Leaf(condition);
-    DecisionTree tree = mark.negated() ? new DecisionTree.Not(leaf) : leaf;
-    conditions.add(
-        new Condition(condition, decision, mark.where(), mark.conditionText(), Optional.empty()));
-    decisions.add(
-        new Decision(
-            decision,
-            mark.function(),
-            mark.kind(),
-            mark.where(),
-            mark.text(),
-            tree,
-            List.of(condition),
-            false,
-            Optional.empty(),
-            Evaluation.RUN_TIME));
-    return condition;
   }
 }

@@ -31,16 +31,16 @@ final class GuardedCounts {
 
   private final Function function;
   private final Map<Integer, List<Instruction>> users = new HashMap<>();
-  private final Map<Integer, Instruction> defined = new HashMap<>();
+  private final Map<Integer, Instruction> defined;
 
   /** Registers that a phi, or the end of a block, uses. */
   private final Map<Integer, Boolean> elsewhere = new HashMap<>();
 
   private GuardedCounts(Function function) {
     this.function = function;
+    this.defined = function.definitions();
     for (Block block : function.blocks()) {
       for (Instruction instruction : block.instructions()) {
-        instruction.defines().ifPresent(result -> defined.put(result.index(), instruction));
         for (Value value : Operands.of(instruction)) {
           if (value instanceof Value.Register register) {
             users.computeIfAbsent(register.index(), _ -> new ArrayList<>()).add(instruction);

@@ -145,12 +145,7 @@ public final class ModuleLinker {
   }
 
   private static boolean isStrong(Part part, String name) {
-    Function function = part.module().functions().get(name);
-    Global global = part.module().globals().get(name);
-    boolean defined =
-        function != null && !function.declaration()
-            || global != null && global.initialiser().isPresent();
-    return defined && !part.model() && !part.weak().contains(name);
+    return part.module().defines(name) && !part.model() && !part.weak().contains(name);
   }
 
   /**

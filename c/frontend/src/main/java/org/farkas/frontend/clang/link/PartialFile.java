@@ -6,11 +6,8 @@ import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
+import org.farkas.base.Reachable;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
@@ -79,25 +77,25 @@ public record PartialFile(Set<String> functions) {
    */
   public Cut cut(TranslationUnit unit, String text) {
     Map<String, List<AstNode>> definitions = new LinkedHashMap<>();
-    Deque<String> pending = new ArrayDeque<>();
+    List<String> roots = new ArrayList<>();
     for (AstNode node : unit.topLevel()) {
       boolean variable = node.kind() == CXCursor_VarDecl;
       if (node.usersText() && (variable || isFunctionDefinition(node))) {
         definitions.computeIfAbsent(node.spelling(), _ -> new ArrayList<>()).add(node);
         if (variable ? !isStatic(node) : functions.contains(DeclarationDescriber.irName(node))) {
-          pending.add(node.spelling());
+          roots.add(node.spelling());
         }
       }
     }
-    Set<String> used = new HashSet<>(pending);
-    while (!pending.isEmpty()) {
-      for (AstNode node : definitions.getOrDefault(pending.remove(), List.of())) {
-        words(text.substring(node.start(), node.end()))
-            .filter(name -> definitions.containsKey(name) && goesWithUser(definitions.get(name)))
-            .filter(used::add)
-            .forEach(pending::add);
-      }
-    }
+    Set<String> used =
+        Reachable.fromAll(
+            roots,
+            user ->
+                definitions.getOrDefault(user, List.of()).stream()
+                    .flatMap(node -> words(text.substring(node.start(), node.end())))
+                    .filter(
+                        name ->
+                            definitions.containsKey(name) && goesWithUser(definitions.get(name))));
     List<AstNode> all = definitions.values().stream().flatMap(List::stream).toList();
     List<AstNode> dropped =
         all.stream()

@@ -101,7 +101,7 @@ final class DataFlowProbes {
     Counterparts now = counterparts();
     Map<Event, String> updates = new HashMap<>();
     String address = "";
-    if (function.events().anyMatch(each -> hidden(each) == HiddenWrites.Kind.COMPARABLE)) {
+    if (function.events().stream().anyMatch(each -> hidden(each) == HiddenWrites.Kind.COMPARABLE)) {
       address = text.declare("char *");
     }
     for (int i = 0; i < definitions.size(); i++) {
@@ -115,7 +115,7 @@ final class DataFlowProbes {
     }
     // These come after the probes, because x++ uses the earlier definition.
     String forget = now.definition() + " = 0; ";
-    for (Event event : function.events().toList()) {
+    for (Event event : function.events()) {
       if (paths.defines(event) || hidden(event) == HiddenWrites.Kind.UNKNOWN) {
         text.after(event, updates.getOrDefault(event, forget));
       } else if (event instanceof Event.PointerWrite write

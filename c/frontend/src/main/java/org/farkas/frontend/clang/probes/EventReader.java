@@ -144,15 +144,10 @@ final class EventReader {
 
   /** The variables that a node names. */
   static List<Variable> namedIn(AstNode node) {
-    List<Variable> found = new ArrayList<>();
-    Syntax.forEach(
-        node,
-        each -> {
-          if (Syntax.namesVariable(each)) {
-            found.add(Variable.of(each.referenced()));
-          }
-        });
-    return found;
+    return Syntax.descendants(node)
+        .filter(Syntax::namesVariable)
+        .map(each -> Variable.of(each.referenced()))
+        .toList();
   }
 
   private void access(AstNode name) {

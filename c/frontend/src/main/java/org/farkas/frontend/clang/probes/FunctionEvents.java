@@ -21,18 +21,14 @@ record FunctionEvents(
     SourceSpan where,
     Stretch body,
     EventGraph<Event> graph,
-    List<Event> all,
+    List<Event> events,
     List<Variable> variables,
     Map<Integer, Branch> branches,
     Map<Variable, Integer> comparable,
     Map<String, SourceSpan> parameters) {
 
-  Stream<Event> events() {
-    return all.stream();
-  }
-
   Stream<Variable> written() {
-    return events()
+    return events.stream()
         .flatMap(
             event ->
                 event instanceof Event.Access access && access.writes()

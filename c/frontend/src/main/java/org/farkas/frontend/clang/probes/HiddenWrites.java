@@ -107,7 +107,7 @@ final class HiddenWrites {
       return;
     }
     function.written().filter(Variable::staticStorage).forEach(found.variables::add);
-    for (Event event : function.events().toList()) {
+    for (Event event : function.events()) {
       found.pointers |= event instanceof Event.PointerWrite;
       if (event instanceof Event.Call call) {
         add(call, found);

@@ -4,11 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
+import org.farkas.frontend.clang.instrument.RequestedMarks;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
-import org.farkas.model.DecisionTree;
-import org.farkas.model.Evaluation;
 import org.farkas.model.Probe;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,16 +17,16 @@ final class ProbeMarks {
   /** A constant of the instrumented text: the condition number of the first probe. */
   private static final String FIRST = "__farkas_first_probe";
 
-  private final List<Mark> marks = new ArrayList<>();
+  private final List<Pending> marks = new ArrayList<>();
   private final List<Site> sites = new ArrayList<>();
   private int temporaries;
 
-  private record Mark(
-      Decision.Kind kind, String function, SourceSpan where, String text, Probe probe) {}
+  private record Pending(RequestedMarks.Mark mark, Probe probe) {}
 
   /** Adds a probe, and returns an expression for its condition number. */
   String add(Decision.Kind kind, String function, SourceSpan where, String text, Probe probe) {
-    marks.add(new Mark(kind, function, where, text, probe));
+    marks.add(
+        new Pending(new RequestedMarks.Mark(kind, function, where, text, text, false), probe));
     return "(%s + %d)".formatted(FIRST, marks.size() - 1);
   }
 
@@ -78,23 +77,7 @@ final class ProbeMarks {
   /** Appends the probes to the file's marks, and returns what the text must declare. */
   String number(List<Decision> decisions, List<Condition> conditions) {
     String declaration = "enum { %s = %d };\n".formatted(FIRST, conditions.size());
-    for (Mark mark : marks) {
-      int condition = conditions.size();
-      conditions.add(
-          new Condition(condition, decisions.size(), mark.where(), mark.text(), Optional.empty()));
-      decisions.add(
-          new Decision(
-              decisions.size(),
-              mark.function(),
-              mark.kind(),
-              mark.where(),
-              mark.text(),
-              new DecisionTree.Leaf(condition),
-              List.of(condition),
-              false,
-              Optional.of(mark.probe()),
-              Evaluation.RUN_TIME));
-    }
+    marks.forEach(each -> each.mark().appendTo(decisions, conditions, Optional.of(each.probe())));
     return marks.isEmpty() ? "" : declaration;
   }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.Syntax;
@@ -145,8 +146,10 @@ public final class Probes {
     DataFlowProbes.Context context =
         new DataFlowProbes.Context(
             marks, kinds, new HiddenWrites(functions, escaped, whole), new AtomicInteger());
-    Set<String> reached = new HashSet<>();
-    Stream.concat(Stream.of(""), units.stream()).forEach(each -> reach(each, reached));
+    Set<String> reached =
+        Reachable.fromAll(
+            Stream.concat(Stream.of(""), units.stream()).toList(),
+            function -> named.getOrDefault(function, Set.of()).stream());
     functions.stream()
         .filter(
             each ->
@@ -169,12 +172,6 @@ public final class Probes {
             }
           }
         });
-  }
-
-  private void reach(String function, Set<String> reached) {
-    if (reached.add(function)) {
-      named.getOrDefault(function, Set.of()).forEach(each -> reach(each, reached));
-    }
   }
 
   /**
