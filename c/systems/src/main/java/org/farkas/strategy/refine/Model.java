@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.base.Reachable;
 import org.farkas.base.SourceSpan;
 import org.farkas.expr.Term;
@@ -143,11 +142,21 @@ final class Model {
 
   /** Whether any way from a covered node leads to a node. */
   boolean comesFromCovered(Node node) {
-    return Reachable.<Node>fromAll(
-            List.of(node),
-            each -> each.covered ? Stream.empty() : each.in.values().stream().flatMap(Set::stream))
-        .stream()
-        .anyMatch(each -> each.covered);
+    Deque<Node> queue = new ArrayDeque<>(List.of(node));
+    Set<Node> seen = new HashSet<>(queue);
+    while (!queue.isEmpty()) {
+      for (Set<Node> before : queue.remove().in.values()) {
+        for (Node each : before) {
+          if (each.covered) {
+            return true;
+          }
+          if (seen.add(each)) {
+            queue.add(each);
+          }
+        }
+      }
+    }
+    return node.covered;
   }
 
   /** The nodes that no way from the entry leads to. */
