@@ -93,7 +93,7 @@ public record LoopEffects(List<Varying> varying, Set<Value> written) {
       for (Block.Phi phi : header.phis()) {
         Varying each = varying(phi);
         if (each.change() != Change.NONE) {
-          if (!each.register().type().isScalar()) {
+          if (!Type.isScalar(each.register().type())) {
             return Optional.empty();
           }
           varying.add(each);

@@ -10,9 +10,12 @@ public sealed interface Type {
   Type POINTER = new Pointer();
   Type VOID = new Void();
 
-  /** Whether it is an integer, a floating value or a pointer. */
-  default boolean isScalar() {
-    return this instanceof Int || this instanceof Float || this instanceof Pointer;
+  /**
+   * Whether a type is an integer, a floating value or a pointer. A default method would make the
+   * subtypes initialise this interface, which can deadlock.
+   */
+  static boolean isScalar(Type type) {
+    return type instanceof Int || type instanceof Float || type instanceof Pointer;
   }
 
   /** An integer of {@code bits} bits, without sign. */

@@ -127,7 +127,7 @@ public final class FlatRegisters {
         && Stream.concat(Operands.of(instruction).stream(), instruction.defines().stream())
             .allMatch(
                 each ->
-                    each.type().isScalar()
+                    Type.isScalar(each.type())
                         && !(each instanceof Value.Undefined)
                         && !(each.type() instanceof Type.Float(Type.Format format)
                             && format != Type.Format.SINGLE

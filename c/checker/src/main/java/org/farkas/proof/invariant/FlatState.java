@@ -23,6 +23,7 @@ import org.farkas.ir.Global;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.NotNull;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.model.Decision;
 import org.farkas.proof.labels.LabelConditions;
@@ -79,11 +80,11 @@ final class FlatState {
       case Instruction i when FlatRegisters.computes(i) ->
           registers.meaning(at, i).requirements().forEach(each -> require(each.holds()));
       case Instruction.Load i
-          when !foreign.isUnstable(at.function(), i) && i.result().type().isScalar() -> {
+          when !foreign.isUnstable(at.function(), i) && Type.isScalar(i.result().type()) -> {
         int width = data.bits(i.result().type());
         give(at, i, terms.extract(read(accessed(at, i.address(), width)), 0, width));
       }
-      case Instruction.Store i when i.value().type().isScalar() -> {
+      case Instruction.Store i when Type.isScalar(i.value().type()) -> {
         Term value = registers.value(at, i.value());
         FlatMemory.Span span = accessed(at, i.address(), value.widthBits());
         memory.write(
@@ -101,7 +102,7 @@ final class FlatState {
         memory.forget(guard, Region.ANYWHERE);
         giveAnything(at, i);
       }
-      case Instruction.Freeze i when i.result().type().isScalar() ->
+      case Instruction.Freeze i when Type.isScalar(i.result().type()) ->
           give(at, i, registers.value(at, i.operand()));
       default -> giveAnything(at, instruction);
     }
@@ -125,7 +126,7 @@ final class FlatState {
   void give(Activation at, Instruction instruction, Term value) {
     instruction
         .defines()
-        .filter(result -> result.type().isScalar())
+        .filter(result -> Type.isScalar(result.type()))
         .ifPresent(
             result -> {
               int width = data.bits(result.type());

@@ -23,6 +23,7 @@ import org.farkas.expr.text.TermParser;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.proof.value.Data;
 
@@ -137,7 +138,7 @@ final class ListedInvariant {
             activation
                 .function()
                 .register(index)
-                .filter(each -> each.type().isScalar())
+                .filter(each -> Type.isScalar(each.type()))
                 .orElseThrow(() -> new Unfit(variable.name() + " is not a register")));
       }
       case StateVariable.Address(String symbol) -> registers.symbol(symbol);

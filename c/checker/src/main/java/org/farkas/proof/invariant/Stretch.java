@@ -23,6 +23,7 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Terminator;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.proof.value.Unrepresented;
 
@@ -136,7 +137,7 @@ final class Stretch {
             new Returned(
                 state.guard,
                 t.value()
-                    .filter(each -> each.type().isScalar())
+                    .filter(each -> Type.isScalar(each.type()))
                     .map(each -> state.registers.value(at, each))));
       }
       case Terminator.Unreachable _ -> {}
@@ -172,7 +173,7 @@ final class Stretch {
     Activation at = to.activation();
     Map<Value.Register, Term> phis = new LinkedHashMap<>();
     for (Block.Phi phi : at.function().blocks().get(to.block()).phis()) {
-      if (phi.result().type().isScalar()) {
+      if (Type.isScalar(phi.result().type())) {
         phis.put(phi.result(), state.registers.value(at, phi.incoming().get(from.index())));
       }
     }

@@ -25,6 +25,7 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Terminator;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.model.SwitchInfo;
 import org.farkas.proof.labels.SwitchSelection;
@@ -164,7 +165,7 @@ final class RegionCheck {
     }
 
     private void begin(Value.Register register) {
-      if (register.type().isScalar()) {
+      if (Type.isScalar(register.type())) {
         int width = data.bits(register.type());
         registers.put(Regions.register(register.index(), width), data.anything("register", width));
       }
@@ -208,7 +209,7 @@ final class RegionCheck {
       if (instruction instanceof Instruction.Call call) {
         MarkCall.of(call).ifPresent(mark -> pass(mark, call));
       }
-      if (instruction.defines().filter(r -> r.type().isScalar()).isEmpty()) {
+      if (instruction.defines().filter(r -> Type.isScalar(r.type())).isEmpty()) {
         return true;
       }
       Value.Register result = instruction.defines().get();
@@ -308,7 +309,7 @@ final class RegionCheck {
       }
       Map<String, Term> after = new LinkedHashMap<>(registers);
       for (Block.Phi phi : function.blocks().get(to).phis()) {
-        if (phi.result().type().isScalar()) {
+        if (Type.isScalar(phi.result().type())) {
           int width = data.bits(phi.result().type());
           after.put(
               Regions.register(phi.result().index(), width),

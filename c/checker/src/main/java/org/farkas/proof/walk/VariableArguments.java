@@ -48,7 +48,7 @@ final class VariableArguments {
    */
   static Optional<Place> passed(Data data, PathState state, List<Datum> values, List<Type> types) {
     for (Type type : types) {
-      if (!type.isScalar() || data.bits(type) > Long.SIZE) {
+      if (!Type.isScalar(type) || data.bits(type) > Long.SIZE) {
         return Optional.empty();
       }
     }
