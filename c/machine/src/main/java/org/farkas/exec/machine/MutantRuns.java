@@ -17,7 +17,8 @@ import org.jspecify.annotations.NullMarked;
 /** Concrete runs of a program that has a {@linkplain org.farkas.ir.MutantSwitch switch}. */
 @NullMarked
 public final class MutantRuns {
-  private static final int NO_MUTANT = -1;
+  /** Leaves every switch off. */
+  public static final int NO_MUTANT = -1;
 
   private final Machine machine;
   private final Execution x;

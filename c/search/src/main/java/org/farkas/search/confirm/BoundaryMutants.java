@@ -12,9 +12,11 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
 import org.farkas.ir.MutantSwitch;
+import org.farkas.plan.TestPlanner;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
@@ -35,7 +37,8 @@ public final class BoundaryMutants {
   private final SourceModel source;
   private final boolean wrap;
   private final Budget budget;
-  private final Map<Target, Machine> machines = new HashMap<>();
+  private final TestPlanner planner;
+  private final Map<Target, MutantRuns> mutants = new HashMap<>();
   private @Nullable MutantRuns unchanged;
 
   public BoundaryMutants(UnitTask task) {
@@ -47,6 +50,7 @@ public final class BoundaryMutants {
     this.source = source;
     this.wrap = wrap;
     this.budget = budget;
+    this.planner = new TestPlanner(source, AssertedCalls.commandsOf(module, source), List.of());
   }
 
   /** Tells a ledger which of its tests kill the mutants of its boundaries. */
@@ -57,7 +61,7 @@ public final class BoundaryMutants {
               .filter(each -> each.kind() == Target.Kind.BOUNDARY)
               .toList();
       if (test.clean() && !boundaries.isEmpty()) {
-        ConcreteRun run = run(test.inputs()).run().result();
+        MutantRuns.Original run = run(test.inputs());
         boundaries.stream()
             .filter(each -> killed(each, test.inputs(), run))
             .forEach(each -> ledger.prefer(each, test.number()));
@@ -68,7 +72,7 @@ public final class BoundaryMutants {
   /** Runs inputs on the unchanged program. */
   public MutantRuns.Original run(InputVector inputs) {
     if (unchanged == null) {
-      unchanged = new MutantRuns(machine(module));
+      unchanged = runs(module);
     }
     MutantRuns.Original original = unchanged.original(inputs, MAX_INSTRUCTIONS);
     spend(original.run().result());
@@ -80,31 +84,35 @@ public final class BoundaryMutants {
   }
 
   /**
-   * Whether the mutant of a boundary target has another result, end, final state or number of stub
-   * calls.
+   * Whether a test of these inputs fails on the mutant of a boundary target.
    *
    * @param run of the inputs on the unchanged program
    */
-  public boolean killed(Target target, InputVector inputs, ConcreteRun run) {
-    ConcreteRun mutant =
-        machines.computeIfAbsent(target, this::mutant).runConcretely(inputs, MAX_INSTRUCTIONS);
-    spend(mutant);
+  public boolean killed(Target target, InputVector inputs, MutantRuns.Original run) {
+    MutantRuns.Run mutant =
+        mutants
+            .computeIfAbsent(target, this::mutant)
+            .mutated(inputs, run.run(), MutantRuns.NO_MUTANT, MAX_INSTRUCTIONS);
+    spend(mutant.result());
     // What a compiler makes of undefined behaviour is unknown, so no test may rely on it.
-    boolean ends = RunComparison.isClean(mutant.end()) || mutant.end() instanceof PathEnd.Aborted;
-    return ends && !results(mutant).equals(results(run));
+    return ends(run.run())
+        && ends(mutant)
+        && planner.plan(inputs, new MachineOutcome(run.run())).failsIn(new MachineOutcome(mutant));
   }
 
-  private static List<Object> results(ConcreteRun run) {
-    return List.of(run.end(), run.returned(), run.after(), run.variables(), run.stubCalls());
+  private static boolean ends(MutantRuns.Run run) {
+    return RunComparison.isClean(run.result().end())
+        || run.result().end() instanceof PathEnd.Aborted;
   }
 
-  private Machine mutant(Target target) {
+  private MutantRuns mutant(Target target) {
     int probe = ((Label.ConditionOutcome) target.label()).condition();
-    return machine(MutantSwitch.mutant(module, target.function(), probe));
+    return runs(MutantSwitch.mutant(module, target.function(), probe));
   }
 
-  private Machine machine(Module program) {
-    return new Machine(
-        program, source, Simplifications.newContext(), MachineOptions.DEFAULT.withWrap(wrap));
+  private MutantRuns runs(Module program) {
+    return new MutantRuns(
+        new Machine(
+            program, source, Simplifications.newContext(), MachineOptions.DEFAULT.withWrap(wrap)));
   }
 }

@@ -352,7 +352,7 @@ public final class SuiteSimplifier {
   }
 
   private boolean kills(InputVector inputs, List<Target> boundaries) {
-    ConcreteRun run = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+    MutantRuns.Original run = mutants.run(inputs);
     return boundaries.stream().allMatch(each -> mutants.killed(each, inputs, run));
   }
 

@@ -16,6 +16,7 @@ import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.plan.TestPlan;
 import org.farkas.plan.TestPlanner;
 import org.farkas.search.Effort;
+import org.farkas.search.confirm.MachineOutcome;
 import org.farkas.search.confirm.RunComparison;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;

@@ -95,7 +95,7 @@ public final class ObservableBoundaries {
   private void judge(Target target, Candidate test) {
     MutantRuns.Original run = runs.computeIfAbsent(test.number(), _ -> mutants.run(test.inputs()));
     parents.computeIfAbsent(target, _ -> new ArrayList<>()).add(run);
-    if (mutants.killed(target, test.inputs(), run.run().result())) {
+    if (mutants.killed(target, test.inputs(), run)) {
       ledger.prefer(target, test.number());
     }
   }
@@ -124,7 +124,7 @@ public final class ObservableBoundaries {
       return;
     }
     own.add(varied);
-    if (mutants.killed(target, child, run)) {
+    if (mutants.killed(target, child, varied)) {
       confirmer.keep(child);
       List<Candidate> now = confirmer.candidates();
       mutants.prefer(ledger, now.subList(all.size(), now.size()));

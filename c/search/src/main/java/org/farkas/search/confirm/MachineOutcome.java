@@ -1,4 +1,4 @@
-package org.farkas.strategy.strengthen;
+package org.farkas.search.confirm;
 
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObservedCall;
 
 /** A run in the machine that has ended without a fault, as checks see it. */
-record MachineOutcome(MutantRuns.Run run) implements Outcome {
+public record MachineOutcome(MutantRuns.Run run) implements Outcome {
   @Override
   public RunEnd end() {
     return switch (run.result().end()) {
