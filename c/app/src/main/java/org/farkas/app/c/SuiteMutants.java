@@ -20,6 +20,7 @@ import org.farkas.app.delivery.TriedSuite;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.MutantRun;
 import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.OtherFile;
@@ -32,7 +33,6 @@ import org.farkas.job.Subject;
 import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.trial.CppTrial;
 import org.farkas.replay.trial.MutantTrial;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.Remark;
@@ -91,7 +91,10 @@ final class SuiteMutants {
 
   private boolean isPlain(TriedSuite suite, GenerateOptions options) {
     return cpp
-        ? suite.build().filter(each -> each.libraries().containsAll(CppTrial.GOOGLE_TEST)).isEmpty()
+        ? suite
+            .build()
+            .filter(each -> each.libraries().containsAll(CppProgram.GOOGLE_TEST))
+            .isEmpty()
         : options.format().isEmpty();
   }
 

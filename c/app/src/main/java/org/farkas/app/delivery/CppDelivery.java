@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
+import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
 import org.farkas.emit.cpp.StubVariables;
@@ -130,7 +131,7 @@ public final class CppDelivery {
   private Map<String, Set<String>> prepared() {
     Map<String, Set<String>> needs = writableTests();
     if (!needs.isEmpty()) {
-      EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain();
+      EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain().file();
       hidden = trial.hiddenNames(draft, sourceMacros);
       constants = constants.without(Set.copyOf(hidden)::contains);
     }
@@ -187,27 +188,27 @@ public final class CppDelivery {
       return RepairRound.again();
     }
     CppSuite suite = suite(chosen, omitted, false);
-    EmittedFile plain = suite.plain();
+    CppProgram plain = suite.plain();
     CppTrial.Result clang = withClang(suite, plain);
     if (clang.problem().isEmpty() && recorded(chosen, omitted, true)) {
       return RepairRound.again();
     }
     if (clang.passed() && triesGoogleTest()) {
-      EmittedFile framed = suite.googleTest(mocks);
-      CppTrial.Result framework = trial.of(gcc.orElse(trial.clang().toString()), framed, true);
+      CppProgram framed = suite.googleTest(mocks);
+      CppTrial.Result framework = trial.of(gcc.orElse(trial.clang().toString()), framed);
       if (framework.passed()) {
         return RepairRound.last(passed(suite(chosen, omitted, framework.incomplete()), true));
       }
       if (dropsMocks(framed, framework)
           || quiet.addAll(framework.warnings())
-          || blamesRecording(framed, framework, chosen)) {
+          || blamesRecording(framed.file(), framework, chosen)) {
         return RepairRound.again();
       }
       // Otherwise the plain program tells which tests fail, or takes its place.
       if (form.format().isPresent() && withGcc(plain, clang).passed()) {
         return new RepairRound(
             List.of(() -> adaptsToSource(suite)),
-            () -> Attempt.refused(framed, framework.problem().orElseThrow()));
+            () -> Attempt.refused(framed.file(), framework.problem().orElseThrow()));
       }
     }
     CppTrial.Result result = clang.passed() ? withGcc(plain, clang) : clang;
@@ -220,16 +221,16 @@ public final class CppDelivery {
         List.of(
             () -> quiet.addAll(result.warnings()),
             () -> adaptsToSource(suite),
-            () -> blamesRecording(plain, result, chosen)),
-        () -> Attempt.refused(plain, result.problem().orElseThrow()));
+            () -> blamesRecording(plain.file(), result, chosen)),
+        () -> Attempt.refused(plain.file(), result.problem().orElseThrow()));
   }
 
   private boolean triesGoogleTest() {
     return form.format().filter(PlainCpp.class::isInstance).isEmpty();
   }
 
-  private boolean dropsMocks(EmittedFile framed, CppTrial.Result result) {
-    boolean drops = CppSuite.hasMocks(framed) && quiet.containsAll(result.warnings());
+  private boolean dropsMocks(CppProgram framed, CppTrial.Result result) {
+    boolean drops = framed.hasMocks() && quiet.containsAll(result.warnings());
     if (drops) {
       DebugLog.log("the suite does without gMock: %s", result);
       mocks = false;
@@ -285,17 +286,16 @@ public final class CppDelivery {
   }
 
   /** The trial with g++ runs at the same time, and its result is remembered. */
-  private CppTrial.Result withClang(CppSuite suite, EmittedFile plain) {
+  private CppTrial.Result withClang(CppSuite suite, CppProgram plain) {
     String clang = trial.clang().toString();
     if (gcc.isEmpty() || Runtime.getRuntime().availableProcessors() == 1) {
-      return trial.of(clang, plain, false);
+      return trial.of(clang, plain);
     }
     String compiler = gcc.get();
-    boolean framework = triesGoogleTest();
-    EmittedFile next = framework ? suite.googleTest(mocks) : plain;
+    CppProgram next = triesGoogleTest() ? suite.googleTest(mocks) : plain;
     try (Background<CppTrial.Result> other =
-        Background.start("trial", () -> trial.of(compiler, next, framework))) {
-      CppTrial.Result result = trial.of(clang, plain, false);
+        Background.start("trial", () -> trial.of(compiler, next))) {
+      CppTrial.Result result = trial.of(clang, plain);
       if (!result.warnings().isEmpty()) {
         result.warnings().addAll(other.result().warnings()); // one round silences them all
       }
@@ -303,8 +303,8 @@ public final class CppDelivery {
     }
   }
 
-  private CppTrial.Result withGcc(EmittedFile plain, CppTrial.Result withClang) {
-    return gcc.map(compiler -> trial.of(compiler, plain, false)).orElse(withClang);
+  private CppTrial.Result withGcc(CppProgram plain, CppTrial.Result withClang) {
+    return gcc.map(compiler -> trial.of(compiler, plain)).orElse(withClang);
   }
 
   /**
@@ -320,19 +320,16 @@ public final class CppDelivery {
     gccRefusal = gcc.flatMap(compiler -> trial.refusal(compiler, source()));
     gcc = gcc.filter(_ -> gccRefusal.isEmpty());
     boolean framework = form.format().isPresent() && triesGoogleTest();
-    renamed =
-        List.copyOf(trial.libraryNames(source(), framework ? suite.googleTest() : suite.plain()));
+    CppProgram tried = framework ? suite.googleTest() : suite.plain();
+    renamed = List.copyOf(trial.libraryNames(source(), tried.file()));
     return gccRefusal.isPresent() || !renamed.isEmpty();
   }
 
   private Attempt passed(CppSuite suite, boolean googleTest) {
-    EmittedFile file = googleTest ? suite.googleTest(mocks) : suite.plain();
+    CppProgram tried = googleTest ? suite.googleTest(mocks) : suite.plain();
     libraries =
-        Stream.concat(
-                googleTest ? CppTrial.googleTest(file).stream() : Stream.empty(),
-                suite.build().linkFlags().stream())
-            .toList();
-    return new Attempt.Passed(List.of(file));
+        Stream.concat(tried.libraries().stream(), suite.build().linkFlags().stream()).toList();
+    return new Attempt.Passed(List.of(tried.file()));
   }
 
   private CppSuite suite(Set<String> chosen, Set<String> omitted, boolean incomplete) {

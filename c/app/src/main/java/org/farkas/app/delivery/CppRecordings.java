@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.farkas.base.DebugLog;
+import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.request.EmissionTest;
-import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.CppTrial;
 import org.jspecify.annotations.NullMarked;
 
@@ -52,13 +52,13 @@ final class CppRecordings {
    * are left out the next time.
    */
   boolean record(CppSuite suite, List<EmissionTest> tests) {
-    EmittedFile file = suite.recorder(refused, failedBuilds < MOST_FAILED_BUILDS - 1);
-    CppTrial.Recording run = trial.recording(file);
+    CppProgram recorder = suite.recorder(refused, failedBuilds < MOST_FAILED_BUILDS - 1);
+    CppTrial.Recording run = trial.recording(recorder);
     if (run.problem().isPresent()) {
       DebugLog.log("the recording does not build: %s", run.problem().get().reason());
-      Set<String> blamed = file.partsAt(run.problem().get().lines()).keySet();
+      Set<String> blamed = recorder.file().partsAt(run.problem().get().lines()).keySet();
       Set<String> observers = new HashSet<>(blamed);
-      observers.removeAll(suite.plain().parts().keySet());
+      observers.removeAll(suite.plain().file().parts().keySet());
       // The notes on an error in an observer also name the tests that use it.
       waiting = observers.isEmpty();
       refused.addAll(waiting ? blamed : observers);

@@ -48,7 +48,6 @@ public record CppSuite(
   public static final String ACCESSORS = "accessors";
 
   private static final int EARLY_TESTS = 4;
-  private static final String MOCK_HEADER = "#include <gmock/gmock.h>\n";
   private static final String WAIT = "#include <sys/wait.h>\n";
 
   /** The files that define what only some suites use. */
@@ -103,18 +102,18 @@ public record CppSuite(
   }
 
   /** The program without a framework. */
-  public EmittedFile plain() {
+  public CppProgram plain() {
     Map<String, String> parts = new HashMap<>();
     Bodies bodies = bodies(CppSuite::function, Map.of(), parts);
-    StringBuilder out =
-        head("", WAIT, resource("plain.cpp") + helpersOf(bodies.text()), bodies.doubles(), parts);
-    out.append(bodies.text()).append(startOfMain());
+    StringBuilder out = new StringBuilder(bodies.text()).append(startOfMain());
     out.append("  int failed = 0;\n  std::printf(\"1..%d\\n\");\n".formatted(tests.size()));
     int number = 1;
     for (CppTestBody test : tests) {
       out.append("  failed += farkas_run(%d, \"%s\", %2$s);\n".formatted(number++, name(test)));
     }
-    return file(out.append("  return failed == 0 ? 0 : 1;\n}\n"), parts);
+    out.append("  return failed == 0 ? 0 : 1;\n}\n");
+    String helpers = resource("plain.cpp") + helpersOf(bodies.text());
+    return program(new Frame(List.of(), WAIT, helpers, ""), bodies.doubles(), out, parts);
   }
 
   private String startOfMain() {
@@ -124,13 +123,8 @@ public record CppSuite(
   }
 
   /** The program for GoogleTest, without gMock. */
-  public EmittedFile googleTest() {
+  public CppProgram googleTest() {
     return googleTest(false);
-  }
-
-  /** Whether a program needs gMock. */
-  public static boolean hasMocks(EmittedFile program) {
-    return program.content().contains(MOCK_HEADER);
   }
 
   /**
@@ -138,7 +132,7 @@ public record CppSuite(
    *
    * @param mocks whether fakes are mocks of gMock where that is possible
    */
-  public EmittedFile googleTest(boolean mocks) {
+  public CppProgram googleTest(boolean mocks) {
     Predicate<CppTestBody> alone = test -> subject.stateful().contains(test.function.name());
     Map<String, String> parts = new HashMap<>();
     BiFunction<CppTestBody, String, String> frame =
@@ -151,19 +145,17 @@ public record CppSuite(
     String helpers =
         (tests.stream().anyMatch(alone) ? resource("googletest.cpp") : "")
             + helpersOf(bodies.text());
-    boolean mocked = !bodies.mocks().isEmpty();
-    StringBuilder out =
-        head(
-            (mocked ? " -lgmock" : "") + " -lgtest_main -lgtest -pthread",
-            (mocked ? MOCK_HEADER : "") + "#include <gtest/gtest.h>\n",
-            helpers,
-            bodies.doubles(),
-            parts);
-    if (mocked) {
+    List<String> libraries = new ArrayList<>(CppProgram.GOOGLE_TEST);
+    String includes = "#include <gtest/gtest.h>\n";
+    StringBuilder out = new StringBuilder();
+    if (!bodies.mocks().isEmpty()) {
+      libraries.addFirst(CppProgram.GOOGLE_MOCK);
+      includes = "#include <gmock/gmock.h>\n" + includes;
       out.append("\nusing testing::_;\nusing testing::NiceMock;\nusing testing::Return;\n");
       bodies.mocks().forEach(each -> out.append('\n').append(each.declaration()));
     }
-    return file(out.append(bodies.text()), parts);
+    out.append(bodies.text());
+    return program(new Frame(libraries, includes, helpers, ""), bodies.doubles(), out, parts);
   }
 
   /** A fake that stubs build stays one, because tests do not have its objects. */
@@ -181,7 +173,7 @@ public record CppSuite(
    * @param refused its parts that have not compiled
    * @param withClasses whether it looks into the classes of the source
    */
-  public EmittedFile recorder(Set<String> refused, boolean withClasses) {
+  public CppProgram recorder(Set<String> refused, boolean withClasses) {
     Map<String, String> parts = new HashMap<>();
     String helpers =
         resource("plain.cpp")
@@ -191,7 +183,7 @@ public record CppSuite(
             + resource("recorder.cpp");
     Set<String> used = new HashSet<>();
     tests.forEach(each -> used.addAll(each.doubles()));
-    StringBuilder out = head("", WAIT, helpers, used, parts);
+    StringBuilder out = new StringBuilder();
     if (withClasses) {
       out.append(RecorderText.members(observers(), refused, parts));
     }
@@ -208,7 +200,10 @@ public record CppSuite(
       }
     }
     out.append("#pragma clang attribute pop\n").append(startOfMain());
-    return file(out.append(runs).append("  _exit(0);\n}\n"), parts);
+    out.append(runs).append("  _exit(0);\n}\n");
+    String beforeStubs =
+        "#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n";
+    return program(new Frame(List.of(), WAIT, helpers, beforeStubs), used, out, parts);
   }
 
   /**
@@ -292,11 +287,6 @@ public record CppSuite(
     return Resources.text(CppSuite.class, name);
   }
 
-  private EmittedFile file(StringBuilder text, Map<String, String> parts) {
-    return new EmittedFile(
-        EmittedFile.Kind.TESTS, name(), text.toString(), List.of(), false, parts);
-  }
-
   private void add(String part, String text, StringBuilder out, Map<String, String> parts) {
     if (!text.isEmpty() && !workarounds.omitted().contains(part)) {
       parts.put(part, text);
@@ -322,22 +312,25 @@ public record CppSuite(
         .replaceFirst("^test_%s_(?=[a-z])".formatted(Pattern.quote(test.function.name())), "");
   }
 
-  /** The helpers precede the source, so that its macros cannot change them. */
-  private StringBuilder head(
-      String libraries,
-      String includes,
-      String helpers,
-      Set<String> named,
-      Map<String, String> parts) {
+  /**
+   * What differs between the programs of a suite, apart from their tests.
+   *
+   * @param helpers precede the source, so that its macros cannot change them
+   */
+  private record Frame(
+      List<String> libraries, String includes, String helpers, String beforeStubs) {}
+
+  private CppProgram program(
+      Frame frame, Set<String> named, StringBuilder end, Map<String, String> parts) {
     Set<String> used = doubles.closure(named);
     List<CppStub> stubs = doubles.stubs().stream().filter(it -> used.contains(it.owner())).toList();
     CppPreface preface = new CppPreface(subject, build, workarounds);
-    StringBuilder out = new StringBuilder(preface.usage(name(), libraries));
+    StringBuilder out = new StringBuilder(preface.usage(name(), frame.libraries()));
     String input =
         tests.stream().allMatch(each -> ConsoleText.standardInput(each.test()).isEmpty())
             ? ""
             : resource("standard_input.cpp");
-    String own = helpers + input + resource("stubs.cpp");
+    String own = frame.helpers() + input + resource("stubs.cpp");
     List<String> renamed = new ArrayList<>(build.renamed());
     renamed.removeAll(WordsOfText.of(own));
     renamed.forEach(name -> out.append("#define %s farkas_system_%1$s\n".formatted(name)));
@@ -346,24 +339,28 @@ public record CppSuite(
                 .split(" ", -1))
         .forEach(each -> out.append("#include <").append(each).append(">\n"));
     out.append(ConsoleText.definitions(tests));
-    out.append("\n#include <unistd.h>\n").append(includes);
+    out.append("\n#include <unistd.h>\n").append(frame.includes());
     renamed.forEach(name -> out.append("#undef ").append(name).append('\n'));
-    Stream.of(helpers, input, stubs.isEmpty() ? "" : resource("stubs.cpp"))
+    Stream.of(frame.helpers(), input, stubs.isEmpty() ? "" : resource("stubs.cpp"))
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each.stripLeading()));
     out.append('\n').append(preface.source(parametersOfOpenMain()));
+    int endOfSource = out.length();
+    out.append(CppPreface.silencing(build.quiet()));
     doubles.declarations().entrySet().stream()
         .filter(each -> used.contains(each.getKey()))
         .forEach(each -> add(SuiteParts.fake(each.getKey()), each.getValue(), out, parts));
     doubles.variables().forEach((name, text) -> add(SuiteParts.variable(name), text, out, parts));
-    if (helpers.contains("farkas_recorder")) {
-      out.append(
-          "#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n");
-    }
+    out.append(frame.beforeStubs());
     for (CppStub it : stubs) {
       add(SuiteParts.stub(it.symbol()), CppPlans.definition(it, variables.of(it)), out, parts);
     }
-    return out;
+    String text = out.append(end).toString();
+    return new CppProgram(
+        new EmittedFile(EmittedFile.Kind.TESTS, name(), text, List.of(), false, parts),
+        endOfSource,
+        build.quiet(),
+        frame.libraries());
   }
 
   private Optional<String> parametersOfOpenMain() {

@@ -13,13 +13,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ToolRun;
-import org.farkas.emit.cpp.CppSuite;
+import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.driver.BuildToolchain;
@@ -42,19 +41,10 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
 
-  /** What a program for GoogleTest is linked with. */
-  public static final List<String> GOOGLE_TEST = List.of("-lgtest_main", "-lgtest", "-pthread");
-
   /** Such a program takes seconds to compile. */
   private static final int LARGE_PROGRAM_CHARS = 30_000;
 
   private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: ");
-
-  private static final Pattern SILENCING =
-      Pattern.compile("(?m)^\\n?#pragma GCC diagnostic ignored .*\\n");
-
-  /** The last such line ends the part of a program that its tests do not change. */
-  private static final Pattern INCLUSION = Pattern.compile("(?m)^#(include|pragma pop_macro).*\\n");
 
   /**
    * What a trial says.
@@ -88,13 +78,6 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
     public Builds(Path scratch) {
       this.scratch = scratch;
     }
-  }
-
-  /** The libraries of a program for GoogleTest, with gMock if it has mocks. */
-  public static List<String> googleTest(EmittedFile program) {
-    return CppSuite.hasMocks(program)
-        ? Stream.concat(Stream.of("-lgmock"), GOOGLE_TEST.stream()).toList()
-        : GOOGLE_TEST;
   }
 
   public Path clang() {
@@ -144,9 +127,10 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
     return new SuiteCompiler(toolchain, compiler, build, variant, folder, builds.scratch);
   }
 
-  /** Builds and runs a program, which is for GoogleTest or for no framework. */
-  public Result of(String compiler, EmittedFile file, boolean googleTest) {
-    Built built = run(compiler, file, googleTest ? Variant.FRAMEWORK : Variant.PLAIN);
+  /** Builds and runs a program. */
+  public Result of(String compiler, CppProgram tests) {
+    Built built =
+        run(compiler, tests, tests.libraries().isEmpty() ? Variant.PLAIN : Variant.FRAMEWORK);
     if (!built.ran()) {
       return refused(compiler, built.last().output());
     }
@@ -162,8 +146,8 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
   public record Recording(String output, Optional<TrialFailure> problem) {}
 
   /** Builds and runs a program with recorder.cpp. */
-  public Recording recording(EmittedFile file) {
-    Built built = run(clang().toString(), file, Variant.RECORDER);
+  public Recording recording(CppProgram tests) {
+    Built built = run(clang().toString(), tests, Variant.RECORDER);
     String output = built.last().output();
     return built.ran()
         ? new Recording(output, Optional.empty())
@@ -173,36 +157,30 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
   /** The run of a program, or the step of its build that has failed. */
   private record Built(ToolRun last, boolean ran, boolean incomplete) {}
 
-  private Built run(String compiler, EmittedFile file, Variant variant) {
+  private Built run(String compiler, CppProgram tests, Variant variant) {
     String command = List.of(compiler, folder, build, variant).toString();
-    String exact = new ContentHash().add(command).add(file.content()).toString();
+    String exact = new ContentHash().add(command).add(tests.file().content()).toString();
     // A program that builds without warnings stays the same if more warnings are switched off.
-    String quiet =
-        new ContentHash().add(command).add(SILENCING.matcher(file.content()).replaceAll("")) + "+";
+    String quiet = new ContentHash().add(command).add(tests.withAllWarnings()) + "+";
     Built built = builds.known.getOrDefault(exact, builds.known.get(quiet));
     if (built == null) {
-      built = built(compilerOf(compiler, variant), file, quiet);
+      built = built(compilerOf(compiler, variant), tests, quiet);
       builds.known.put(built.ran() ? quiet : exact, built);
     }
     return built;
   }
 
   /** The object of a large program that has only gained a pragma for each of its warnings. */
-  private Optional<String> silenced(String quiet, EmittedFile file) {
+  private Optional<String> silenced(String quiet, CppProgram tests) {
     Compiled before = builds.compiled.get(quiet);
-    if (before == null || file.content().length() < LARGE_PROGRAM_CHARS) {
+    if (before == null || tests.file().content().length() < LARGE_PROGRAM_CHARS) {
       return Optional.empty();
     }
-    String pragmas =
-        SILENCING
-            .matcher(file.content())
-            .results()
-            .map(MatchResult::group)
-            .collect(Collectors.joining());
+
     Set<String> warnings = refused("", before.run().output()).warnings();
-    return Optional.of(before.object())
-        .filter(_ -> !warnings.isEmpty())
-        .filter(_ -> warnings.stream().allMatch(each -> pragmas.contains('"' + each + '"')));
+    return !warnings.isEmpty() && tests.quiet().containsAll(warnings)
+        ? Optional.of(before.object())
+        : Optional.empty();
   }
 
   /**
@@ -210,7 +188,7 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
    *
    * @param quiet identifies it without the pragmas that switch warnings off
    */
-  private Built built(SuiteCompiler compiler, EmittedFile file, String quiet) {
+  private Built built(SuiteCompiler compiler, CppProgram tests, String quiet) {
     try {
       Files.createDirectories(folder);
       List<Compiled> linked = compiler.others();
@@ -219,26 +197,25 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
           return new Built(each.run(), false, false);
         }
       }
-      String object = silenced(quiet, file).orElse(null);
+      String object = silenced(quiet, tests).orElse(null);
       if (object == null) {
         List<String> more = new ArrayList<>();
         String text =
             compiler.variant() == Variant.RECORDER
-                ? precompile(file.content(), compiler.command(), more)
-                : file.content();
-        Compiled tests = compiler.compile(text, more);
-        if (tests.run().succeeded()) {
-          builds.compiled.put(quiet, tests);
+                ? precompile(tests, compiler.command(), more)
+                : tests.file().content();
+        Compiled own = compiler.compile(text, more);
+        if (own.run().succeeded()) {
+          builds.compiled.put(quiet, own);
         }
-        if (!tests.run().succeeded() || OWN_WARNING.matcher(tests.run().output()).find()) {
-          return new Built(tests.run(), false, false);
+        if (!own.run().succeeded() || OWN_WARNING.matcher(own.run().output()).find()) {
+          return new Built(own.run(), false, false);
         }
-        object = tests.object();
+        object = own.object();
       }
       List<String> objects = new ArrayList<>(List.of(object));
       linked.forEach(each -> objects.add(each.object()));
-      List<String> libraries =
-          new ArrayList<>(compiler.variant() == Variant.FRAMEWORK ? googleTest(file) : List.of());
+      List<String> libraries = new ArrayList<>(tests.libraries());
       Path program = Files.createTempDirectory(builds.scratch, "trial").resolve("program");
       Path log = program.resolveSibling("output.txt");
       ToolRun built = compiler.link(objects, libraries, program);
@@ -262,10 +239,9 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
    * the flags for that to {@code flags}, and returns the text with empty lines in place of that
    * part.
    */
-  private String precompile(String text, List<String> command, List<String> flags)
+  private String precompile(CppProgram tests, List<String> command, List<String> flags)
       throws IOException {
-    int end = INCLUSION.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0);
-    String head = text.substring(0, end);
+    String head = tests.head();
     String key = new ContentHash().add(folder.toString()).add(command).add(head).toString();
     Optional<Path> header = builds.precompiled.get(key);
     if (header == null) {
@@ -281,7 +257,7 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
       builds.precompiled.put(key, header);
     }
     header.ifPresent(each -> flags.addAll(ClangDriver.including(each)));
-    return header.isEmpty() ? text : head.replaceAll("[^\\n]+", "") + text.substring(end);
+    return (header.isEmpty() ? head : head.replaceAll("[^\\n]+", "")) + tests.rest();
   }
 
   private static Result refused(String compiler, String output) {
