@@ -8,7 +8,7 @@ public final class StubNames {
   private static final String PREFIX = "farkas_pointer_stub_";
 
   private static final WeakIdentityCache<CType.Function, String> NAMES =
-      new WeakIdentityCache<>(StubNames::name);
+      new WeakIdentityCache<>(type -> name(type, true));
 
   private StubNames() {}
 
@@ -17,9 +17,14 @@ public final class StubNames {
     return NAMES.get(type);
   }
 
-  private static String name(CType.Function type) {
+  /** The name of that stub in scenarios, which stays the same if a structure gains a member. */
+  public static String inScenarios(CType.Function type) {
+    return name(type, false);
+  }
+
+  private static String name(CType.Function type, boolean sizes) {
     StringBuilder key = new StringBuilder();
-    append(type, key, 0);
+    append(type, sizes, key, 0);
     return PREFIX + Integer.toHexString(key.toString().hashCode());
   }
 
@@ -37,29 +42,29 @@ public final class StubNames {
     return function.startsWith(PREFIX);
   }
 
-  private static void append(CType type, StringBuilder out, int depth) {
+  private static void append(CType type, boolean sizes, StringBuilder out, int depth) {
     switch (type) {
       case CType.Void _ -> out.append('v');
       case CType.Int i -> out.append(i.signed() ? 'i' : 'u').append(i.widthBits()).append(i.kind());
-      case CType.Enumeration e -> append(e.underlying(), out, depth);
+      case CType.Enumeration e -> append(e.underlying(), sizes, out, depth);
       case CType.Floating f -> out.append('f').append(f.valueBits());
       case CType.Pointer p -> {
         out.append(p.pointeeConst() ? "Pc" : "P");
         if (depth < 3) {
-          append(p.pointee(), out, depth + 1);
+          append(p.pointee(), sizes, out, depth + 1);
         }
       }
       case CType.Array a -> {
         out.append('A').append(a.count());
-        append(a.element(), out, depth);
+        append(a.element(), sizes, out, depth);
       }
       case CType.Function f -> {
         out.append('F');
-        append(f.result(), out, depth);
-        f.parameters().forEach(p -> append(p, out, depth));
+        append(f.result(), sizes, out, depth);
+        f.parameters().forEach(p -> append(p, sizes, out, depth));
         out.append(f.variadic() ? "z" : "e");
       }
-      case CType.Record r -> out.append('R').append(r).append(r.sizeBytes());
+      case CType.Record r -> out.append('R').append(r).append(sizes ? r.sizeBytes() : 0);
       case CType.Opaque o -> out.append('O').append(o.spelling());
     }
   }

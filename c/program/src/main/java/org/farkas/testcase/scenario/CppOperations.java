@@ -17,6 +17,7 @@ import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -25,7 +26,7 @@ import org.farkas.testcase.scenario.Scenario.Operation;
 
 /** Lists the calls that an input vector selects in a {@link CppEntry}. */
 final class CppOperations {
-  private final CppFunction function;
+  private final FunctionInfo function;
   private final CppEntry entry;
   private final InputVector inputs;
   private final NamedValues values;
@@ -34,9 +35,9 @@ final class CppOperations {
   /** The names of the objects that were built, by the ids of their instances. */
   private final Map<Integer, String> objects = new HashMap<>();
 
-  CppOperations(CppFunction function, InputVector inputs, NamedValues values) {
+  CppOperations(FunctionInfo function, InputVector inputs, NamedValues values) {
     this.function = function;
-    this.entry = function.entry().orElseThrow();
+    this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
     this.inputs = inputs;
     this.values = values;
   }
@@ -125,7 +126,7 @@ final class CppOperations {
         key =
             each instanceof Instance object
                 ? object.name()
-                : each.parameter() < 0 ? key : parameter(each.parameter()).name();
+                : each.parameter() < 0 ? key : function.parameters().get(each.parameter()).name();
       }
       arguments.put(key, value.apply(each, key));
     }

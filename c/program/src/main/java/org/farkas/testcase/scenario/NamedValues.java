@@ -21,8 +21,10 @@ import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.StubNames;
 import org.farkas.testcase.scenario.ScenarioValue.Address;
 import org.farkas.testcase.scenario.ScenarioValue.Bytes;
 import org.farkas.testcase.scenario.ScenarioValue.Elements;
@@ -44,10 +46,25 @@ final class NamedValues {
   private final Map<Integer, String> names = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
   private final Deque<Integer> pending = new ArrayDeque<>();
+  private final Map<String, String> pointerStubs = new HashMap<>();
 
   NamedValues(InputVector inputs, SourceModel source) {
     this.inputs = inputs;
     this.source = source;
+    for (int id = 0; id < inputs.objectCount(); id++) {
+      for (PointerSlot slot : inputs.object(id).slots()) {
+        // Two stubs must not get one name.
+        if (slot.type().pointee() instanceof CType.Function type
+            && !pointerStubs.containsValue(StubNames.inScenarios(type))) {
+          pointerStubs.put(StubNames.forPointerTo(type), StubNames.inScenarios(type));
+        }
+      }
+    }
+  }
+
+  /** The name of a function or stub in a scenario. */
+  String function(String name) {
+    return pointerStubs.getOrDefault(name, name);
   }
 
   /** A name that no other object or result has. */
@@ -182,7 +199,7 @@ final class NamedValues {
       ObjectValue value, CType.Pointer type, long offsetBytes, String name) {
     return switch (value.pointers().getOrDefault(offsetBytes, new PointerTarget.Null())) {
       case PointerTarget.Into into -> address(into, type.pointee(), name);
-      case PointerTarget.Function function -> new ScenarioValue.Callback(function.name());
+      case PointerTarget.Function function -> new ScenarioValue.Callback(function(function.name()));
       case PointerTarget.Variable it ->
           new Address(
               variableName(source, it.irName()),

@@ -43,7 +43,7 @@ final class ScenarioConverter {
       return Optional.empty();
     }
     if (unit.cpp().isPresent()) {
-      operations.addAll(new CppOperations(unit.cpp().get(), inputs, values).all());
+      operations.addAll(new CppOperations(unit, inputs, values).all());
     } else if (preparation.isPresent()) {
       addPrepared(preparation.get());
     } else {
@@ -154,11 +154,8 @@ final class ScenarioConverter {
               String name = outputName(source, call.function(), key);
               outputs.put(name, values.of(id, name));
             });
-    return new StubAnswer(
-        call.function(),
-        call.call(),
-        call.result().map(id -> values.of(id, call.function())),
-        outputs);
+    String stub = values.function(call.function());
+    return new StubAnswer(stub, call.call(), call.result().map(id -> values.of(id, stub)), outputs);
   }
 
   /** The name of a key of {@link StubCall#outputs}. */

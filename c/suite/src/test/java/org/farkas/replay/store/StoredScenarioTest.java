@@ -40,6 +40,7 @@ import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.Stop;
 import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -234,6 +235,44 @@ class StoredScenarioTest {
       assertThat(test.scenario()).isPresent().isEqualTo(scenario);
       assertThat(test.fitted(source).inputs().orElseThrow().values()).isEqualTo(inputs.values());
     }
+  }
+
+  @Test
+  void aScenarioOfCppNamesTheParametersThatItsValuesReachNow() throws IOException {
+    String box = "int area(int width, int height) { return width * height; }";
+    SourceModel source = load("unit.cpp", box, EntryRequest.DIRECT);
+    SourceModel changed =
+        load(
+            "unit.cpp",
+            box.replace("int width, int height", "int height, int width"),
+            EntryRequest.DIRECT);
+    InputVector inputs =
+        random(layout(source, "area"), new Random(1))
+            .withValue(0, ObjectValue.zero(4).withBits(0, 32, 3));
+
+    InputVector fitted =
+        stored(inputs, Scenario.of(inputs, source)).fitted(changed).inputs().orElseThrow();
+
+    assertThat(Scenario.of(fitted, changed).orElseThrow().operations().getLast().arguments())
+        .containsEntry("height", new ScenarioValue.Scalar("3"));
+  }
+
+  @Test
+  void aTestWithACallbackKeepsItsIdIfAStructureGainsAMember() throws IOException {
+    String text =
+        "struct s { int n; int (*read)(struct s *); }; int f(struct s *p) { return p->read(p); }";
+    SourceModel source = load(text);
+    SourceModel changed = load(text.replace("int n;", "long more[2]; int n;"));
+    Random random = new Random(4);
+    List<Scenario> all = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      InputVector inputs = random(layout(source, "f"), random);
+      all.add(Scenario.of(inputs, source).orElseThrow());
+      InputVector fitted =
+          stored(inputs, Optional.of(all.getLast())).fitted(changed).inputs().orElseThrow();
+      assertThat(Scenario.of(fitted, changed).orElseThrow().id()).isEqualTo(all.getLast().id());
+    }
+    assertThat(all.toString()).contains("Callback");
   }
 
   @Test
