@@ -14,8 +14,10 @@ import org.farkas.plan.ObservedValue;
 import org.farkas.plan.Outcome;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObservedCall;
+import org.jspecify.annotations.NullMarked;
 
 /** A run in the machine that has ended without a fault, as checks see it. */
+@NullMarked
 public record MachineOutcome(MutantRuns.Run run) implements Outcome {
   @Override
   public RunEnd end() {

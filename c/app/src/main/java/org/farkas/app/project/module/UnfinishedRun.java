@@ -12,6 +12,7 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Makes a resumed {@code --deterministic} run end like an unbroken one. What a pass finds depends
@@ -20,6 +21,7 @@ import org.farkas.job.output.ResultFolders;
  * @param functions those whose folders the run may write
  * @param files what these folders held when the run began, by path from the module's folder
  */
+@NullMarked
 public record UnfinishedRun(List<String> functions, Map<String, byte[]> files) {
   private static final String FILE_NAME = "unfinished.json";
 
