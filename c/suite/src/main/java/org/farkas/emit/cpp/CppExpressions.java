@@ -157,8 +157,10 @@ final class CppExpressions {
         && pattern.contains("() << ")
         && parts.stream().allMatch(CppExpressions::isZero)) {
       return new Text(value.type() + "::Zero()");
-    } else if (pattern.equals("*" + HOLE) && parts.getFirst().startsWith("&")) {
-      return parts.getFirst().pieces().getLast();
+    } else if (pattern.equals("*" + HOLE)
+        && parts.getFirst() instanceof Form address
+        && address.equals(form("&%s", address.pieces().getLast()))) {
+      return address.pieces().getLast();
     } else if (sum
         && parts.getLast().equals(new Text("0"))
         && !(parts.getFirst() instanceof Form)) {
@@ -186,7 +188,7 @@ final class CppExpressions {
     if (!empty) {
       doubles.add(callback.stub().owner());
     }
-    Expression address = empty ? CppObjects.NULL : new Text("&" + callback.stub().owner());
+    Expression address = empty ? CppObjects.NULL : form("&%s", new Text(callback.stub().owner()));
     return exact ? CppValues.cast(callback.type(), address) : address;
   }
 
