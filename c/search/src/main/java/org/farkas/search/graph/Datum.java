@@ -40,14 +40,6 @@ sealed interface Datum {
     return new Members(members);
   }
 
-  /** Whether values of a type are {@link Scalar}s. */
-  static boolean isScalar(Type type) {
-    return switch (type) {
-      case Type.Int _, Type.Float _, Type.Pointer _ -> true;
-      case Type.Aggregate _, Type.Void _, Type.Unsupported _ -> false;
-    };
-  }
-
   /** Whether floats of a type are computed. */
   static boolean isFloating(Type type) {
     return type instanceof Type.Float floating

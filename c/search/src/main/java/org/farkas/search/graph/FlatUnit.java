@@ -16,6 +16,7 @@ import org.farkas.exec.semantics.RangeSemantics;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.Module;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.search.UnitCode;
 import org.farkas.search.assume.VerdictAssumptions;
@@ -90,7 +91,7 @@ public record FlatUnit(
         each -> {
           definitions.add(each);
           for (Value.Register parameter : root.function().parameters()) {
-            if (Datum.isScalar(parameter.type())) {
+            if (Type.isScalar(parameter.type())) {
               definitions.define(
                   variable(words, each.entry().activation(), parameter),
                   variable(words, root, parameter));

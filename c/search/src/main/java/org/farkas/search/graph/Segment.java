@@ -202,7 +202,7 @@ final class Segment {
         CodePoint behind = state.activation.behind().orElseThrow();
         Instruction.Call call = state.activation.call().orElseThrow();
         Map<Term, Term> result = new LinkedHashMap<>();
-        if (call.result().isPresent() && Datum.isScalar(call.result().get().type())) {
+        if (call.result().isPresent() && Type.isScalar(call.result().get().type())) {
           Type type = call.result().get().type();
           result.put(
               words.register(outer, call.result().get().index(), words.bits(type)),
@@ -246,7 +246,7 @@ final class Segment {
   private void jump(int target, Term condition) {
     Map<Term, Term> phis = new LinkedHashMap<>();
     for (Block.Phi phi : state.function.blocks().get(target).phis()) {
-      if (Datum.isScalar(phi.result().type())) {
+      if (Type.isScalar(phi.result().type())) {
         phis.put(
             words.register(state.activation, phi.result().index(), words.bits(phi.result().type())),
             state.number(phi.incoming().get(state.block.index())));

@@ -224,7 +224,7 @@ final class SegmentCalls {
     Map<Term, Term> parameters = new LinkedHashMap<>();
     for (int i = 0; i < call.arguments().size(); i++) {
       Value argument = call.arguments().get(i);
-      if (Datum.isScalar(argument.type())) {
+      if (Type.isScalar(argument.type())) {
         Term parameter = words.register(inner, i, words.bits(argument.type()));
         if (inner.copiedBytes(i) > 0) {
           memory.copy(new Region.Local(inner, i), parameter, argument, inner.copiedBytes(i));

@@ -54,7 +54,7 @@ final class SegmentMemory {
               state.number(index),
               terms.constant(Long.SIZE, MemoryRegions.INDEX_LIMIT)));
     }
-    return Datum.isScalar(type)
+    return Type.isScalar(type)
         ? regions.of(state.activation, pointer, (words.bits(type) + 7) / 8)
         : region;
   }

@@ -84,7 +84,7 @@ final class SegmentState {
         if (known != null) {
           yield known;
         }
-        yield Datum.isScalar(register.type())
+        yield Type.isScalar(register.type())
             ? new Datum.Scalar(
                 words.register(activation, register.index(), words.bits(register.type())))
             : unknown(register.type());
