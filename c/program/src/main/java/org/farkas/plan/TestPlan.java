@@ -3,6 +3,7 @@ package org.farkas.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.testcase.InputVector;
@@ -13,8 +14,28 @@ import org.farkas.testcase.scenario.Scenario;
  * write these checks, and strengthening tries them on the runs of mutants.
  *
  * @param checks the {@linkplain StubRole#COMMAND commands} that have none must not be called
+ * @param parts the checks of C++ objects. Only a recording gives them, so {@link #failsIn} predicts
+ *     them by {@link Check.Variable}.
  */
-public record TestPlan(InputVector inputs, List<Check> checks, TestPlanner planner) {
+public record TestPlan(
+    InputVector inputs, List<Check> checks, List<CppCheck> parts, TestPlanner planner) {
+  /**
+   * The same test with checks of its C++ objects.
+   *
+   * @param watched the topics that the function's tests change
+   * @param early whether it is one of the first tests of its function. Only these compare the
+   *     private members that no test changes, because the others would repeat them.
+   */
+  public TestPlan withParts(RecordedObjects objects, Set<String> watched, boolean early) {
+    return new TestPlan(
+        inputs, checks, planner.objectParts(inputs).chosen(objects, watched, early), planner);
+  }
+
+  /** For a C++ test that has no other check: the unit leaves its object as it is. */
+  public TestPlan withUnchangedParts(RecordedObjects objects) {
+    return new TestPlan(inputs, checks, ObjectParts.lastResort(objects), planner);
+  }
+
   /** The calls, values and stub plans by name; empty if the source lacks the test's entry. */
   public Optional<Scenario> scenario() {
     return Scenario.of(inputs, planner.source());

@@ -62,7 +62,21 @@ public final class TestPlanner {
       addCalls(inputs, run, checks);
       run.details().ifPresent(end -> addHeap(inputs, end, checks));
     }
-    return new TestPlan(inputs, List.copyOf(checks), this);
+    return new TestPlan(inputs, List.copyOf(checks), List.of(), this);
+  }
+
+  /** The rules for the objects of a C++ test. */
+  ObjectParts objectParts(InputVector inputs) {
+    return new ObjectParts(effects(inputs));
+  }
+
+  private CppEntry.Effects effects(InputVector inputs) {
+    return source
+        .function(inputs.layout().function())
+        .flatMap(FunctionInfo::cpp)
+        .flatMap(CppFunction::entry)
+        .orElseThrow()
+        .effects();
   }
 
   SourceModel source() {
@@ -172,13 +186,7 @@ public final class TestPlanner {
         .anyMatch(call -> call.function().equals(name) && !call.outputs().isEmpty())) {
       return StubRole.COMMAND;
     }
-    CppEntry.Effects effects =
-        source
-            .function(inputs.layout().function())
-            .flatMap(FunctionInfo::cpp)
-            .flatMap(CppFunction::entry)
-            .orElseThrow()
-            .effects();
+    CppEntry.Effects effects = effects(inputs);
     if (!stub.isSpecialMember()) {
       return effects.observers().discarded().contains(stub.simpleName())
           ? StubRole.COMMAND

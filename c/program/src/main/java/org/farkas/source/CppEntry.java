@@ -1,10 +1,12 @@
 package org.farkas.source;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.farkas.base.ContentHash;
+import org.farkas.source.tree.Expression;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,29 +51,43 @@ public record CppEntry(
    * A plain part of a value, which tests compare.
    *
    * @param member gets the part; an array gets the first characters of a string
-   * @param pattern its expression, in which {@code @} stands for the value
+   * @param path its expression, in which {@link #WHOLE} stands for the value
    * @param guard the member with a size, if the part exists only for some sizes; else empty
    * @param index the part exists if that size is greater
-   * @param read the pattern with which an entry reads the part. It calls none of the user's
-   *     functions, because they would count as covered although a test may omit the comparison.
+   * @param read the path with which an entry reads the part. It calls none of the user's functions,
+   *     because they would count as covered although a test may omit the comparison.
    */
-  public record View(String member, String pattern, String guard, int index, String read) {
-    /** The pattern of the value itself. */
-    public static final String WHOLE = "@";
+  public record View(String member, Expression path, String guard, int index, Expression read) {
+    /** The path of the value itself. */
+    public static final Expression WHOLE = new Expression.Name("@");
 
-    public View(String member, String pattern, String guard, int index) {
-      this(member, pattern, guard, index, pattern);
+    /** The view of a whole plain value. */
+    public View(String member) {
+      this(member, WHOLE, "", 0, WHOLE);
     }
 
     public String readOf(String value) {
-      return read.replace(WHOLE, value);
+      return read.replace(WHOLE, new Expression.Name(value)).text();
+    }
+
+    /** The names of the members and getters that lead to the part; none if it needs other steps. */
+    public List<String> names() {
+      List<String> names = new ArrayList<>();
+      for (Expression node : path.nodes()) {
+        if (node instanceof Expression.Member it) {
+          names.add(it.name());
+        } else if (!node.equals(WHOLE) && !(node instanceof Expression.Call)) {
+          return List.of();
+        }
+      }
+      return names;
     }
 
     /** Stored hashes contain this text, so it has no {@code read}. */
     @Override
     public String toString() {
       return "View[member=%s, pattern=%s, guard=%s, index=%d]"
-          .formatted(member, pattern, guard, index);
+          .formatted(member, path.text(), guard, index);
     }
   }
 
@@ -123,7 +139,15 @@ public record CppEntry(
    * @param type as which tests read it
    * @param hidden whether it is private or protected, and no getter returns it
    */
-  public record DataMember(String owner, String name, String type, boolean hidden) {}
+  public record DataMember(String owner, String name, String type, boolean hidden) {
+    /** Precedes the name of a hidden member in a path. */
+    public static final String HIDDEN = "?";
+
+    /** Its {@linkplain Expression#steps step} in a path. */
+    public String step() {
+      return hidden ? HIDDEN + name : name;
+    }
+  }
 
   /** The same without one call. */
   public CppEntry without(int call) {

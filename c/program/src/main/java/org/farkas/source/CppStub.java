@@ -68,9 +68,30 @@ public record CppStub(
    * A plain argument, or a number, string or sequence of integers in another one.
    *
    * @param position of the parameter
+   * @param member the name of the member that the access reads; else empty
    * @param number its type, if it is a number
    */
-  public record Part(int position, String expression, Optional<CType> number) {}
+  public record Part(int position, Access access, String member, Optional<CType> number) {
+    public String expression() {
+      return access.form.formatted("a" + position, member);
+    }
+  }
+
+  /** How a stub reads a {@link Part} from a parameter. */
+  public enum Access {
+    VALUE("%1$s"),
+    ADDRESS("&%1$s"),
+    FIELD("%1$s.%2$s"),
+    GETTER("%1$s.%2$s()"),
+    /** A member of the structure that the parameter points to; 0 for a null pointer. */
+    FIELD_OF_POINTEE("%1$s ? %1$s->%2$s : 0");
+
+    private final String form;
+
+    Access(String form) {
+      this.form = form;
+    }
+  }
 
   /** What the stub of a suite records of a call, in the order of the parameters. */
   public List<Part> recorded() {
@@ -80,7 +101,8 @@ public record CppStub(
                 it ->
                     new Part(
                         it.position(),
-                        it.expression(),
+                        it.reference() ? Access.ADDRESS : Access.VALUE,
+                        "",
                         Optional.of(it.type()).filter(type -> !(type instanceof CType.Pointer))));
     return Stream.concat(plain, parts.stream())
         .sorted(Comparator.comparingInt(Part::position))

@@ -35,6 +35,7 @@ import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression.NotNull;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
@@ -132,7 +133,7 @@ public final class TestedCalls {
     }
     ValueSlot slot = ValueSlot.result(unit.qualifiedName());
     return entry.result().stream()
-        .filter(view -> view.pattern().equals(CppEntry.View.WHOLE) && view.guard().isEmpty())
+        .filter(view -> view.path().equals(CppEntry.View.WHOLE) && view.guard().isEmpty())
         .map(view -> member(view.member()))
         .findFirst()
         .flatMap(
@@ -237,7 +238,7 @@ public final class TestedCalls {
             .flatMap(
                 each ->
                     each instanceof CppArgument.Instance it ? it.views().stream() : Stream.empty())
-            .filter(view -> written.contains(stem(view.pattern())))
+            .filter(view -> written.contains(stem(String.join("", view.names()))))
             .toList();
     return firstNumber(views, returned, "leaves %s at %s")
         .or(() -> stubCalled(entry))
@@ -247,7 +248,7 @@ public final class TestedCalls {
 
   private Optional<String> pointer(List<CppEntry.View> views, ObjectValue returned) {
     return views.stream()
-        .filter(view -> view.pattern().equals("(@ != nullptr)"))
+        .filter(view -> view.path().equals(new NotNull(CppEntry.View.WHOLE)))
         .findFirst()
         .map(view -> returned.bits(member(view.member()).offsetBits(), 1))
         .map(set -> set == 0 ? "returns NULL" : "returns pointer");
@@ -255,14 +256,14 @@ public final class TestedCalls {
 
   /** What a member and its getter have in common: {@code count} for {@code m_count}. */
   private static String stem(String name) {
-    return name.replaceAll("^(@\\.)?(m_|get_?|is_?)?|\\W|_", "").toLowerCase(Locale.ROOT);
+    return name.replaceAll("^(m_|get_?|is_?)?|\\W|_", "").toLowerCase(Locale.ROOT);
   }
 
   private Optional<String> firstNumber(
       List<CppEntry.View> views, ObjectValue returned, String format) {
     for (CppEntry.View view : views) {
       CType.Field field = member(view.member());
-      String name = view.pattern().replaceAll("^@\\.|\\(\\)", "");
+      String name = String.join(".", view.names());
       Optional<String> value =
           returns(
               field.type(),

@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Evaluation;
-import org.farkas.emit.cpp.tree.Statement.Loop;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Evaluation;
+import org.farkas.source.tree.Statement.Loop;
 import org.farkas.testcase.InputVector;
 
 /** The calls of a C++ test on one line, for reports of tests that no suite holds. */

@@ -1,6 +1,6 @@
 package org.farkas.emit.cpp;
 
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,14 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.PathNotation;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Evaluation;
-import org.farkas.emit.cpp.tree.Statement.Loop;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CType;
@@ -29,6 +21,13 @@ import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Evaluation;
+import org.farkas.source.tree.Statement.Loop;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.HistoryInputs.Made;
 
@@ -106,13 +105,13 @@ final class CppCalls {
   /** Its views, without those of members that the entry sets and the test does not. */
   List<CppEntry.View> views(Instance object) {
     return object.views().stream()
-        .filter(it -> !unset.contains(member(object, it.pattern())))
+        .filter(it -> !unset.contains(member(object, it.path())))
         .toList();
   }
 
   /** The id of an instance, and its member in which a path lies. */
-  private static String member(Instance object, String path) {
-    List<Expression> steps = PathNotation.read(path).nodes();
+  private static String member(Instance object, Expression path) {
+    List<Expression> steps = path.nodes();
     return object.id()
         + " "
         + (steps.size() > 1 && steps.get(1) instanceof Member it ? it.name() : "");
@@ -158,7 +157,7 @@ final class CppCalls {
             .toList()) {
       // The plan of a stub that throws counts the calls of constructors, too.
       if (entry.idle().contains(call.id()) && thrown == 0) {
-        unset.add(member(object, CppEntry.View.WHOLE + "." + call.callee()));
+        unset.add(member(object, new Member(CppEntry.View.WHOLE, call.callee())));
       } else {
         preparation.add(call);
       }

@@ -1,6 +1,6 @@
 package org.farkas.emit.cpp;
 
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,19 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Form;
-import org.farkas.emit.cpp.tree.Expression.Index;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Assignment;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
+import org.farkas.plan.CppCheck;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
@@ -35,6 +25,17 @@ import org.farkas.source.CppCall;
 import org.farkas.source.CppFunction;
 import org.farkas.source.HiddenAccess;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Form;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Pointee;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Assignment;
+import org.farkas.source.tree.Statement.Declaration;
 import org.farkas.testcase.InputObject;
 
 /** The expressions for one test's calls and their arguments, and the variables that they name. */
@@ -180,7 +181,7 @@ final class CppExpressions {
   private static boolean isZero(Expression value) {
     return value instanceof Text(String code)
         && code.startsWith("0")
-        && CppValues.ZEROS.contains(code);
+        && CppCheck.ZEROS.contains(code);
   }
 
   private Expression callback(CppArgument.Callback callback, boolean exact) {

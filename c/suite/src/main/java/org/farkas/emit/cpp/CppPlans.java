@@ -8,15 +8,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Line;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.plan.CppCheck;
 import org.farkas.source.CppStub;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Line;
 import org.farkas.testcase.StubCall;
 
 /** What the stubs of one test do. */
@@ -133,7 +134,7 @@ final class CppPlans {
 
   static boolean isZero(Expression value) {
     return value.equals(EMPTY)
-        || (value instanceof Text(String code) && CppValues.ZEROS.contains(code));
+        || (value instanceof Text(String code) && CppCheck.ZEROS.contains(code));
   }
 
   /** The expression for what one call returns. */

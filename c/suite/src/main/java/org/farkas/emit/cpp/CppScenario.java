@@ -6,21 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Evaluation;
-import org.farkas.emit.cpp.values.CppCheck;
+import org.farkas.emit.cpp.values.CheckStatements;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.cpp.values.InputChanges;
-import org.farkas.emit.cpp.values.ObjectChecks;
 import org.farkas.emit.cpp.values.RecordedChecks;
 import org.farkas.emit.cpp.values.ViewChecks;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.NativeOutcome;
+import org.farkas.plan.CppCheck;
+import org.farkas.plan.RecordedObjects;
+import org.farkas.plan.RecordedObjects.Role;
 import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
@@ -30,6 +27,11 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Evaluation;
 
 /**
  * The parts of a test whose unit returns or throws: set-up, call and checks. {@link
@@ -51,7 +53,8 @@ final class CppScenario {
   final CppCalls calls;
   final CppPlans plans;
   final CheckedStubs checkedStubs;
-  final ObjectChecks objectChecks;
+  final RecordedObjects state;
+  final TestPlan plan;
   final InputChanges changes;
   final Expression call;
   final List<CppCheck> resultViews;
@@ -95,12 +98,14 @@ final class CppScenario {
     destroys = returns && unit.qualifiedName().contains("~");
     constructs = returns && !destroys && entry.unit().form() == CppCall.Form.VALUE;
     resultViews = returns ? views.of(entry.result(), new Name(CppObjects.RESULT)) : List.of();
-    objectChecks =
-        new ObjectChecks(
-            built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
-    TestPlan plan = context.planner().plan(test.inputs(), new NativeOutcome(test, true));
+
+    plan = context.planner().plan(test.inputs(), new NativeOutcome(test, true));
     changes = new InputChanges(plan, objects);
     plans = new CppPlans(test, objects, context.stubs(), context.variables());
+    state =
+        new RecordedObjects(
+            built && !destroys ? roots(returns) : List.of(),
+            plans.called().stream().anyMatch(CppStub::isSpecialMember));
     checkedStubs =
         new CheckedStubs(
             plans,
@@ -114,26 +119,35 @@ final class CppScenario {
     List<CppCheck> checks = views.of(result == null ? List.of() : List.of(result), value);
     boolean unused =
         preparation.form() == CppCall.Form.METHOD && !entry.procedures().contains(preparation.id());
-    return CppCheck.statements(checks.stream().filter(CppCheck::isKnown).toList()).stream()
+    return CheckStatements.of(checks.stream().filter(CppCheck::isKnown).toList()).stream()
         .findFirst()
         .orElse(new Evaluation(value, unused));
   }
 
-  private List<ObjectChecks.Root> roots(boolean returns) {
-    List<ObjectChecks.Root> roots = new ArrayList<>();
+  private List<RecordedObjects.Root> roots(boolean returns) {
+    List<RecordedObjects.Root> roots = new ArrayList<>();
     for (CppArgument.Instance each : entry.instances()) {
-      boolean own = entry.unit().arguments().contains(each);
+
       String name = calls.variable(each).orElse("");
       if (!name.isEmpty() && each.passing().use() != CppArgument.Use.MOVED) {
         List<CppCheck> known = returns ? views.of(calls.views(each), new Name(name)) : List.of();
-        boolean changeable = own && !each.passing().parameterType().startsWith("const ");
-        roots.add(new ObjectChecks.Root(name, known, changeable, own && constructs));
+        roots.add(recorded.root(name, known, roleOf(each)));
       }
     }
     for (String name : entry.effects().observers().variables()) {
-      roots.add(new ObjectChecks.Root(name, List.of(), false, false));
+      roots.add(recorded.root(name, List.of(), Role.OTHER));
     }
     return roots;
+  }
+
+  private Role roleOf(CppArgument.Instance object) {
+    if (!entry.unit().arguments().contains(object)) {
+      return Role.OTHER;
+    }
+    if (constructs) {
+      return Role.BUILT;
+    }
+    return object.passing().parameterType().startsWith("const ") ? Role.OTHER : Role.PASSED;
   }
 
   /** The fakes and callbacks that it needs. */
@@ -144,7 +158,7 @@ final class CppScenario {
 
   /** What the unit changes and calls; the other tests of the function then watch it, too. */
   Stream<String> effects() {
-    return Stream.of(objectChecks.changed(), changes.changed(), checkedStubs.commands())
+    return Stream.of(state.changed(), changes.changed(), checkedStubs.commands())
         .flatMap(Collection::stream);
   }
 

@@ -14,9 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.tree.Statement;
 import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
@@ -26,6 +23,8 @@ import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
 
 /**
  * The test program of a C++ function or file. It includes the unchanged source.
@@ -264,7 +263,7 @@ public record CppSuite(
     Set<String> words =
         all.stream()
             .flatMap(Statement::expressions)
-            .flatMap(Expression::words)
+            .flatMap(TreeWords::of)
             .collect(Collectors.toSet());
     return tests.isEmpty()
         ? ""

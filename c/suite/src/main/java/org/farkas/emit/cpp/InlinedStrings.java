@@ -1,6 +1,6 @@
 package org.farkas.emit.cpp;
 
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Form;
-import org.farkas.emit.cpp.tree.Expression.Listing;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Form;
+import org.farkas.source.tree.Expression.Listing;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Pointee;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Declaration;
 
 /** Replaces the variable of a constant string by its literal, where a test names it only once. */
 final class InlinedStrings {
@@ -36,10 +36,10 @@ final class InlinedStrings {
           List<Expression> naming =
               lines.stream()
                   .flatMap(Statement::expressions)
-                  .filter(it -> it.words().anyMatch(name::equals))
+                  .filter(it -> TreeWords.of(it).anyMatch(name::equals))
                   .toList();
           if (naming.size() == 1
-              && naming.getFirst().words().filter(name::equals).count() == 1
+              && TreeWords.of(naming.getFirst()).filter(name::equals).count() == 1
               && naming.getFirst().nodes().contains(use)
               && naming.getFirst().nodes().stream().noneMatch(it -> needsVariable(it, use))
               && inlined.add(literal)) {

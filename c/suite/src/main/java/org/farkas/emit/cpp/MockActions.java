@@ -1,17 +1,17 @@
 package org.farkas.emit.cpp;
 
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Text;
 import org.farkas.source.CType;
 import org.farkas.source.CppStub;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Text;
 import org.farkas.testcase.StubCall;
 
 /** Turns what a test plans for a stub into actions of gMock. */

@@ -1,6 +1,6 @@
 package org.farkas.emit.cpp;
 
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Block;
-import org.farkas.emit.cpp.tree.Statement.Evaluation;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Block;
+import org.farkas.source.tree.Statement.Evaluation;
 
 /**
  * The statements of gMock that plan and check one method of one object.
@@ -77,7 +77,7 @@ record MockExpectations(List<Statement> early, List<Statement> beforeUnit, boole
       if (!late.stream().allMatch(unit.byDefault::equals)) {
         return Optional.empty();
       }
-      List<List<String>> arguments = checks.arguments(test.recording);
+      List<List<ExpectedArgument>> arguments = checks.arguments(test.recording);
       List<String> calls =
           IntStream.range(0, end - first)
               .mapToObj(
@@ -114,7 +114,7 @@ record MockExpectations(List<Statement> early, List<Statement> beforeUnit, boole
 
     /** Each list of arguments occurs, in any order and however often. */
     private List<Statement> queried(
-        List<String> calls, List<Expression> actions, List<List<String>> arguments) {
+        List<String> calls, List<Expression> actions, List<List<ExpectedArgument>> arguments) {
       Map<String, List<Expression>> groups = new LinkedHashMap<>();
       for (int i = 0; i < calls.size(); i++) {
         groups.computeIfAbsent(calls.get(i), _ -> new ArrayList<>()).add(actions.get(i));
@@ -122,7 +122,7 @@ record MockExpectations(List<Statement> early, List<Statement> beforeUnit, boole
       // Matchers with wildcards in different places could accept each other's calls.
       long patterns =
           arguments.stream()
-              .map(each -> each.stream().map(StubChecks.ANY::equals).toList())
+              .map(each -> each.stream().map(ExpectedArgument::isAny).toList())
               .distinct()
               .count();
       if (groups.size() > 1

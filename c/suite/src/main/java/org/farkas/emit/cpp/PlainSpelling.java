@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.farkas.emit.cpp.tree.Printer;
+import org.farkas.source.tree.Printer;
 
 /**
  * Spells the types and global names in a leaf of the tree as a programmer would. The tree has the

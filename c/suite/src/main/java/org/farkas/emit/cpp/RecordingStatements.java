@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.NotNull;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Block;
 import org.farkas.emit.cpp.values.CppObjects;
+import org.farkas.plan.RecordedObjects;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.NotNull;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Block;
 
 /** A test as recorder.cpp runs it: with the same calls, and observations in place of checks. */
 record RecordingStatements(CppScenario test) {
@@ -21,7 +22,7 @@ record RecordingStatements(CppScenario test) {
 
   List<Statement> lines() {
     List<Statement> lines = new ArrayList<>();
-    List<String> roots = test.objectChecks.names();
+    List<String> roots = test.state.roots().stream().map(RecordedObjects.Root::name).toList();
     List<String> inputs =
         test.objects.declared().stream().map(each -> test.objects.variable(each.id())).toList();
     List<String> stubs = test.plans.called().stream().map(test.plans::name).toList();

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Form;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Assignment;
-import org.farkas.emit.cpp.tree.Statement.Fill;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Form;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Pointee;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Assignment;
+import org.farkas.source.tree.Statement.Fill;
 
 /**
  * Moves the assignments that many tests make into functions. Each test then sets only the members
@@ -105,7 +105,7 @@ final class SharedAssignments {
         statement instanceof Fill it
             ? new Form(Expression.texts(it.values()))
             : ((Assignment) statement).value();
-    return value.words().noneMatch(locals::contains);
+    return TreeWords.of(value).noneMatch(locals::contains);
   }
 
   private String share(List<Run> runs, Printer printer) {

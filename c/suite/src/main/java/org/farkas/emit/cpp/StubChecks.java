@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.farkas.emit.cpp.ExpectedArgument.Kind;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
@@ -27,7 +28,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record StubChecks(
     CppStub stub, String name, EmissionTest test, CppObjects objects, CppValues values) {
-  static final String ANY = "FARKAS_ANY";
   private static final int MOST_QUERIES = 4;
   private static final int MOST_ELEMENTS = 32;
   private static final int MOST_READ_CALLS = 16;
@@ -106,18 +106,20 @@ record StubChecks(
   /** The number of calls, and the arguments of each of the first ones. */
   List<String> ofCommand(CppRecording recording, int calls) {
     String count = "EXPECT_EQ(%s.calls(), %du);".formatted(name, calls);
-    List<List<String>> arguments = arguments(recording);
-    if (arguments.stream().flatMap(List::stream).allMatch(ANY::equals)) {
+    List<List<ExpectedArgument>> arguments = arguments(recording);
+    if (arguments.stream().flatMap(List::stream).allMatch(ExpectedArgument::isAny)) {
       return List.of(count);
     }
     List<String> lists =
-        arguments.stream().map(each -> "{" + String.join(", ", each) + "}").toList();
+        arguments.stream()
+            .map(each -> "{" + String.join(", ", ExpectedArgument.codes(each)) + "}")
+            .toList();
     if (arguments.size() < calls) {
       return List.of(count, check("EXPECT_FIRST_CALLS", lists));
     }
     return List.of(
         calls == 1
-            ? check("EXPECT_CALLED_ONCE", arguments.getFirst())
+            ? check("EXPECT_CALLED_ONCE", ExpectedArgument.codes(arguments.getFirst()))
             : check("EXPECT_CALLS", lists));
   }
 
@@ -129,21 +131,21 @@ record StubChecks(
   boolean comparesElements(CppRecording recording) {
     return arguments(recording).stream()
         .flatMap(List::stream)
-        .anyMatch(it -> it.startsWith("\"") || it.startsWith("{"));
+        .anyMatch(it -> it.kind() == Kind.TEXT || it.kind() == Kind.ELEMENTS);
   }
 
   /** The arguments that some call has had, in any order and however often. */
   List<String> ofQuery(CppRecording recording) {
     return arguments(recording).stream()
-        .filter(each -> !each.stream().allMatch(ANY::equals))
+        .filter(each -> !each.stream().allMatch(ExpectedArgument::isAny))
         .distinct()
         .limit(MOST_QUERIES)
-        .map(each -> check("EXPECT_CALLED_WITH", each))
+        .map(each -> check("EXPECT_CALLED_WITH", ExpectedArgument.codes(each)))
         .toList();
   }
 
   /** For each of the first calls, what each recorded part is expected to be. */
-  List<List<String>> arguments(CppRecording recording) {
+  List<List<ExpectedArgument>> arguments(CppRecording recording) {
     List<List<Optional<CppRecording.Argument>>> calls = recording.arguments(name);
     List<CppStub.Part> parts = stub.recorded();
     int earlier = recording.earlierCalls(name);
@@ -157,27 +159,33 @@ record StubChecks(
                                 .get(call)
                                 .get(i)
                                 .flatMap(it -> expected(it, parts.get(i), earlier + call))
-                                .orElse(ANY))
+                                .orElse(ExpectedArgument.ANY))
                     .toList())
         .toList();
   }
 
-  private Optional<String> expected(CppRecording.Argument argument, CppStub.Part part, int call) {
+  private Optional<ExpectedArgument> expected(
+      CppRecording.Argument argument, CppStub.Part part, int call) {
     if (part.number().isPresent()) {
-      return number(argument, part, part.number().get());
+      return number(argument, part, part.number().get())
+          .map(it -> new ExpectedArgument(Kind.NUMBER, it));
     }
     String text = argument.text();
     if (text.startsWith("\"")) {
       byte[] characters =
           text.substring(1, text.length() - 1).getBytes(StandardCharsets.ISO_8859_1);
       return Optional.of(CppValues.text(characters))
-          .filter(it -> it.length() < 400 && !it.contains("\\252"));
+          .filter(it -> it.length() < 400 && !it.contains("\\252"))
+          .map(it -> new ExpectedArgument(Kind.TEXT, it));
     }
-    return text.startsWith("address")
-        ? address(part, call)
-        : Optional.of(text)
-            .filter(
-                it -> it.length() < 400 && !it.equals("{}") && !it.contains("" + Long.MIN_VALUE));
+    if (text.startsWith("address")) {
+      return address(part, call).map(it -> new ExpectedArgument(Kind.ADDRESS, it));
+    }
+    if (text.length() >= 400 || text.equals("{}") || text.contains("" + Long.MIN_VALUE)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ExpectedArgument(text.equals("nullptr") ? Kind.NULL : Kind.ELEMENTS, text));
   }
 
   private Optional<String> number(CppRecording.Argument argument, CppStub.Part part, CType type) {
@@ -196,10 +204,11 @@ record StubChecks(
     }
     ObjectValue value = ObjectValue.zero(type.sizeBytes()).withBits(0, width, bits);
     ValueSlot slot =
-        part.expression().matches("\\w+")
+        part.access() == CppStub.Access.VALUE
             ? ValueSlot.argument(stub.qualifiedName(), part.position())
             : ValueSlot.NONE;
-    return Optional.of(values.literal(new CppValues.Leaf("", type, 0, width, slot), value))
+    return Optional.of(
+            values.literal(new CppValues.Leaf(CppValues.UNNAMED, type, 0, width, slot), value))
         .filter(_ -> value.bits(0, width) != UNINITIALISED >>> (Long.SIZE - width));
   }
 
@@ -209,7 +218,8 @@ record StubChecks(
       CppStub.Passed passed = stub.passed().get(i);
       int index = i;
       if (passed.position() == part.position()) {
-        CppValues.Leaf leaf = new CppValues.Leaf("", passed.type(), 0, 0, ValueSlot.NONE);
+        CppValues.Leaf leaf =
+            new CppValues.Leaf(CppValues.UNNAMED, passed.type(), 0, 0, ValueSlot.NONE);
         return test.callsOf(stub.symbol()).stream()
             .skip(call)
             .findFirst()

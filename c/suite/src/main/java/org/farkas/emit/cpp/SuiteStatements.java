@@ -1,6 +1,6 @@
 package org.farkas.emit.cpp;
 
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -11,20 +11,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Block;
-import org.farkas.emit.cpp.tree.Statement.Check;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
-import org.farkas.emit.cpp.tree.Statement.Evaluation;
-import org.farkas.emit.cpp.values.CppCheck;
+import org.farkas.emit.cpp.values.CheckStatements;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
+import org.farkas.plan.CppCheck;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Block;
+import org.farkas.source.tree.Statement.Check;
+import org.farkas.source.tree.Statement.Declaration;
+import org.farkas.source.tree.Statement.Evaluation;
 import org.farkas.testcase.PrivateInputs;
 
 /** A test as it stands in a suite. */
@@ -56,10 +57,7 @@ record SuiteStatements(CppScenario test) {
   Text text(Set<String> watched, boolean early, Map<String, CppMock> available) {
     List<CppCheck> result = resultChecks();
     List<CppCheck> state =
-        test
-            .objectChecks
-            .checks(watched, early, test.plans.called().stream().anyMatch(CppStub::isSpecialMember))
-            .stream()
+        test.plan.withParts(test.state, watched, early).parts().stream()
             // The unit may be one of its object's observers.
             .filter(
                 it ->
@@ -68,7 +66,7 @@ record SuiteStatements(CppScenario test) {
                         || test.constructs)
             .toList();
     List<Statement> after =
-        new ArrayList<>(CppCheck.statements(test.changes.checks(watched, test.recorded)));
+        new ArrayList<>(CheckStatements.of(test.changes.checks(watched, test.recorded)));
     boolean alone =
         test.entry.instances().stream().allMatch(it -> test.calls.variable(it).isEmpty());
     Map<CppStub, List<String>> stubs =
@@ -83,7 +81,7 @@ record SuiteStatements(CppScenario test) {
             || test.calls.ended()
             || !test.checkedStubs.commands().isEmpty();
     if (!compares && state.isEmpty()) {
-      state = test.objectChecks.lastResort();
+      state = test.plan.withUnchangedParts(test.state).parts();
       stubs = stubs.isEmpty() ? test.checkedStubs.ofQueries() : stubs;
     }
     List<String> comments = new ArrayList<>(test.emitted.comments());
@@ -109,7 +107,7 @@ record SuiteStatements(CppScenario test) {
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
     scope.addAll(mocks.afterUnit);
     (test.checksCallsLast() ? after : scope).addAll(ofCalls);
-    scope.addAll(CppCheck.statements(state));
+    scope.addAll(CheckStatements.of(state));
     scope.addAll(releases.values());
     scope = Statement.expand(scope, mocks::applied);
     List<Statement> lines = new ArrayList<>();
@@ -141,11 +139,11 @@ record SuiteStatements(CppScenario test) {
 
   private Optional<Statement> checked(String name, Expression call) {
     return test.recorded.of(name, List.of()).stream()
-        .filter(it -> it.path().equals(name))
+        .filter(it -> it.value().equals(new Name(name)))
         .findFirst()
         .map(
             it ->
-                CppCheck.statements(List.of(new CppCheck(call, it.kind(), it.expected())))
+                CheckStatements.of(List.of(new CppCheck(call, it.kind(), it.expected())))
                     .getFirst());
   }
 
@@ -169,7 +167,8 @@ record SuiteStatements(CppScenario test) {
   private List<Statement> call(List<CppCheck> result, boolean releases, boolean usesObject) {
     if (test.calls.throwing.isPresent()) {
       return List.of(
-          expectedException(form("(void)%s", CppCheck.macroArgument(test.calls.throwing.get()))));
+          expectedException(
+              form("(void)%s", CheckStatements.macroArgument(test.calls.throwing.get()))));
     }
     if (!releases && result.isEmpty()) {
       boolean unused = test.hasResult() || test.entry.unit().form() == CppCall.Form.VALUE;
@@ -178,12 +177,12 @@ record SuiteStatements(CppScenario test) {
     Name variable = new Name(RESULT);
     if (!releases && result.size() == 1 && result.getFirst().subject().equals(variable)) {
       CppCheck only = result.getFirst();
-      return CppCheck.statements(
+      return CheckStatements.of(
           List.of(
               new CppCheck(
                   only.value().replace(variable, test.call), only.kind(), only.expected())));
     }
-    List<Statement> lines = new ArrayList<>(CppCheck.statements(result));
+    List<Statement> lines = new ArrayList<>(CheckStatements.of(result));
     lines.addFirst(
         new Declaration(
             form(("auto " + test.entry.effects().reference()).strip()),

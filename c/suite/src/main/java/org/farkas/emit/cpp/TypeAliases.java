@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Declaration;
 
 /** Short names for the long library types of which several tests declare variables. */
 final class TypeAliases {

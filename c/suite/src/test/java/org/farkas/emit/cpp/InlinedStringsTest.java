@@ -1,18 +1,18 @@
 package org.farkas.emit.cpp;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
-import org.farkas.emit.cpp.tree.Statement.Evaluation;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Declaration;
+import org.farkas.source.tree.Statement.Evaluation;
 import org.junit.jupiter.api.Test;
 
 class InlinedStringsTest {

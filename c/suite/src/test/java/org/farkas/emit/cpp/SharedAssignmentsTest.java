@@ -1,21 +1,21 @@
 package org.farkas.emit.cpp;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Assignment;
-import org.farkas.emit.cpp.tree.Statement.Block;
-import org.farkas.emit.cpp.tree.Statement.Evaluation;
-import org.farkas.emit.cpp.tree.Statement.Fill;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Assignment;
+import org.farkas.source.tree.Statement.Block;
+import org.farkas.source.tree.Statement.Evaluation;
+import org.farkas.source.tree.Statement.Fill;
 import org.junit.jupiter.api.Test;
 
 class SharedAssignmentsTest {

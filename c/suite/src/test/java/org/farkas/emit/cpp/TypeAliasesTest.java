@@ -3,10 +3,10 @@ package org.farkas.emit.cpp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Printer;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Declaration;
 import org.junit.jupiter.api.Test;
 
 class TypeAliasesTest {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Index;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Assignment;
-import org.farkas.emit.cpp.tree.Statement.Fill;
 import org.farkas.source.CType;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Assignment;
+import org.farkas.source.tree.Statement.Fill;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 

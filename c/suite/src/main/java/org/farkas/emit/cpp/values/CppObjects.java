@@ -1,6 +1,6 @@
 package org.farkas.emit.cpp.values;
 
-import static org.farkas.emit.cpp.tree.Expression.form;
+import static org.farkas.source.tree.Expression.form;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,21 +14,22 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.NotNull;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.Statement;
-import org.farkas.emit.cpp.tree.Statement.Declaration;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.values.InputSpellings;
+import org.farkas.plan.CppCheck;
 import org.farkas.source.CType;
 import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.NotNull;
+import org.farkas.source.tree.Expression.Pointee;
+import org.farkas.source.tree.Expression.Text;
+import org.farkas.source.tree.Statement;
+import org.farkas.source.tree.Statement.Declaration;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;

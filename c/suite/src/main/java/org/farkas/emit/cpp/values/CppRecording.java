@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.farkas.source.tree.Expression;
 
 /** What recorder.cpp has printed about one test. Only what its runs agree on is reliable. */
 public final class CppRecording {
@@ -19,7 +20,7 @@ public final class CppRecording {
   private static final int FIELDS = 6;
 
   /** A value; the kind of an enumeration is a text that names its type. */
-  public record Value(String path, String kind, String hex) {
+  public record Value(Expression path, String kind, String hex) {
     public byte[] bytes() {
       return HexFormat.of().parseHex(hex);
     }
@@ -34,12 +35,12 @@ public final class CppRecording {
 
   /** One process. */
   private static final class Run {
-    final Map<String, Map<String, Value>> values = new HashMap<>();
+    final Map<String, Map<Expression, Value>> values = new HashMap<>();
     final Map<String, Integer> calls = new HashMap<>();
     final Map<String, Integer> earlier = new HashMap<>();
     final Map<String, List<List<Argument>>> arguments = new HashMap<>();
     final Map<String, String> releases = new LinkedHashMap<>();
-    Map<String, Value> root = new HashMap<>();
+    Map<Expression, Value> root = new HashMap<>();
     Optional<String> undefined = Optional.empty();
     int leaks = -1;
 
@@ -47,7 +48,7 @@ public final class CppRecording {
       return leaks >= 0;
     }
 
-    Map<String, Value> of(String name) {
+    Map<Expression, Value> of(String name) {
       return values.getOrDefault(name, Map.of());
     }
 
@@ -67,7 +68,10 @@ public final class CppRecording {
                         .filter(each -> !each.isEmpty())
                         .map(each -> new Argument(each.startsWith("r"), each.substring(1)))
                         .toList());
-        default -> root.put(path, new Value(path, kind, value));
+        default -> {
+          Expression part = PathNotation.read(path);
+          root.put(part, new Value(part, kind, value));
+        }
       }
     }
   }

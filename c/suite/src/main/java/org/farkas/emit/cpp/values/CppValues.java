@@ -7,24 +7,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Index;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.PathNotation;
-import org.farkas.emit.cpp.values.CppCheck.Kind;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.Literals;
 import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.plan.CppCheck;
+import org.farkas.plan.CppCheck.Kind;
 import org.farkas.source.CType;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Text;
 import org.farkas.testcase.ObjectValue;
 
 /**
@@ -33,9 +32,6 @@ import org.farkas.testcase.ObjectValue;
  * @param scoped by its simple name, whether an enumeration is an {@code enum class}, if known
  */
 public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
-  /** The literals for zero. */
-  public static final Set<String> ZEROS =
-      Set.of("0", "0u", "0.0", "0.0f", "false", "nullptr", "'\\0'");
 
   /** The place of a value that has no variable. */
   public static final Expression UNNAMED = new Name("");
@@ -59,9 +55,6 @@ public record CppValues(NamedConstants constants, Map<String, Boolean> scoped) {
 
   /** A scalar or pointer, with the expression that names it. */
   public record Leaf(Expression place, CType type, long offsetBits, int widthBits, ValueSlot slot) {
-    public Leaf(String path, CType type, long offsetBits, int widthBits, ValueSlot slot) {
-      this(PathNotation.read(path), type, offsetBits, widthBits, slot);
-    }
 
     String path() {
       return place.text();

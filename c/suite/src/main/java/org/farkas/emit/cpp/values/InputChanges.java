@@ -7,9 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.emit.request.SkippedBytes;
+import org.farkas.plan.CppCheck;
 import org.farkas.plan.ObservedValue;
 import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Expression.NotNull;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
@@ -27,7 +31,7 @@ public final class InputChanges {
 
   private final CppObjects objects;
   private final List<Part> parts = new ArrayList<>();
-  private final List<String> pointers = new ArrayList<>();
+  private final List<Expression> pointers = new ArrayList<>();
 
   public InputChanges(TestPlan plan, CppObjects objects) {
     this.objects = objects;
@@ -63,14 +67,14 @@ public final class InputChanges {
       if (leaf.type() instanceof CType.Pointer
           && !leaf.skipped(unknown)
           && objects.address(leaf, after).isEmpty()) {
-        pointers.add(leaf.path());
+        pointers.add(leaf.place());
       } else if (compared.contains(leaf)) {
         Optional.of(objects.expectation(leaf, after, unknown))
             .filter(CppCheck::isKnown)
             .ifPresent(checks::add);
       }
     }
-    String topic = CppCheck.topicOf(leaves.getFirst().path());
+    String topic = CppCheck.topicOf(leaves.getFirst().place());
     parts.add(
         new Part(
             topic,
@@ -95,12 +99,12 @@ public final class InputChanges {
             && checks.getLast().path().equals(leaves.get(checks.size() - 1).path())
             && leaves.subList(length, checks.size()).stream()
                 .allMatch(each -> each.bits(after) == 0);
-    return Optional.of(first.path().replaceFirst("\\[0]$", ""))
-        .filter(_ -> text)
-        .map(
-            array ->
-                new CppCheck(
-                    array, CppCheck.Kind.STREQ, CppValues.text(after, (int) first.offsetBytes())));
+    if (!text) {
+      return Optional.empty();
+    }
+    Expression array = first.place() instanceof Index it ? it.array() : first.place();
+    return Optional.of(
+        new CppCheck(array, CppCheck.Kind.STREQ, CppValues.text(after, (int) first.offsetBytes())));
   }
 
   private static boolean differs(CppValues.Leaf leaf, ObjectValue before, ObjectValue after) {
@@ -111,10 +115,10 @@ public final class InputChanges {
 
   /** The paths of the pointers to memory that the test has not declared. */
   public List<String> pointers() {
-    return pointers;
+    return pointers.stream().map(Expression::text).toList();
   }
 
-  /** The {@link CppCheck#topic topics} of the parts that the run has changed. */
+  /** The {@link CppCheck#topicOf topics} of the parts that the run has changed. */
   public List<String> changed() {
     return parts.stream().filter(Part::changed).map(Part::topic).toList();
   }
@@ -128,7 +132,10 @@ public final class InputChanges {
         checks.addAll(part.checks());
       }
     }
-    pointers.forEach(path -> checks.addAll(recording.of(path, List.of(CppCheck.notNull(path)))));
+    for (Expression pointer : pointers) {
+      CppCheck set = new CppCheck(new NotNull(pointer), CppCheck.Kind.TRUE, "");
+      checks.addAll(recording.of(pointer.text(), List.of(set)));
+    }
     return checks;
   }
 }

@@ -1,12 +1,12 @@
 package org.farkas.emit.cpp.values;
 
 import java.util.List;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppEntry.DataMember;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
 
 /**
  * How tests read private members, with the macro of private.cpp. A recording has the path {@code
@@ -29,11 +29,6 @@ public final class PrivateAccess {
         .toList();
   }
 
-  /** What follows the dot in a path. */
-  public static String step(DataMember member) {
-    return "?" + member.name();
-  }
-
   public static String accessor(DataMember member) {
     return "private_" + member.name();
   }
@@ -44,8 +39,9 @@ public final class PrivateAccess {
 
   /** The call of the accessor, if the node is a private member. */
   static Expression spelled(Expression node) {
-    return node instanceof Member(Name object, String step) && step.startsWith("?")
-        ? new Call(new Name("private_" + step.substring(1)), List.of(object))
+    return node instanceof Member(Name object, String step) && step.startsWith(DataMember.HIDDEN)
+        ? new Call(
+            new Name("private_" + step.substring(DataMember.HIDDEN.length())), List.of(object))
         : node;
   }
 }

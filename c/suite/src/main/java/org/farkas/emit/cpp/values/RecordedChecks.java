@@ -2,6 +2,7 @@ package org.farkas.emit.cpp.values;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,17 +11,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Index;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
-import org.farkas.emit.cpp.tree.PathNotation;
-import org.farkas.emit.cpp.values.CppCheck.Kind;
+import org.farkas.plan.CppCheck;
+import org.farkas.plan.CppCheck.Kind;
+import org.farkas.plan.RecordedObjects;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.Pointee;
 import org.farkas.testcase.ObjectValue;
 
 /** Turns the values of a recording into checks. */
@@ -30,6 +32,20 @@ public record RecordedChecks(
   private static final Pattern UNINITIALISED = Pattern.compile("(aa)+");
 
   private static final Pattern ENUMERATION = Pattern.compile(".*\\[T = (?:const |volatile )*(.*)]");
+
+  /** A variable of the test, with the checks that the machine knows of it. */
+  public RecordedObjects.Root root(String name, List<CppCheck> known, RecordedObjects.Role role) {
+    Set<String> seen = new HashSet<>();
+    Set<String> changed = new HashSet<>();
+    for (CppRecording.Value value : recording.values(name)) {
+      String topic = CppCheck.topicOf(value.path());
+      seen.add(topic);
+      if (recording.isChanged(name, value)) {
+        changed.add(topic);
+      }
+    }
+    return new RecordedObjects.Root(name, role, of(name, known), seen, changed);
+  }
 
   /** The checks of the machine for a value, completed by those of the recording. */
   public List<CppCheck> of(String root, List<CppCheck> known) {
@@ -82,7 +98,7 @@ public record RecordedChecks(
   }
 
   private Optional<CppCheck> check(CppRecording.Value value) {
-    Expression path = PathNotation.read(value.path());
+    Expression path = value.path();
     byte[] bytes = value.bytes();
     if (value.kind().equals("string") || value.kind().equals("text")) {
       Kind kind = value.kind().equals("text") ? Kind.STREQ : Kind.EQ;

@@ -6,16 +6,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import org.farkas.emit.cpp.tree.Expression;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.Text;
-import org.farkas.emit.cpp.tree.PathNotation;
 import org.farkas.emit.request.SkippedBytes;
+import org.farkas.plan.CppCheck;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Text;
 import org.farkas.testcase.ObjectValue;
 
 /**
@@ -41,8 +40,7 @@ public record ViewChecks(
           && (unknown.contains(view.guard()) || number(view.guard()) <= view.index())) {
         continue;
       }
-      Expression path =
-          PathNotation.read(view.pattern()).replace(new Name(CppEntry.View.WHOLE), value);
+      Expression path = view.path().replace(CppEntry.View.WHOLE, value);
       List<CppValues.Leaf> all =
           CppValues.leaves(path, field.type(), field.offsetBits(), slots.apply(path));
       boolean known = all.stream().noneMatch(each -> each.skipped(skipped));
@@ -54,8 +52,7 @@ public record ViewChecks(
       } else if (known) {
         long size = number(view.guard());
         if (size <= field.type().sizeBytes()) {
-          checks.removeIf(
-              each -> each.value().equals(new Call(new Member(path, "size"), List.of())));
+          checks.removeIf(each -> each.value().equals(path.call("size")));
         }
         checks.add(text(path, field, size));
       }

@@ -4,12 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.source.CppArgument.Composed;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Expression.Text;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -149,24 +155,33 @@ public final class EigenTypes {
     return "(%s << %s).finished()".formatted(matrix, Composed.placeholders(0, count));
   }
 
-  /** What follows a value of a fixed size to read its first coefficients; none for other types. */
-  public static List<String> coefficients(CXType type, int most) {
+  /** The steps to the first coefficients of a value of a fixed size; none for other types. */
+  public static List<UnaryOperator<Expression>> coefficients(CXType type, int most) {
     if (CppTypes.template(type).equals("Eigen::Quaternion")) {
-      return List.of(".w()", ".x()", ".y()", ".z()");
+      return Stream.of("w", "x", "y", "z")
+          .<UnaryOperator<Expression>>map(name -> it -> it.call(name))
+          .toList();
     }
     Shape shape = matrix(type).filter(Shape::isFixed).orElse(new Shape(0, 0));
     return IntStream.range(0, (int) Math.min(most, shape.count()))
-        .mapToObj(
+        .<UnaryOperator<Expression>>mapToObj(
             i ->
-                shape.isVector()
-                    ? "[%d]".formatted(i)
-                    : "(%d, %d)".formatted(i / shape.columns(), i % shape.columns()))
+                it ->
+                    shape.isVector()
+                        ? new Index(it, Integer.toString(i))
+                        : new Call(
+                            it,
+                            List.of(
+                                new Text(
+                                    "%d, %d".formatted(i / shape.columns(), i % shape.columns())))))
         .toList();
   }
 
-  /** What follows a matrix of a dynamic size so that a subscript reads its coefficients. */
-  public static Optional<String> dynamicElements(CXType type) {
-    return matrix(type).filter(it -> !it.isFixed()).map(it -> it.isVector() ? "" : ".data()");
+  /** The step from a matrix of a dynamic size to the array of its coefficients. */
+  public static Optional<UnaryOperator<Expression>> dynamicElements(CXType type) {
+    return matrix(type)
+        .filter(it -> !it.isFixed())
+        .map(shape -> it -> shape.isVector() ? it : it.call("data"));
   }
 
   /** Zeros, or the identity of a rotation; empty for all other types. */

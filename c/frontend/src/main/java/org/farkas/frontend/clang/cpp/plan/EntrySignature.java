@@ -95,9 +95,7 @@ public final class EntrySignature {
 
   /** Lets tests compare the result of a call that prepares an object. */
   void compare(CppCall call, CType result) {
-    earlier.put(
-        call.id(),
-        new CppEntry.View(member("earlier_" + call.callee(), result), CppEntry.View.WHOLE, "", 0));
+    earlier.put(call.id(), new CppEntry.View(member("earlier_" + call.callee(), result)));
   }
 
   public Map<Integer, CppEntry.View> earlier() {

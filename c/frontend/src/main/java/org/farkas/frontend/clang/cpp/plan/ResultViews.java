@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -26,6 +27,13 @@ import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry.View;
 import org.farkas.source.Edition.Feature;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.NotNull;
+import org.farkas.source.tree.Expression.Pointee;
+import org.farkas.source.tree.Expression.Text;
 import org.jspecify.annotations.NullMarked;
 
 /** The parts of one value that tests compare. */
@@ -38,13 +46,25 @@ final class ResultViews {
   private static final CType SIZE = CType.Int.UNSIGNED;
 
   /** A part, which exists if the member {@code guard} is empty or greater than {@code index}. */
-  private record Part(String pattern, String read, String guard, int index, int depth) {
-    Part then(String suffix) {
-      return new Part(pattern + suffix, read + suffix, guard, index, depth + 1);
+  private record Part(Expression path, Expression read, String guard, int index, int depth) {
+    Part then(UnaryOperator<Expression> step) {
+      return inner(step, guard, index);
     }
 
-    Part inner(String inner, String size, int position) {
-      return new Part(inner.formatted(pattern), inner.formatted(read), size, position, depth + 1);
+    Part member(String name) {
+      return then(it -> new Member(it, name));
+    }
+
+    Part call(String method) {
+      return then(it -> it.call(method));
+    }
+
+    Part element(UnaryOperator<Expression> array, String size, int position) {
+      return inner(it -> new Index(array.apply(it), Integer.toString(position)), size, position);
+    }
+
+    Part inner(UnaryOperator<Expression> step, String size, int position) {
+      return new Part(step.apply(path), step.apply(read), size, position, depth + 1);
     }
   }
 
@@ -68,8 +88,8 @@ final class ResultViews {
   private String view(CType type, Part part) {
     views.add(
         new View(
-            signature.member(part.pattern().replace(View.WHOLE, name), type),
-            part.pattern(),
+            signature.member(part.path().replace(View.WHOLE, new Name(name)).text(), type),
+            part.path(),
             part.guard(),
             part.index(),
             part.read()));
@@ -84,13 +104,13 @@ final class ResultViews {
           .filter(each -> part.depth() == 0 || !each.containsPointer())
           .ifPresent(each -> view(each, part));
     } else if (type.kind() == CXType_Pointer && part.depth() == 0) {
-      view(PlainTypes.BOOL, part.inner("(%s != nullptr)", "", 0));
+      view(PlainTypes.BOOL, part.inner(NotNull::new, "", 0));
     } else if (part.depth() > MOST_DEPTH || (part.depth() > 0 && !signature.hasRoomForParts())) {
       return;
     } else if (CppTypes.text(type).isPresent()) {
       view(
           new CType.Array(CType.Int.CHAR, CHARACTERS),
-          part.inner("%s", view(SIZE, part.then(".size()")), 0));
+          part.inner(it -> it, view(SIZE, part.call("size")), 0));
     } else if (file.has(Feature.LIBRARY_VALUES) && numbers(type, part)) {
       return;
     } else if (CppClasses.isUsers(type)) {
@@ -103,22 +123,22 @@ final class ResultViews {
   /** Adds the parts of a library type that consists of numbers. Returns whether it is one. */
   private boolean numbers(CXType type, Part part) {
     CXType first = CppTypes.argument(type, 0);
-    List<String> parts =
+    List<UnaryOperator<Expression>> parts =
         CppTypes.template(type).equals("std::complex")
-            ? List.of(".real()", ".imag()")
+            ? List.of(it -> it.call("real"), it -> it.call("imag"))
             : EigenTypes.coefficients(type, ELEMENTS);
-    Optional<String> elements = EigenTypes.dynamicElements(type);
+    Optional<UnaryOperator<Expression>> elements = EigenTypes.dynamicElements(type);
     parts.forEach(each -> add(first, part.then(each)));
     if (CppTypes.template(type).equals("std::chrono::time_point")) {
-      add(CppTypes.argument(type, 1), part.then(".time_since_epoch()"));
+      add(CppTypes.argument(type, 1), part.call("time_since_epoch"));
     } else if (CppNames.unqualified(type).matches("(std|boost::system)::error_code")) {
-      view(LibraryValuePlan.INT, part.then(".value()"));
+      view(LibraryValuePlan.INT, part.call("value"));
     } else if (CppNames.unqualified(type).matches("std::bitset<([1-5]?\\d|6[0-4])(UL?)?>")) {
-      view(LibraryValuePlan.BITS, part.then(".to_ullong()"));
+      view(LibraryValuePlan.BITS, part.call("to_ullong"));
     } else if (elements.isPresent()) {
-      String size = view(LibraryValuePlan.INT, part.then(".size()"));
+      String size = view(LibraryValuePlan.INT, part.call("size"));
       for (int i = 0; i < (part.depth() == 0 ? ELEMENTS : OTHER_ELEMENTS); i++) {
-        add(first, part.inner("%s" + elements.get() + "[" + i + "]", size, i));
+        add(first, part.element(elements.get(), size, i));
       }
     } else {
       return !parts.isEmpty();
@@ -131,27 +151,24 @@ final class ResultViews {
       case "std::optional" ->
           add(
               CppTypes.argument(type, 0),
-              part.inner("(*%s)", view(PlainTypes.BOOL, part.then(".has_value()")), 0));
+              part.inner(Pointee::new, view(PlainTypes.BOOL, part.call("has_value")), 0));
       case "std::unique_ptr" ->
           add(
               CppTypes.argument(type, 0),
-              part.inner(
-                  "(*%s)",
-                  view(PlainTypes.BOOL, part.inner("(%s != nullptr)", part.guard(), part.index())),
-                  0));
+              part.inner(Pointee::new, view(PlainTypes.BOOL, part.then(NotNull::new)), 0));
       case "std::pair" -> {
-        add(CppTypes.argument(type, 0), part.then(".first"));
-        add(CppTypes.argument(type, 1), part.then(".second"));
+        add(CppTypes.argument(type, 0), part.member("first"));
+        add(CppTypes.argument(type, 1), part.member("second"));
       }
-      case "std::chrono::duration" -> add(CppTypes.argument(type, 0), part.then(".count()"));
+      case "std::chrono::duration" -> add(CppTypes.argument(type, 0), part.call("count"));
       case "std::vector", "std::array", "std::span" -> {
         CXType element = CppTypes.argument(type, 0);
-        String size = view(SIZE, part.then(".size()"));
+        String size = view(SIZE, part.call("size"));
         boolean many = part.depth() == 0 && file.types().number(element).isPresent();
         int count =
             Math.min(many ? ELEMENTS : OTHER_ELEMENTS, CppTypes.extent(type).orElse(ELEMENTS));
         for (int i = 0; i < count; i++) {
-          add(element, part.inner("%s[" + i + "]", size, i));
+          add(element, part.element(it -> it, size, i));
         }
       }
       default -> {}
@@ -163,7 +180,7 @@ final class ResultViews {
     for (AstNode field : file.classes().visible(type, CXCursor_FieldDecl)) {
       if (!field.spelling().isEmpty()
           && clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
-        add(CppTypes.within(type, field.canonicalType()), part.then("." + field.spelling()));
+        add(CppTypes.within(type, field.canonicalType()), part.member(field.spelling()));
       }
     }
     Set<String> names = new HashSet<>();
@@ -173,18 +190,18 @@ final class ResultViews {
           && (CppClasses.isConst(method) || (part.depth() == 0 && !CTypeReader.constant(type)))
           && clang_CXXMethod_isVirtual(method.cursor()) == 0
           && names.add(method.spelling())) {
-        Part call = part.then(".%s()".formatted(method.spelling()));
+        Part call = part.call(method.spelling());
         (file.has(Feature.HIDDEN_MEMBERS)
                 ? field(type, method, part, call)
                 : Optional.of(call.read()))
-            .map(read -> new Part(call.pattern(), read, call.guard(), call.index(), call.depth()))
+            .map(read -> new Part(call.path(), read, call.guard(), call.index(), call.depth()))
             .ifPresent(each -> add(CppTypes.referred(result), each));
       }
     }
   }
 
   /** An expression for the member that a getter returns unconverted, which may be private. */
-  private Optional<String> field(CXType type, AstNode getter, Part object, Part call) {
+  private Optional<Expression> field(CXType type, AstNode getter, Part object, Part call) {
     CppClasses classes = file.classes();
     AstNode returned = getter.definition().orElseThrow().lastChild().child(0).child(0);
     String name = Expressions.withoutParentheses(returned).spelling();
@@ -205,8 +222,12 @@ final class ResultViews {
                   && CppNames.unqualified(field.canonicalType()).equals(result)
                   && (!inherited || CppTypes.isSpellable(owner))
               ? Optional.of(
-                  "__farkas_field<decltype(%s)>(%s%s, %d)"
-                      .formatted(call.pattern(), cast, object.read(), bits / 8))
+                  Expression.form(
+                      "__farkas_field<decltype(%s)>(%s%s, %s)",
+                      call.path(),
+                      new Text(cast),
+                      object.read(),
+                      new Text(Long.toString(bits / 8))))
               : Optional.empty();
         }
       }

@@ -13,6 +13,7 @@ import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppStub;
+import org.farkas.source.CppStub.Access;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses what the stub of a suite records of an argument of a class type. */
@@ -23,9 +24,9 @@ record StubArguments(PlainTypes types, CppClasses classes) {
   /** The parts of the parameter at a position, or of the object that it refers to. */
   List<CppStub.Part> parts(CXType parameter, int position) {
     CXType type = CppTypes.referred(parameter);
-    String name = "a" + position;
+
     if (!CppClasses.isUsers(type)) {
-      return part(type, position, name).stream().toList();
+      return part(type, position, Access.VALUE, "").stream().toList();
     }
     if (clang_getTypeDeclaration(type).kind() == CXCursor_UnionDecl) {
       return List.of();
@@ -33,7 +34,7 @@ record StubArguments(PlainTypes types, CppClasses classes) {
     Stream<Optional<CppStub.Part>> fields =
         classes.visible(type, CXCursor_FieldDecl).stream()
             .filter(each -> !each.spelling().isEmpty())
-            .map(each -> part(each.canonicalType(), position, name + "." + each.spelling()));
+            .map(each -> part(each.canonicalType(), position, Access.FIELD, each.spelling()));
     Stream<Optional<CppStub.Part>> getters =
         classes.methods(type).stream()
             .filter(each -> CppClasses.isConst(each) && CppClasses.isGetter(each))
@@ -42,7 +43,8 @@ record StubArguments(PlainTypes types, CppClasses classes) {
                     part(
                         CppTypes.referred(CppTypes.result(each.cursor())),
                         position,
-                        "%s.%s()".formatted(name, each.spelling())));
+                        Access.GETTER,
+                        each.spelling()));
     boolean plain = types.read(type).isPresent();
     return Stream.concat(fields, getters)
         .flatMap(Optional::stream)
@@ -66,7 +68,8 @@ record StubArguments(PlainTypes types, CppClasses classes) {
             each ->
                 new CppStub.Part(
                     passed.position(),
-                    "%1$s ? %1$s->%2$s : 0".formatted(passed.expression(), each.name()),
+                    Access.FIELD_OF_POINTEE,
+                    each.name(),
                     Optional.of(each.type())))
         .toList();
   }
@@ -76,13 +79,13 @@ record StubArguments(PlainTypes types, CppClasses classes) {
     return type instanceof CType.Enumeration || type.isBool();
   }
 
-  private Optional<CppStub.Part> part(CXType type, int position, String expression) {
+  private Optional<CppStub.Part> part(CXType type, int position, Access access, String member) {
     Optional<CType> number = types.number(type);
     boolean integers =
         CppTypes.template(type).matches("std::(vector|array|span)")
             && types.number(CppTypes.argument(type, 0)).orElse(null) instanceof CType.Int;
     return number.isPresent() || integers || CppTypes.text(type).isPresent()
-        ? Optional.of(new CppStub.Part(position, expression, number))
+        ? Optional.of(new CppStub.Part(position, access, member, number))
         : Optional.empty();
   }
 }

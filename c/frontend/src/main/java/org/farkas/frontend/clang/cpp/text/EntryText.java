@@ -131,7 +131,7 @@ public final class EntryText {
     if (entry.result().isEmpty() && !(forMutants && entry.effects().returnsValue())) {
       line("(void)%s;", text(unit));
     } else if (!entry.result().isEmpty()
-        && entry.result().getFirst().pattern().equals(CppEntry.View.WHOLE)) {
+        && entry.result().getFirst().path().equals(CppEntry.View.WHOLE)) {
       keep(entry.result(), text(unit));
     } else {
       line("auto &&__farkas_result = %s;", text(unit));

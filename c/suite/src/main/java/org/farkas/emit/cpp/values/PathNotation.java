@@ -1,19 +1,20 @@
-package org.farkas.emit.cpp.tree;
+package org.farkas.emit.cpp.values;
 
 import java.util.List;
 import org.farkas.base.text.CLexer;
+import org.farkas.source.tree.Expression;
 
 /**
- * Converts the notation in which views and recorder.cpp name the parts of a value, such as {@code
- * (*result.at("a")).items[0]}. The text of views is fixed, because stored hashes cover it.
+ * Reads the notation in which recorder.cpp reports the parts of a value, such as {@code
+ * (*result.at("a")).items[0]}.
  */
-public final class PathNotation {
+final class PathNotation {
   private static final String NOT_NULL = " != nullptr";
 
   private PathNotation() {}
 
   /** The expression whose {@linkplain Expression#text text} is the path. */
-  public static Expression read(String path) {
+  static Expression read(String path) {
     String masked = CLexer.masked(path);
     int open = masked.length();
     int depth = 0;
@@ -32,6 +33,8 @@ public final class PathNotation {
     String inner = path.substring(open + 1, path.length() - 1);
     if (path.endsWith("]")) {
       return new Expression.Index(read(start), inner);
+    } else if (start.endsWith(".operator") && inner.isEmpty()) {
+      return new Expression.Member(read(start.substring(0, start.lastIndexOf('.'))), "operator()");
     } else if (start.equals("std::next")) {
       int comma = inner.lastIndexOf(", ");
       return new Expression.Call(

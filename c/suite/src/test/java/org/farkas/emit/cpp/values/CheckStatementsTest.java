@@ -4,25 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Printer;
-import org.farkas.emit.cpp.values.CppCheck.Kind;
+import org.farkas.plan.CppCheck;
+import org.farkas.plan.CppCheck.Kind;
+import org.farkas.source.tree.Printer;
 import org.junit.jupiter.api.Test;
 
-class CppCheckTest {
+class CheckStatementsTest {
   private static Stream<String> lines(CppCheck... checks) {
-    return CppCheck.statements(List.of(checks)).stream()
+    return CheckStatements.of(List.of(checks)).stream()
         .flatMap(new Printer(name -> name, true)::lines);
   }
 
   private static CppCheck equal(String path, String expected) {
-    return new CppCheck(path, Kind.EQ, expected);
+    return new CppCheck(PathNotation.read(path), Kind.EQ, expected);
   }
 
   @Test
   void aCheckEndsTheTestIfALaterValueDependsOnIt() {
     assertThat(
             lines(
-                CppCheck.notNull("p"),
+                new CppCheck(PathNotation.read("(p != nullptr)"), Kind.TRUE, ""),
                 equal("(*p).size()", "2u"),
                 equal("(*p)[0]", "4"),
                 equal("(*p)[1]", "5"),

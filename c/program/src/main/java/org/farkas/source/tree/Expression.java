@@ -1,4 +1,4 @@
-package org.farkas.emit.cpp.tree;
+package org.farkas.source.tree;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.emit.syntax.WordsOfText;
 
 /** An expression of a test. Only what a pass or the printer must recognise has its own node. */
 public sealed interface Expression {
@@ -61,6 +60,34 @@ public sealed interface Expression {
     return codes.stream().<Expression>map(Text::new).toList();
   }
 
+  /** The call of a method that has no parameters. */
+  default Expression call(String method) {
+    return new Call(new Member(this, method), List.of());
+  }
+
+  /**
+   * The members that a path reads, from its variable on, with the arguments of those that it calls.
+   * A subscript and the step to a pointee are none.
+   */
+  default List<String> steps() {
+    return switch (this) {
+      case Member(Expression object, String name) -> after(object, name);
+      case Call(Member(Expression object, String name), List<Expression> arguments) ->
+          after(object, new Call(new Name(name), arguments).text());
+      case Call(Text _, List<Expression> arguments) when !arguments.isEmpty() ->
+          arguments.getFirst().steps();
+      case Call it -> it.callee().steps();
+      case Index it -> it.array().steps();
+      case Pointee it -> it.pointer().steps();
+      case NotNull it -> it.pointer().steps();
+      case Name _, Text _, Listing _, Form _ -> List.of();
+    };
+  }
+
+  private static List<String> after(Expression object, String step) {
+    return Stream.concat(object.steps().stream(), Stream.of(step)).toList();
+  }
+
   default List<Expression> pieces() {
     return List.of(this);
   }
@@ -100,20 +127,6 @@ public sealed interface Expression {
           return it;
         });
     return nodes;
-  }
-
-  /** The identifiers of its variables, members and texts. */
-  default Stream<String> words() {
-    return nodes().stream()
-        .map(
-            it ->
-                switch (it) {
-                  case Name(String name) -> name;
-                  case Text(String code) -> code;
-                  case Member(_, String name) -> name;
-                  default -> "";
-                })
-        .flatMap(it -> WordsOfText.of(it).stream());
   }
 
   /** Its code with the names that cannot be mistaken. */

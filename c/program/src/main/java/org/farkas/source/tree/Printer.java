@@ -1,19 +1,19 @@
-package org.farkas.emit.cpp.tree;
+package org.farkas.source.tree;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Form;
-import org.farkas.emit.cpp.tree.Expression.Index;
-import org.farkas.emit.cpp.tree.Expression.Listing;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.NotNull;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
-import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Form;
+import org.farkas.source.tree.Expression.Index;
+import org.farkas.source.tree.Expression.Listing;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.NotNull;
+import org.farkas.source.tree.Expression.Pointee;
+import org.farkas.source.tree.Expression.Text;
 
 /**
  * Writes the tree as C++.

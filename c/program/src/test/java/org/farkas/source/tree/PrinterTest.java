@@ -1,16 +1,15 @@
-package org.farkas.emit.cpp.tree;
+package org.farkas.source.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
-import org.farkas.emit.cpp.tree.Expression.Call;
-import org.farkas.emit.cpp.tree.Expression.Index;
-import org.farkas.emit.cpp.tree.Expression.Member;
-import org.farkas.emit.cpp.tree.Expression.Name;
-import org.farkas.emit.cpp.tree.Expression.NotNull;
-import org.farkas.emit.cpp.tree.Expression.Pointee;
-import org.farkas.emit.cpp.tree.Expression.Text;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+import org.farkas.source.tree.Expression.NotNull;
+import org.farkas.source.tree.Expression.Pointee;
+import org.farkas.source.tree.Expression.Text;
 import org.junit.jupiter.api.Test;
 
 class PrinterTest {
@@ -63,38 +62,11 @@ class PrinterTest {
   }
 
   @Test
-  void theFirstElementOfARangeNeedsNoStep() {
-    assertThat(PLAIN.print(PathNotation.read("std::get<1>((*std::next(p.begin(), 0)))")))
-        .isEqualTo("stdget<1>(*p.begin())");
-    assertThat(PLAIN.print(PathNotation.read("(*std::next(p.begin(), 0)).x")))
-        .isEqualTo("(*stdnext(p.begin(), 0)).x");
-  }
-
-  @Test
   void allPrintersBreakALongListAtTheSameValues() {
     Expression list =
         Expression.wrapped("{", Expression.texts(Collections.nCopies(12, "::a::bcd")), "}");
 
     assertThat(list.text().lines()).hasSize(2);
     assertThat(PLAIN.print(list)).isEqualTo(list.text().replace("::", ""));
-  }
-
-  @Test
-  void aPathBecomesTheTreeThatPrintsAsIt() {
-    assertThat(PathNotation.read("((*p.at(\"a.b)\")).items[0] != nullptr)"))
-        .isEqualTo(
-            new NotNull(
-                new Index(
-                    new Member(new Pointee(method(P, "at", new Text("\"a.b)\""))), "items"), "0")));
-    for (String path :
-        List.of(
-            "",
-            "@(0, 1)",
-            "::A<int, 2>::x.?y",
-            "&result == &p",
-            "std::get<0>(p).size()",
-            "(p + 1)[2]")) {
-      assertThat(PathNotation.read(path).text()).isEqualTo(path);
-    }
   }
 }

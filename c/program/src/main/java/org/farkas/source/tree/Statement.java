@@ -1,4 +1,4 @@
-package org.farkas.emit.cpp.tree;
+package org.farkas.source.tree;
 
 import java.util.ArrayList;
 import java.util.List;

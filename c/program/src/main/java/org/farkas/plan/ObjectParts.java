@@ -1,0 +1,143 @@
+package org.farkas.plan;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.plan.RecordedObjects.Role;
+import org.farkas.plan.RecordedObjects.Root;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppEntry.DataMember;
+import org.farkas.source.tree.Expression;
+import org.farkas.source.tree.Expression.Call;
+import org.farkas.source.tree.Expression.Member;
+import org.farkas.source.tree.Expression.Name;
+
+/**
+ * The rules by which {@link TestPlanner} chooses the parts of C++ objects that a test compares:
+ * those that the unit changes in any of its tests, and those that it writes by name. The others are
+ * accidents of the set-up.
+ */
+final class ObjectParts {
+  private static final int MOST_UNCHANGED = 12;
+  private static final int MOST_AS_LAST_RESORT = 3;
+
+  /** By the step of an observer, the one or two members that it reads. */
+  private final Map<String, Set<String>> reads = new HashMap<>();
+
+  /** The steps that read what the unit writes by name. */
+  private final Set<String> affected = new HashSet<>();
+
+  ObjectParts(CppEntry.Effects effects) {
+    for (List<CppEntry.Observer> ofClass : effects.observers().members().values()) {
+      for (CppEntry.Observer each : ofClass) {
+        if (each.reads().size() <= 2) {
+          reads.put(each.text(), each.reads());
+        }
+        if (!Collections.disjoint(each.reads(), effects.written())) {
+          affected.add(each.text());
+        }
+      }
+    }
+    effects.observers().state().values().stream()
+        .flatMap(List::stream)
+        .filter(each -> each.hidden() && effects.written().contains(each.name()))
+        .forEach(each -> affected.add(each.step()));
+  }
+
+  /** See {@link TestPlan#withParts}. */
+  List<CppCheck> chosen(RecordedObjects objects, Set<String> watched, boolean early) {
+    Set<String> changed = objects.changed();
+    List<CppCheck> checks = new ArrayList<>();
+    for (Root root : objects.roots()) {
+      Set<String> unchanged =
+          Stream.concat(
+                  root.parts().stream()
+                      .filter(
+                          it ->
+                              root.role() == Role.PASSED
+                                  && isAffected(it)
+                                  && (early || !isPrivate(it)))
+                      .map(CppCheck::topic),
+                  root.parts().stream().map(CppCheck::topic).filter(watched::contains))
+              .filter(it -> !changed.contains(it))
+              .distinct()
+              .limit(MOST_UNCHANGED)
+              .collect(Collectors.toSet());
+      Predicate<CppCheck> wanted =
+          root.role() == Role.BUILT
+              ? it ->
+                  !objects.stubbed()
+                      || isAffected(it)
+                      || (!it.expectsZero() && !isInStubbedPart(it))
+              : it ->
+                  changed.contains(it.topic())
+                      || unchanged.contains(it.topic())
+                      || !root.seen().contains(it.topic());
+      List<CppCheck> chosen = withGuards(root.parts(), wanted);
+      chosen.stream().filter(it -> !repeatsGetter(it, chosen)).forEach(checks::add);
+    }
+    return checks;
+  }
+
+  /** See {@link TestPlan#withUnchangedParts}. */
+  static List<CppCheck> lastResort(RecordedObjects objects) {
+    return objects.roots().reversed().stream()
+        .filter(root -> root.role() != Role.OTHER)
+        .flatMap(root -> root.parts().stream())
+        .limit(MOST_AS_LAST_RESORT)
+        .toList();
+  }
+
+  /**
+   * Whether it is about a private number that a getter shows too, such as one that takes a lock.
+   */
+  private boolean repeatsGetter(CppCheck check, List<CppCheck> others) {
+    return isPrivate(check)
+        && check.value() instanceof Member(Name _, String step)
+        && others.stream()
+            .filter(it -> it.kind() == check.kind() && it.expected().equals(check.expected()))
+            .flatMap(it -> membersRead(it.value()).stream())
+            .anyMatch(member -> step.equals(DataMember.HIDDEN + member));
+  }
+
+  /** The members that a value depends on, if an observer of the variable itself gives it. */
+  private Set<String> membersRead(Expression value) {
+    Expression observer = value instanceof Call it ? it.callee() : value;
+    return observer instanceof Member(Name _, _)
+        ? reads.getOrDefault(value.steps().getFirst(), Set.of())
+        : Set.of();
+  }
+
+  /** Whether the unit writes by name what each step of a path reads. */
+  private boolean isAffected(CppCheck check) {
+    List<String> steps =
+        check.value().steps().stream()
+            .filter(it -> !it.equals("size()") || affected.contains(it))
+            .toList();
+    return !steps.isEmpty() && affected.containsAll(steps);
+  }
+
+  /** Whether it is in a member that the unit does not name, and that a stub has probably built. */
+  private boolean isInStubbedPart(CppCheck check) {
+    List<String> steps = check.value().steps();
+    return steps.size() > 1 && !affected.contains(steps.getFirst());
+  }
+
+  private static boolean isPrivate(CppCheck check) {
+    return check.value().steps().stream().anyMatch(it -> it.startsWith(DataMember.HIDDEN));
+  }
+
+  private static List<CppCheck> withGuards(List<CppCheck> all, Predicate<CppCheck> wanted) {
+    List<CppCheck> chosen = all.stream().filter(wanted).toList();
+    return all.stream()
+        .filter(each -> chosen.contains(each) || chosen.stream().anyMatch(each::guards))
+        .toList();
+  }
+}
