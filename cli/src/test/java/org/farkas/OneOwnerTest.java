@@ -55,14 +55,19 @@ class OneOwnerTest {
             List.of()),
         Arguments.of(
             "the start of strengthening",
-            "new SuiteStrengthener\\.Request",
-            "new SuiteStrengthener.Request()",
+            "[eE]ngine\\.strengthen\\(",
+            "engine.strengthen(task)",
             List.of("FunctionSteps")),
         Arguments.of(
             "a choice of checks",
             "new Check\\.(State|Query)\\(",
             "new Check.State(",
             List.of("TestPlanner")),
+        Arguments.of(
+            "a reader of paths",
+            "PathNotation(\\.|::)read",
+            "PathNotation.read(path)",
+            List.of("CppRecording")),
         Arguments.of(
             "a test for the first edition of C++ entries",
             "Edition\\.FIRST|firstEdition\\(",
