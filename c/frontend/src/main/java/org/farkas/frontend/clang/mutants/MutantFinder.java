@@ -155,6 +155,8 @@ public final class MutantFinder {
     boolean namedOperand =
         node.kind() == CXCursor_DeclRefExpr
             && user(node).kind() == CXCursor_BinaryOperator
+            // libclang reads any cursor as a declaration here, even a set of overloads.
+            && node.referenced().kind() == CXCursor_VarDecl
             && clang_Cursor_hasVarDeclGlobalStorage(node.referenced()) == 1;
     return namedOperand ? node.truthValue().isPresent() : Expressions.constant(node);
   }
