@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.search.Candidate;
@@ -25,6 +26,12 @@ final class TestSelection {
   private final Budget budget;
   private final List<Evaluation<Candidate>> chosen = new ArrayList<>();
   private final BitSet covered = new BitSet();
+
+  /**
+   * Tests that reached their goal by chance, such as at some time of day. They may be dropped as
+   * unstable, so they make no other test redundant.
+   */
+  private final List<Evaluation<Candidate>> lucky = new ArrayList<>();
 
   TestSelection(Shrinker.Tools tools, Budget budget) {
     this.tools = tools;
@@ -52,6 +59,7 @@ final class TestSelection {
           }
         });
     dropRedundant(initialised);
+    addLucky();
     if (goals.isGap() && chosen.isEmpty() && initialised.intersects(targets)) {
       // Any test of the class runs its static initialiser.
       archive.values().stream()
@@ -82,20 +90,41 @@ final class TestSelection {
             cover(goal, test);
           }
         });
+    addLucky();
     return chosen.stream()
         .map(each -> TestCase.of(each.test(), findings.isFault(each.test())))
         .toList();
   }
 
   private void cover(int goal, Evaluation<Candidate> test) {
-    if (!covered.get(goal)) {
-      add(
-          Shrinker.shrink(
-              tools,
-              budget,
-              test,
-              smaller -> smaller.covered().get(goal) && severity(smaller) <= severity(test)));
+    if (covered.get(goal)) {
+      return;
     }
+    AtomicBoolean repeats = new AtomicBoolean();
+    Evaluation<Candidate> shrunk =
+        Shrinker.shrink(
+            tools,
+            budget,
+            test,
+            smaller -> {
+              boolean holds = smaller.covered().get(goal) && severity(smaller) <= severity(test);
+              repeats.compareAndSet(false, holds);
+              return holds;
+            });
+    if (repeats.get() || budget.exhausted()) {
+      add(shrunk);
+    } else {
+      lucky.add(test);
+    }
+  }
+
+  private void addLucky() {
+    for (Evaluation<Candidate> test : lucky) {
+      if (!test.covered().stream().allMatch(covered::get)) {
+        add(test);
+      }
+    }
+    lucky.clear();
   }
 
   private int severity(Evaluation<Candidate> test) {
