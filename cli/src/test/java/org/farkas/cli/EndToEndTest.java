@@ -337,7 +337,10 @@ class EndToEndTest extends CommandLineFixture {
   @Test
   void aFileThatDoesNotCompileGetsClangsMessageWithItsPlace() throws IOException {
     Path file = source("int f(int x)\n{\n  return y;\n}\n");
-    assertThat(farkas("generate", file.toString(), "--function", "f")).isEqualTo(2);
+    assertThat(
+            farkas(
+                "generate", file.toString(), "--function", "f", "--out=" + folder.resolve("out")))
+        .isEqualTo(2);
     assertThat(errors.toString()).contains("unit.c:3:10: error: ").contains("'y'");
   }
 
