@@ -59,6 +59,11 @@ class OneOwnerTest {
             "engine.strengthen(task)",
             List.of("FunctionSteps")),
         Arguments.of(
+            "a request for strengthening",
+            "new SuiteStrengthener\\.Request",
+            "new SuiteStrengthener.Request()",
+            List.of("FunctionStrengthening", "NamedFunctionRun")),
+        Arguments.of(
             "a choice of checks",
             "new Check\\.(State|Query)\\(",
             "new Check.State(",

@@ -48,10 +48,10 @@ final class ObjectParts {
     effects.observers().state().values().stream()
         .flatMap(List::stream)
         .filter(each -> each.hidden() && effects.written().contains(each.name()))
-        .forEach(each -> affected.add(each.step()));
+        .forEach(each -> affected.add(DataMember.HIDDEN + each.name()));
   }
 
-  /** See {@link TestPlan#withParts}. */
+  /** See {@link TestPlan#parts}. */
   List<CppCheck> chosen(RecordedObjects objects, Set<String> watched, boolean early) {
     Set<String> changed = objects.changed();
     List<CppCheck> checks = new ArrayList<>();
@@ -86,7 +86,7 @@ final class ObjectParts {
     return checks;
   }
 
-  /** See {@link TestPlan#withUnchangedParts}. */
+  /** See {@link TestPlan#unchangedParts}. */
   static List<CppCheck> lastResort(RecordedObjects objects) {
     return objects.roots().reversed().stream()
         .filter(root -> root.role() != Role.OTHER)

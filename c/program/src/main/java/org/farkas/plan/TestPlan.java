@@ -14,26 +14,23 @@ import org.farkas.testcase.scenario.Scenario;
  * write these checks, and strengthening tries them on the runs of mutants.
  *
  * @param checks the {@linkplain StubRole#COMMAND commands} that have none must not be called
- * @param parts the checks of C++ objects. Only a recording gives them, so {@link #failsIn} predicts
- *     them by {@link Check.Variable}.
  */
-public record TestPlan(
-    InputVector inputs, List<Check> checks, List<CppCheck> parts, TestPlanner planner) {
+public record TestPlan(InputVector inputs, List<Check> checks, TestPlanner planner) {
   /**
-   * The same test with checks of its C++ objects.
+   * The checks of its C++ objects. Only a recording observes these, so {@link #failsIn} predicts
+   * them by {@link Check.Variable}.
    *
    * @param watched the topics that the function's tests change
    * @param early whether it is one of the first tests of its function. Only these compare the
    *     private members that no test changes, because the others would repeat them.
    */
-  public TestPlan withParts(RecordedObjects objects, Set<String> watched, boolean early) {
-    return new TestPlan(
-        inputs, checks, planner.objectParts(inputs).chosen(objects, watched, early), planner);
+  public List<CppCheck> parts(RecordedObjects objects, Set<String> watched, boolean early) {
+    return planner.objectParts(inputs).chosen(objects, watched, early);
   }
 
   /** For a C++ test that has no other check: the unit leaves its object as it is. */
-  public TestPlan withUnchangedParts(RecordedObjects objects) {
-    return new TestPlan(inputs, checks, ObjectParts.lastResort(objects), planner);
+  public List<CppCheck> unchangedParts(RecordedObjects objects) {
+    return ObjectParts.lastResort(objects);
   }
 
   /** The calls, values and stub plans by name; empty if the source lacks the test's entry. */

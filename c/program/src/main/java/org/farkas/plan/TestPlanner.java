@@ -62,7 +62,7 @@ public final class TestPlanner {
       addCalls(inputs, run, checks);
       run.details().ifPresent(end -> addHeap(inputs, end, checks));
     }
-    return new TestPlan(inputs, List.copyOf(checks), List.of(), this);
+    return new TestPlan(inputs, List.copyOf(checks), this);
   }
 
   /** The rules for the objects of a C++ test. */

@@ -142,11 +142,6 @@ public record CppEntry(
   public record DataMember(String owner, String name, String type, boolean hidden) {
     /** Precedes the name of a hidden member in a path. */
     public static final String HIDDEN = "?";
-
-    /** Its {@linkplain Expression#steps step} in a path. */
-    public String step() {
-      return hidden ? HIDDEN + name : name;
-    }
   }
 
   /** The same without one call. */

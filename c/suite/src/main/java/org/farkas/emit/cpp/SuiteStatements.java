@@ -57,7 +57,7 @@ record SuiteStatements(CppScenario test) {
   Text text(Set<String> watched, boolean early, Map<String, CppMock> available) {
     List<CppCheck> result = resultChecks();
     List<CppCheck> state =
-        test.plan.withParts(test.state, watched, early).parts().stream()
+        test.plan.parts(test.state, watched, early).stream()
             // The unit may be one of its object's observers.
             .filter(
                 it ->
@@ -81,7 +81,7 @@ record SuiteStatements(CppScenario test) {
             || test.calls.ended()
             || !test.checkedStubs.commands().isEmpty();
     if (!compares && state.isEmpty()) {
-      state = test.plan.withUnchangedParts(test.state).parts();
+      state = test.plan.unchangedParts(test.state);
       stubs = stubs.isEmpty() ? test.checkedStubs.ofQueries() : stubs;
     }
     List<String> comments = new ArrayList<>(test.emitted.comments());
