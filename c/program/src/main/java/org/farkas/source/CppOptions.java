@@ -3,9 +3,11 @@ package org.farkas.source;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record CppOptions(Edition edition, boolean privateAccess, List<String> instantiate) {
   private static final String EDITION = "entryEdition";
-  private static final String SECOND_EDITION = "2";
+
   private static final String PRIVATE_ACCESS = "privateAccess";
   private static final String INSTANTIATE = "instantiate";
 
@@ -49,17 +51,23 @@ public record CppOptions(Edition edition, boolean privateAccess, List<String> in
     if (!Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
       return DEFAULT;
     }
-    String edition = settings.get(EDITION);
-    if (edition != null && !edition.equals(SECOND_EDITION)) {
+    String number = settings.getOrDefault(EDITION, Edition.FIRST.number());
+    Optional<Edition> edition =
+        Stream.of(Edition.values()).filter(each -> each.number().equals(number)).findFirst();
+    if (edition.isEmpty()) {
       throw DiagnosticException.user(
           "result-too-new",
           "the results for %s were made by a newer version of Farkas".formatted(file),
           "use the Farkas that wrote them, or generate them again");
     }
     return new CppOptions(
-        edition == null ? Edition.FIRST : Edition.SECOND,
+        edition.get(),
         settings.containsKey(PRIVATE_ACCESS),
         settings.getOrDefault(INSTANTIATE, "").lines().toList());
+  }
+
+  public CppOptions with(Edition other) {
+    return new CppOptions(other, privateAccess, instantiate);
   }
 
   public boolean has(Edition.Feature feature) {
@@ -72,7 +80,7 @@ public record CppOptions(Edition edition, boolean privateAccess, List<String> in
     if (edition == Edition.FIRST || !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
       return settings;
     }
-    settings.put(EDITION, SECOND_EDITION);
+    settings.put(EDITION, edition.number());
     if (privateAccess) {
       settings.put(PRIVATE_ACCESS, "true");
     }

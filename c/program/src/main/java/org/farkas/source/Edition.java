@@ -10,9 +10,11 @@ import org.jspecify.annotations.NullMarked;
 public enum Edition {
   /** The rules of commit 4939df9d. They only run or check what that version stored. */
   FIRST,
-  SECOND;
+  /** The rules of commit c591462f. A file keeps them as long as it has a suite of that version. */
+  SECOND,
+  THIRD;
 
-  public static final Edition CURRENT = SECOND;
+  public static final Edition CURRENT = THIRD;
 
   /** A rule that earlier editions lack. */
   public enum Feature {
@@ -66,13 +68,24 @@ public enum Edition {
     /** The hash in a certificate covers no {@linkplain UnhashedText appended text}. */
     SOURCE_HASH(SECOND),
     /** A verdict's assumptions omit the functions that no call of its unit can reach. */
-    NARROW_ASSUMPTIONS(SECOND);
+    NARROW_ASSUMPTIONS(SECOND),
+    /** A class may have a function type among its template arguments. */
+    SIGNATURE_TEMPLATES(THIRD);
 
     private final Edition since;
 
     Feature(Edition since) {
       this.since = since;
     }
+  }
+
+  /** Its name in stored results. */
+  String number() {
+    return switch (this) {
+      case FIRST -> "1";
+      case SECOND -> "2";
+      case THIRD -> "3";
+    };
   }
 
   public boolean has(Feature feature) {

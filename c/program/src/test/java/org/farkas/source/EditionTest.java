@@ -21,7 +21,15 @@ class EditionTest {
   void newResultsRecordTheEditionWithAllFeatures() {
     Map<String, String> settings = CppOptions.DEFAULT.settings(FILE);
 
-    assertThat(settings).isEqualTo(Map.of("entryEdition", "2"));
+    assertThat(settings).isEqualTo(Map.of("entryEdition", "3"));
     assertThat(Edition.Feature.values()).allMatch(CppOptions.stored(FILE, settings)::has);
+  }
+
+  @Test
+  void theSecondEditionIsReadAndWrittenAgain() {
+    Map<String, String> settings = Map.of("entryEdition", "2");
+    CppOptions stored = CppOptions.stored(FILE, settings);
+    assertThat(stored.has(Edition.Feature.SIGNATURE_TEMPLATES)).isFalse();
+    assertThat(stored.settings(FILE)).isEqualTo(settings);
   }
 }

@@ -15,11 +15,13 @@ import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.app.project.store.CommittedTests;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.NotModelled;
+import org.farkas.source.Edition;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -116,6 +118,15 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
         others,
         LinkWrappers.NONE,
         StoredEntries.in(folder),
-        StubFallback.stored(folder));
+        StubFallback.stored(folder),
+        edition());
+  }
+
+  /** Other rules would drop committed tests, which needs {@code --accept}. */
+  Edition edition() {
+    return project.options.accept()
+            || !Language.of(source.file()).has(Language.Trait.GENERATED_ENTRIES)
+        ? Edition.CURRENT
+        : new CommittedTests(project.layout.resolve(ProjectLayout.module(source.name()))).edition();
   }
 }

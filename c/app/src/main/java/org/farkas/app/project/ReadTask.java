@@ -14,6 +14,7 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.SystemHeaders;
+import org.farkas.source.Edition;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
  * @param link what Farkas adds to these
  * @param storedEntries the prepared entries that its stored tests run
  * @param stubbed the functions that {@code --callees auto} must not link; see {@link StubFallback}
+ * @param edition the rules for its C++ entries
  */
 @NullMarked
 public record ReadTask(
@@ -37,7 +39,8 @@ public record ReadTask(
     List<String> others,
     LinkWrappers link,
     List<String> storedEntries,
-    List<String> stubbed) {
+    List<String> stubbed,
+    Edition edition) {
 
   /**
    * What the driver needs to make a {@link ModuleTask}.
@@ -71,12 +74,14 @@ public record ReadTask(
   }
 
   ReadTask with(LinkWrappers other) {
-    return new ReadTask(root, name, suite, file, ownFlags, others, other, storedEntries, stubbed);
+    return new ReadTask(
+        root, name, suite, file, ownFlags, others, other, storedEntries, stubbed, edition);
   }
 
   ReadTask stubbing(Set<String> more) {
     List<String> all = Stream.concat(stubbed.stream(), more.stream()).distinct().sorted().toList();
-    return new ReadTask(root, name, suite, file, ownFlags, others, link, storedEntries, all);
+    return new ReadTask(
+        root, name, suite, file, ownFlags, others, link, storedEntries, all, edition);
   }
 
   List<String> flags() {
@@ -99,7 +104,11 @@ public record ReadTask(
         linked().stream().map(folder::resolve).toList(),
         new GeneratedFrom(folder, true).flags(flags(), Path.of(file)),
         asked.marks(),
-        asked.entries().ofModule().with(asked.entries().preparations().keeping(storedEntries)),
+        asked
+            .entries()
+            .ofModule()
+            .with(asked.entries().preparations().keeping(storedEntries))
+            .with(asked.entries().cpp().with(edition)),
         asked.wrap(),
         asked.allowUncontained());
   }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppOptions;
+import org.farkas.source.Edition;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.MarkRequest;
@@ -36,7 +37,10 @@ class GoldenEntriesTest {
   void releasedTextsAndHashesStay(String edition) throws IOException {
     NativeBuild.resource(folder, "library_values.h");
     Path source = NativeBuild.resource(folder, "library_values.cpp");
-    CppOptions options = edition.equals("first") ? CppOptions.FIRST_EDITION : CppOptions.DEFAULT;
+    CppOptions options =
+        edition.equals("first")
+            ? CppOptions.FIRST_EDITION
+            : CppOptions.DEFAULT.with(Edition.SECOND);
     Program program =
         ClangFrontEnd.load(
             source,

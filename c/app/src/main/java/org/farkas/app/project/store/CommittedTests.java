@@ -16,6 +16,8 @@ import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.ResultJson;
+import org.farkas.source.CppOptions;
+import org.farkas.source.Edition;
 import org.farkas.source.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
@@ -84,6 +86,15 @@ public final class CommittedTests {
   /** The stored tests of some function, which tell how the module was compiled and linked. */
   public Optional<StoredSuite> any() {
     return ResultFolders.in(folder).stream().flatMap(each -> read(each).stream()).findFirst();
+  }
+
+  /** The edition of C++ entries in which the committed tests can be written again. */
+  public Edition edition() {
+    return any()
+        .map(StoredSuite::cpp)
+        .filter(each -> !inProgram.isEmpty() && each.has(Feature.REWRITABLE_TESTS))
+        .map(CppOptions::edition)
+        .orElse(Edition.CURRENT);
   }
 
   static Optional<StoredSuite> read(Path function) {

@@ -28,7 +28,6 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
-import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -220,7 +219,7 @@ final class CppUnits {
   private static boolean hasObject(CXCursor function, CppFile file) {
     CXCursor scope = clang_getCursorSemanticParent(function);
     return !CppNames.isClass(scope.kind())
-        || CppClasses.isUsers(CppTypes.of(scope))
+        || file.classes().isUsers(CppTypes.of(scope))
         || EntryPlan.source(function, file).isPresent();
   }
 
@@ -229,7 +228,7 @@ final class CppUnits {
     boolean method =
         instance.function().kind() == CXCursor_CXXMethod
             || instance.function().kind() == CXCursor_ConversionFunction;
-    if (!TemplateInstances.isNameable(instance.function())
+    if (!TemplateInstances.isNameable(instance.function(), file.types())
         && !(method
             && hasObject(instance.function(), file)
             && !TemplateArguments.areTakenBy(instance.function()))) {

@@ -25,7 +25,6 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.OriginalText;
-import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -139,7 +138,7 @@ final class CppVariables {
       initialiser = zeros.nonNull(type, "").map(" = "::concat);
     } else if (type.kind() != CXType_Record || clang_isPODType(type) != 0) {
       initialiser = Optional.of(" = {}");
-    } else if (CppClasses.isUsers(type)) {
+    } else if (file.classes().isUsers(type)) {
       initialiser =
           zeros
               .objects()

@@ -25,7 +25,7 @@ public record ClassSource(CXType owner, AstNode method) {
   /** Looks in the classes around the type, and around its private template arguments. */
   public static Optional<ClassSource> of(CXType type, CppClasses classes, PlainTypes types) {
     String name = CppNames.unqualified(type);
-    return around(type)
+    return around(type, types)
         .flatMap(
             owner ->
                 classes.publicMethods(owner).stream()
@@ -36,7 +36,7 @@ public record ClassSource(CXType owner, AstNode method) {
         .min(Comparator.comparingInt(each -> each.parameters().size()));
   }
 
-  private static Stream<CXType> around(CXType type) {
+  private static Stream<CXType> around(CXType type, PlainTypes types) {
     if (type.kind() != CXType_Record || PlainTypes.accessible(type)) {
       return Stream.empty();
     }
@@ -45,8 +45,9 @@ public record ClassSource(CXType owner, AstNode method) {
         Stream.of(scope)
             .filter(each -> CppNames.isClass(each.kind()))
             .map(CppTypes::of)
-            .flatMap(each -> CppClasses.isUsers(each) ? Stream.of(each) : around(each));
-    return Stream.concat(outer, CppTypes.arguments(type).stream().flatMap(ClassSource::around));
+            .flatMap(each -> types.isUsers(each) ? Stream.of(each) : around(each, types));
+    return Stream.concat(
+        outer, CppTypes.arguments(type).stream().flatMap(each -> around(each, types)));
   }
 
   private List<CXType> parameters() {

@@ -21,7 +21,7 @@ public final class ContextPointers {
   private ContextPointers() {}
 
   /** The first pointer to a class of the user's to which the body casts a parameter. */
-  public static Optional<CXType> typeOf(AstNode function, int index) {
+  public static Optional<CXType> typeOf(AstNode function, int index, CppClasses classes) {
     CXType declared = CppTypes.parameters(function.cursor()).get(index);
     if (declared.kind() != CXType_Pointer || CppTypes.target(declared).kind() != CXType_Void) {
       return Optional.empty();
@@ -32,7 +32,7 @@ public final class ContextPointers {
         .flatMap(Syntax::descendants)
         .filter(each -> isCast(each) && names(each.lastChild(), name))
         .map(each -> each.canonicalType())
-        .filter(each -> each.kind() == CXType_Pointer && CppClasses.isUsers(CppTypes.target(each)))
+        .filter(each -> each.kind() == CXType_Pointer && classes.isUsers(CppTypes.target(each)))
         .findFirst();
   }
 

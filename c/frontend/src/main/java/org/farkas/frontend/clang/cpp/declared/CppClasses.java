@@ -30,7 +30,6 @@ import static org.bytedeco.llvm.global.clang.clang_CXXRecord_isAbstract;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
 import static org.bytedeco.llvm.global.clang.clang_Type_getCXXRefQualifier;
-import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
 import static org.bytedeco.llvm.global.clang.clang_getCursorAvailability;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -81,12 +80,8 @@ public final class CppClasses {
   }
 
   /** Whether it is a complete class of the user's that code at file scope can name. */
-  public static boolean isUsers(CXType type) {
-    return type.kind() == CXType_Record
-        && clang_Type_getSizeOf(type) > 0
-        && !Cursors.inSystemHeader(type)
-        && PlainTypes.accessible(type)
-        && !CppNames.unqualified(type).contains("(");
+  public boolean isUsers(CXType type) {
+    return types.isUsers(type);
   }
 
   public static boolean isAbstract(CXType type) {

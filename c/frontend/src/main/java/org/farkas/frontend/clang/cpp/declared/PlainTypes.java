@@ -17,8 +17,12 @@ import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Double;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_Float;
+import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_LongLong;
+import static org.bytedeco.llvm.global.clang.CXType_MemberPointer;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
@@ -32,6 +36,7 @@ import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getFieldDeclBitWidth;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getResultType;
 import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
@@ -45,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -71,6 +77,7 @@ public final class PlainTypes {
   private final MemberReader members;
   private final boolean signedChar;
   private final boolean unnamedEnums;
+  private final boolean signatureTemplates;
   private final Map<String, CType.Record> records = new HashMap<>();
   private final Map<String, Optional<CType>> known = new HashMap<>();
   private final Set<String> withInitialisers = new HashSet<>();
@@ -79,6 +86,7 @@ public final class PlainTypes {
     this.members = new MemberReader(unit, options);
     this.signedChar = model.signedChar();
     this.unnamedEnums = options.has(Feature.UNNAMED_TYPES);
+    this.signatureTemplates = options.has(Feature.SIGNATURE_TEMPLATES);
     this.unit = unit;
     this.numbers = new CTypeReader(unit);
   }
@@ -156,6 +164,36 @@ public final class PlainTypes {
     return true;
   }
 
+  /** See {@link CppClasses#isUsers}. */
+  boolean isUsers(CXType type) {
+    return type.kind() == CXType_Record
+        && clang_Type_getSizeOf(type) > 0
+        && !Cursors.inSystemHeader(type)
+        && accessible(type)
+        && (!CppNames.unqualified(type).contains("(")
+            || (signatureTemplates && hasSpellableSignatures(type)));
+  }
+
+  /** Whether tests can name all parts of the function types in a type and in its scopes. */
+  private static boolean hasSpellableSignatures(CXType type) {
+    Stream<CXType> parts =
+        switch (type.kind()) {
+          case CXType_FunctionProto ->
+              Stream.concat(
+                  Stream.of(clang_getResultType(type)), CppTypes.parameters(type).stream());
+          case CXType_Pointer,
+              CXType_MemberPointer,
+              CXType_LValueReference,
+              CXType_RValueReference ->
+              Stream.of(clang_getPointeeType(type));
+          case CXType_Record ->
+              Cursors.scopes(clang_getTypeDeclaration(type)).stream()
+                  .flatMap(scope -> CppTypes.arguments(CppTypes.of(scope)).stream());
+          default -> Stream.empty();
+        };
+    return CppTypes.isSpellable(type) && parts.allMatch(PlainTypes::hasSpellableSignatures);
+  }
+
   private static boolean hasSpellableArguments(CXType type) {
     return CppTypes.arguments(type).stream().allMatch(CppTypes::isSpellable);
   }
@@ -163,7 +201,7 @@ public final class PlainTypes {
   private boolean plainRecord(CXType type, Set<String> seen) {
     CXCursor declaration = clang_getTypeDeclaration(type);
     List<AstNode> members = members(type);
-    return CppClasses.isUsers(type)
+    return isUsers(type)
         && declaration.kind() != CXCursor_UnionDecl
         && members.stream().anyMatch(each -> each.kind() == CXCursor_FieldDecl)
         && members.stream().allMatch(each -> plainMember(type, each, seen));

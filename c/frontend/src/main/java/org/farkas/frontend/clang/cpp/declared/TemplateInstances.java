@@ -85,7 +85,7 @@ public final class TemplateInstances {
       made.computeIfAbsent(place(node(each)), _ -> new ArrayList<>()).add(each);
       CXCursor scope = clang_getCursorSemanticParent(each);
       addClass(CppTypes.of(scope));
-      if (clang_CXXMethod_isVirtual(each) != 0 && CppClasses.isUsers(CppTypes.of(scope))) {
+      if (clang_CXXMethod_isVirtual(each) != 0 && types.isUsers(CppTypes.of(scope))) {
         polymorphic.putIfAbsent(CppNames.qualified(scope), node(scope));
       }
     }
@@ -122,7 +122,7 @@ public final class TemplateInstances {
     if (type.kind() == CXType_Record
         && CppNames.of(type).contains("<")
         && seenClasses.add(CppNames.unqualified(type))
-        && CppClasses.isUsers(type)) {
+        && types.isUsers(type)) {
       List<AstNode> members = types.members(type);
       functions(members)
           .filter(each -> !Cursors.isDefined(each.cursor()))
@@ -186,10 +186,10 @@ public final class TemplateInstances {
         .forEach(each -> chosen.putIfAbsent(identity(each.function()), each));
     int most = bodies.size() > 1 ? mostInstances(definition.cursor()) : 1;
     bodies.stream()
-        .sorted(Comparator.comparing(each -> !isNameable(each)))
+        .sorted(Comparator.comparing(each -> !isNameable(each, types)))
         .limit(most)
         .forEach(each -> chosen.putIfAbsent(identity(each), new Instance(each, "", true)));
-    if (chosen.values().stream().map(Instance::function).noneMatch(TemplateInstances::isNameable)) {
+    if (chosen.values().stream().map(Instance::function).noneMatch(it -> isNameable(it, types))) {
       unused.getOrDefault(place, List.of()).stream()
           .limit(1)
           .filter(each -> MemberReader.mayCompile(node(each)))
@@ -240,9 +240,9 @@ public final class TemplateInstances {
   }
 
   /** Whether a test can name its class and the types of its parameters. */
-  public static boolean isNameable(CXCursor function) {
+  public static boolean isNameable(CXCursor function, PlainTypes types) {
     CXCursor scope = clang_getCursorSemanticParent(function);
-    return (!CppNames.isClass(scope.kind()) || CppClasses.isUsers(CppTypes.of(scope)))
+    return (!CppNames.isClass(scope.kind()) || types.isUsers(CppTypes.of(scope)))
         && CppTypes.parameters(function).stream().allMatch(CppTypes::isSpellable);
   }
 }

@@ -67,7 +67,8 @@ public final class AnyStatePlan {
     boolean method = CppNames.isClass(scope.kind()) && clang_CXXMethod_isStatic(function) == 0;
     boolean objects =
         !CppNames.isPublic(function)
-            || (described.template().isPresent() && !TemplateInstances.isNameable(function));
+            || (described.template().isPresent()
+                && !TemplateInstances.isNameable(function, file.types()));
     List<Optional<CType>> types = new ArrayList<>();
     if (method) {
       types.add(pointerTo(CppTypes.of(scope)));

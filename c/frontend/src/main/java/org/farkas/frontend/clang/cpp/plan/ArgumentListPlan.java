@@ -89,7 +89,7 @@ record ArgumentListPlan(
     if (place.uses().tested().contains("void")) {
       forms.add("static_cast<%s>(nullptr)".formatted(declared));
     }
-    return ContextPointers.typeOf(arguments.node(function), index)
+    return ContextPointers.typeOf(arguments.node(function), index, file.classes())
         .flatMap(
             type -> {
               boolean constant = CTypeReader.constant(CppTypes.target(type));

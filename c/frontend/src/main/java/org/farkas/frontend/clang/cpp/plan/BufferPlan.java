@@ -17,7 +17,6 @@ import org.farkas.exec.library.BufferLengths;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
-import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -188,7 +187,7 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
     for (AstNode each : members) {
       boolean template = each.kind() == CXCursor_FunctionTemplate;
       // A class of the user's gets its ordinary constructors, but only the first one further in.
-      boolean wanted = template || place.depth() > 1 || !CppClasses.isUsers(type);
+      boolean wanted = template || place.depth() > 1 || !file.classes().isUsers(type);
       List<CXType> declared =
           wanted && ForeignClassPlan.isPublicConstructor(each)
               ? CppDeclarations.parameters(each).stream()

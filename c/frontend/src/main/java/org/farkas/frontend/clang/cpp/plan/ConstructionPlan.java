@@ -120,7 +120,7 @@ final class ConstructionPlan {
   }
 
   private boolean needsHooks(Place place) {
-    if (!file.has(Feature.INDIRECT_CONSTRUCTION) || !CppClasses.isUsers(type)) {
+    if (!file.has(Feature.INDIRECT_CONSTRUCTION) || !classes.isUsers(type)) {
       return false;
     }
     List<String> hooks =
@@ -291,7 +291,7 @@ final class ConstructionPlan {
   /** Whether a public member has an explicit constructor that needs no arguments. */
   private boolean isExplicit(AstNode field) {
     return CppNames.isPublic(field.cursor())
-        && CppClasses.isUsers(field.canonicalType())
+        && classes.isUsers(field.canonicalType())
         && classes.constructors(field.canonicalType()).stream()
             .anyMatch(
                 each ->

@@ -181,7 +181,7 @@ record ContainerPlan(CppFile file, EntrySignature signature, ArgumentPlan argume
     // Polygons need three or four points.
     boolean objects =
         template.matches(SEQUENCE)
-            && CppClasses.isUsers(item.getFirst())
+            && file.classes().isUsers(item.getFirst())
             && file.classes().own(item.getFirst(), CXCursor_FieldDecl).stream()
                 .allMatch(each -> file.types().read(each.type()).isPresent());
     return objects && place.depth() <= 1 && signature.hasRoom() ? ELEMENTS : NESTED;
@@ -200,7 +200,7 @@ record ContainerPlan(CppFile file, EntrySignature signature, ArgumentPlan argume
     if (CppNames.of(type).matches(".*std::(unique_ptr|atomic|thread|future|promise)\\b.*")) {
       return type.kind() == CXType_Pointer || CppTypes.template(type).equals("std::shared_ptr");
     }
-    if (!CppClasses.isUsers(type)) {
+    if (!file.classes().isUsers(type)) {
       return true;
     }
     List<AstNode> constructors = file.classes().own(type, CXCursor_Constructor);

@@ -17,7 +17,6 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.ClassSource;
-import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.driver.BuildSettings;
@@ -90,7 +89,7 @@ public final class EntryPlan {
                       : hidden(own));
     }
     CXType owner = CppTypes.of(scope);
-    if (!CppClasses.isUsers(owner)) {
+    if (!file.classes().isUsers(owner)) {
       return source(function, file)
           .flatMap(this::ofUnnamedClass)
           .or(() -> obstacle.isEmpty() ? refused(UNNAMED_CLASS) : Optional.empty());

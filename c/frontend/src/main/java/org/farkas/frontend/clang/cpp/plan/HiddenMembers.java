@@ -30,7 +30,6 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
-import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
@@ -74,7 +73,7 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
     for (CXType base : file.classes().publicHierarchy(CppTypes.owner(method))) {
       for (AstNode each : file.classes().own(base, CXCursor_CXXMethod)) {
         if (each.spelling().equals(name)
-            && CppClasses.isUsers(CppTypes.owner(each.cursor()))
+            && file.classes().isUsers(CppTypes.owner(each.cursor()))
             && clang_CXXMethod_isVirtual(each.cursor()) != 0
             && CppNames.of(each.canonicalType()).equals(type)) {
           found = each.cursor();
@@ -194,7 +193,7 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
     Set<String> wanted = new HashSet<>(place.uses().used());
     for (CXType owner : file.classes().publicHierarchy(type)) {
       for (AstNode field : file.classes().own(owner, CXCursor_FieldDecl)) {
-        if (CppClasses.isUsers(owner) && isSettable(field) && wanted.remove(field.spelling())) {
+        if (file.classes().isUsers(owner) && isSettable(field) && wanted.remove(field.spelling())) {
           assign(owner, field, self, place.within(name, 0), calls);
         }
       }

@@ -58,7 +58,7 @@ public final class IdleAssignments {
 
   /** Whether a class has only numbers that no code names, and only stubs build it. */
   private boolean isOpaque(CXType type) {
-    if (!CppClasses.isUsers(type) || classes.hierarchy(type).size() > 1) {
+    if (!classes.isUsers(type) || classes.hierarchy(type).size() > 1) {
       return false;
     }
     List<AstNode> constructors = classes.own(type, CXCursor_Constructor);

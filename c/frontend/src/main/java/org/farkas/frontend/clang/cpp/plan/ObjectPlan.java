@@ -135,7 +135,7 @@ public final class ObjectPlan {
 
   private Optional<Recipe> ofDerivedClass(CXType type, int id, Place place) {
     return classes.derived(type).stream()
-        .filter(each -> file.has(Feature.INDIRECT_CONSTRUCTION) && CppClasses.isUsers(each))
+        .filter(each -> file.has(Feature.INDIRECT_CONSTRUCTION) && classes.isUsers(each))
         .limit(MOST_CLASSES)
         .flatMap(
             each -> signature.attempt(() -> recipes.of(each, id, RECEIVER, "", place)).stream())
@@ -280,7 +280,7 @@ public final class ObjectPlan {
             && found.size() == candidates.size()
             && found.stream().allMatch(this::isDirect)
             && candidates.stream()
-                .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
+                .allMatch(each -> classes.isUsers(each) && classes.isStateless(each))
             && !CppTypes.template(target).equals("std::shared_ptr") // it may have other owners
             && (!pointer || passing.nullable());
     return Optional.of(
@@ -319,11 +319,11 @@ public final class ObjectPlan {
     if (found.isEmpty()) {
       return "an object of type %s, which tests cannot build".formatted(name);
     }
-    if (!CppClasses.isUsers(type) && isDirect(found.getFirst())) {
+    if (!classes.isUsers(type) && isDirect(found.getFirst())) {
       return "another value of type " + name;
     }
     boolean histories =
-        CppClasses.isUsers(type)
+        classes.isUsers(type)
             && file.types().read(type).isEmpty()
             && !(classes.isStateless(type) && found.size() == 1);
     if (classes.isClosed(type)) {
@@ -333,7 +333,7 @@ public final class ObjectPlan {
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, String owner, Place place) {
-    if ((CppClasses.isUsers(type) || arguments.isReadable(type))
+    if ((classes.isUsers(type) || arguments.isReadable(type))
         && file.types().read(type).isEmpty()) {
       return recipes.of(type, id, name, owner, place);
     }
@@ -361,7 +361,7 @@ public final class ObjectPlan {
   }
 
   private boolean copiesOnlyNumbers(CXType type) {
-    return CppClasses.isUsers(type)
+    return classes.isUsers(type)
         && clang_Type_getNumTemplateArguments(type) <= 0
         && classes.own(type, CXCursor_Destructor).isEmpty()
         && classes.own(type, CXCursor_CXXMethod).stream()

@@ -74,7 +74,7 @@ public final class ObjectState {
     List<Found> found = new ArrayList<>();
     for (CXType owner : owners) {
       String name = CppNames.unqualified(owner);
-      if (!CppClasses.isUsers(owner)
+      if (!classes.isUsers(owner)
           || !isNameable(owner)
           || name.contains(",")
           || ownerNames.indexOf(name) != ownerNames.lastIndexOf(name)) {
@@ -118,7 +118,7 @@ public final class ObjectState {
   }
 
   private boolean isNameable(CXType type) {
-    if (CppNames.of(type).contains("(") || CppTypes.isDependent(type)) {
+    if ((CppNames.of(type).contains("(") && !classes.isUsers(type)) || CppTypes.isDependent(type)) {
       return false;
     }
     return switch (type.kind()) {

@@ -145,7 +145,7 @@ public final class ObserverPlan {
   }
 
   private void addParts(CXType type, String name, int depth) {
-    if (!CppClasses.isUsers(type)) {
+    if (!classes.isUsers(type)) {
       CppTypes.arguments(type).forEach(each -> add(each, depth));
     } else if (clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
       members.put(name, observersOf(type, depth));

@@ -5,7 +5,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import java.util.List;
 import java.util.Optional;
 import org.bytedeco.llvm.clang.CXType;
-import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
@@ -27,7 +26,7 @@ record ReleasedPointerPlan(CppFile file, ObjectPlan objects) {
   Optional<CppArgument> of(CXType pointer, String name, Place place) {
     CXType type = CppTypes.target(pointer);
     if (pointer.kind() != CXType_Pointer
-        || !CppClasses.isUsers(type)
+        || !file.classes().isUsers(type)
         || !file.classes().isDestructible(type, false)
         || !place.uses().callees().contains(MemberUses.keeping(type))
         || file.classes().publicHierarchy(type).stream()

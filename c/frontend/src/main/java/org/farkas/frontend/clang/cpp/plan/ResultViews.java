@@ -113,7 +113,7 @@ final class ResultViews {
           part.inner(it -> it, view(SIZE, part.call("size")), 0));
     } else if (file.has(Feature.LIBRARY_VALUES) && numbers(type, part)) {
       return;
-    } else if (CppClasses.isUsers(type)) {
+    } else if (file.classes().isUsers(type)) {
       members(type, part);
     } else {
       library(type, part);

@@ -25,7 +25,7 @@ record StubArguments(PlainTypes types, CppClasses classes) {
   List<CppStub.Part> parts(CXType parameter, int position) {
     CXType type = CppTypes.referred(parameter);
 
-    if (!CppClasses.isUsers(type)) {
+    if (!classes.isUsers(type)) {
       return part(type, position, Access.VALUE, "").stream().toList();
     }
     if (clang_getTypeDeclaration(type).kind() == CXCursor_UnionDecl) {

@@ -162,7 +162,7 @@ final class StubConstructor {
   private String arguments(CXType type, boolean base) {
     StubInstances objects = zeros.objects();
     List<AstNode> candidates = new ArrayList<>(objects.constructors(type, base));
-    if (!CppClasses.isUsers(type)) {
+    if (!file.classes().isUsers(type)) {
       candidates.removeIf(_ -> !base);
     }
     if (base) {
@@ -211,7 +211,7 @@ final class StubConstructor {
         fitting.size() == 1
             && (CppTypes.isReference(type)
                 || CppTypes.isOwner(type)
-                || CppClasses.isUsers(CppTypes.target(type))
+                || file.classes().isUsers(CppTypes.target(type))
                 || (type.kind() == CXType_Enum
                     && same(type, CppTypes.referred(shape.parameters().get(fitting.getFirst())))));
     return fitting.stream()

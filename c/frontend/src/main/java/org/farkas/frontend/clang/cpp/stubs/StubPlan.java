@@ -324,7 +324,7 @@ public final class StubPlan {
 
   private boolean hasConstructors(AstNode part) {
     CXType type = CppTypes.referred(part.canonicalType());
-    return CppClasses.isUsers(type) && !classes.constructors(type).isEmpty();
+    return classes.isUsers(type) && !classes.constructors(type).isEmpty();
   }
 
   private static boolean isDefaultedComparison(AstNode member) {

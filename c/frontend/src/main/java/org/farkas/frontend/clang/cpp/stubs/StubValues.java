@@ -194,7 +194,7 @@ public final class StubValues {
         .flatMap(from -> new StubLibraryValues(this, file, from, type, name).statements())
         .or(
             () ->
-                CppClasses.isUsers(type) && plain.isEmpty()
+                file.classes().isUsers(type) && plain.isEmpty()
                     ? objects.value(type, name)
                     : returning(zero(type)));
   }
@@ -325,7 +325,7 @@ public final class StubValues {
 
   /** A library's class is the user's if {@code -I} names its folder. */
   private boolean isObject(CXType type) {
-    return CppClasses.isUsers(type)
+    return file.classes().isUsers(type)
         && file.types().read(type).isEmpty()
         && !StubLibraryValues.has(type);
   }
