@@ -135,7 +135,7 @@ final class ObjectParts {
   }
 
   private static List<CppCheck> withGuards(List<CppCheck> all, Predicate<CppCheck> wanted) {
-    List<CppCheck> chosen = all.stream().filter(wanted).toList();
+    Set<CppCheck> chosen = all.stream().filter(wanted).collect(Collectors.toSet());
     return all.stream()
         .filter(each -> chosen.contains(each) || chosen.stream().anyMatch(each::guards))
         .toList();

@@ -16,6 +16,8 @@ public record RecordedObjects(List<Root> roots, boolean stubbed) {
     BUILT,
     /** The unit gets it as an argument or as its object, and may change it. */
     PASSED,
+    /** The unit is one of its {@code const} methods. */
+    READ,
     OTHER
   }
 

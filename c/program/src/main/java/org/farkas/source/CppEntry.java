@@ -95,12 +95,14 @@ public record CppEntry(
    * What the unit produces.
    *
    * @param reference the {@code &} or {@code &&} of its result's type; or empty
+   * @param constant whether it is a {@code const} method
    * @param written the names of the data members that it may change
    * @param callees the simple names of the functions that it may call, also through others
    */
   public record Effects(
       boolean returnsValue,
       String reference,
+      boolean constant,
       Set<String> written,
       Set<String> callees,
       Observers observers) {}

@@ -32,6 +32,7 @@ class ObjectPartsTest {
           new CppEntry.Effects(
               false,
               "",
+              false,
               Set.of("speed", "hours"),
               Set.of(),
               new CppEntry.Observers(
@@ -64,6 +65,12 @@ class ObjectPartsTest {
   void onlyAnEarlyTestComparesAnUnchangedPrivateMember() {
     assertThat(rules.chosen(pump(Role.PASSED, ALL), Set.of(), true)).containsExactly(SPEED, HOURS);
     assertThat(rules.chosen(pump(Role.PASSED, ALL), Set.of(), false)).containsExactly(SPEED);
+  }
+
+  @Test
+  void theObjectOfAConstMethodIsComparedOnlyWhereItChanges() {
+    assertThat(rules.chosen(pump(Role.READ, ALL, LABEL), Set.of(), true)).containsExactly(LABEL);
+    assertThat(ObjectParts.lastResort(pump(Role.READ, ALL))).isNotEmpty();
   }
 
   @Test

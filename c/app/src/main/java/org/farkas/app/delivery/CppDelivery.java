@@ -10,7 +10,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.farkas.base.Background;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
@@ -182,40 +181,52 @@ public final class CppDelivery {
     return RepairRound.repeat(() -> !tests.among(chosen).isEmpty(), () -> round(chosen, omitted));
   }
 
-  /** Tries the plain program with clang, then that for GoogleTest, then the plain one with g++. */
+  /**
+   * Tries the program that is to be delivered, with the project's compiler. Only after a failure
+   * does the plain program tell which tests fail, or take its place.
+   */
   private RepairRound round(Set<String> chosen, Set<String> omitted) {
     if (recorded(chosen, omitted, false)) {
       return RepairRound.again();
     }
     CppSuite suite = suite(chosen, omitted, false);
-    CppProgram plain = suite.plain();
-    CppTrial.Result clang = withClang(suite, plain);
-    if (clang.problem().isEmpty() && recorded(chosen, omitted, true)) {
+    if (!triesGoogleTest()) {
+      return plainRound(suite, chosen, omitted);
+    }
+    CppProgram framed = suite.googleTest(mocks);
+    CppTrial.Result framework = trial.of(compiler(), framed);
+    if (framework.passed()) {
+      return new RepairRound(
+          List.of(() -> recorded(chosen, omitted, true)),
+          () ->
+              passed(
+                  framework.incomplete() ? suite(chosen, omitted, true).googleTest(mocks) : framed,
+                  framework));
+    }
+    if (quiet.addAll(framework.warnings())) {
       return RepairRound.again();
     }
-    if (clang.passed() && triesGoogleTest()) {
-      CppProgram framed = suite.googleTest(mocks);
-      CppTrial.Result framework = trial.of(gcc.orElse(trial.clang().toString()), framed);
-      if (framework.passed()) {
-        return RepairRound.last(passed(suite(chosen, omitted, framework.incomplete()), true));
-      }
-      if (dropsMocks(framed, framework)
-          || quiet.addAll(framework.warnings())
-          || blamesRecording(framed.file(), framework, chosen)) {
+    if (trial.of(compiler(), suite.plain()).passed()) {
+      if (dropsMocks(framed, framework) || blamesRecording(framed.file(), framework, chosen)) {
         return RepairRound.again();
       }
-      // Otherwise the plain program tells which tests fail, or takes its place.
-      if (form.format().isPresent() && withGcc(plain, clang).passed()) {
+      if (form.format().isPresent()) {
         return new RepairRound(
             List.of(() -> adaptsToSource(suite)),
             () -> Attempt.refused(framed.file(), framework.problem().orElseThrow()));
       }
     }
-    CppTrial.Result result = clang.passed() ? withGcc(plain, clang) : clang;
+    return plainRound(suite, chosen, omitted);
+  }
+
+  private RepairRound plainRound(CppSuite suite, Set<String> chosen, Set<String> omitted) {
+    CppProgram plain = suite.plain();
+    CppTrial.Result result = trial.of(compiler(), plain);
     if (result.problem().isEmpty()) {
       return new RepairRound(
-          List.of(() -> weakens(tests.among(chosen), result)),
-          () -> passed(suite(chosen, omitted, result.incomplete()), false));
+          List.of(
+              () -> recorded(chosen, omitted, true), () -> weakens(tests.among(chosen), result)),
+          () -> passed(result.incomplete() ? suite(chosen, omitted, true).plain() : plain, result));
     }
     return new RepairRound(
         List.of(
@@ -230,7 +241,7 @@ public final class CppDelivery {
   }
 
   private boolean dropsMocks(CppProgram framed, CppTrial.Result result) {
-    boolean drops = framed.hasMocks() && quiet.containsAll(result.warnings());
+    boolean drops = framed.hasMocks();
     if (drops) {
       DebugLog.log("the suite does without gMock: %s", result);
       mocks = false;
@@ -285,26 +296,8 @@ public final class CppDelivery {
     return weakened;
   }
 
-  /** The trial with g++ runs at the same time, and its result is remembered. */
-  private CppTrial.Result withClang(CppSuite suite, CppProgram plain) {
-    String clang = trial.clang().toString();
-    if (gcc.isEmpty() || Runtime.getRuntime().availableProcessors() == 1) {
-      return trial.of(clang, plain);
-    }
-    String compiler = gcc.get();
-    CppProgram next = triesGoogleTest() ? suite.googleTest(mocks) : plain;
-    try (Background<CppTrial.Result> other =
-        Background.start("trial", () -> trial.of(compiler, next))) {
-      CppTrial.Result result = trial.of(clang, plain);
-      if (!result.warnings().isEmpty()) {
-        result.warnings().addAll(other.result().warnings()); // one round silences them all
-      }
-      return result;
-    }
-  }
-
-  private CppTrial.Result withGcc(CppProgram plain, CppTrial.Result withClang) {
-    return gcc.map(compiler -> trial.of(compiler, plain)).orElse(withClang);
+  private String compiler() {
+    return gcc.orElse(trial.clang().toString());
   }
 
   /**
@@ -325,10 +318,9 @@ public final class CppDelivery {
     return gccRefusal.isPresent() || !renamed.isEmpty();
   }
 
-  private Attempt passed(CppSuite suite, boolean googleTest) {
-    CppProgram tried = googleTest ? suite.googleTest(mocks) : suite.plain();
+  private Attempt passed(CppProgram tried, CppTrial.Result result) {
     libraries =
-        Stream.concat(tried.libraries().stream(), suite.build().linkFlags().stream()).toList();
+        Stream.concat(tried.libraries().stream(), linkFlags(result.incomplete()).stream()).toList();
     return new Attempt.Passed(List.of(tried.file()));
   }
 
@@ -348,7 +340,7 @@ public final class CppDelivery {
             sourceMacros),
         new CppSuite.Build(
             flags(),
-            incomplete ? CppTrial.WITHOUT_OTHER_FILES : List.of(),
+            linkFlags(incomplete),
             List.copyOf(quiet),
             renamed,
             trial.build().otherParts().stream().map(SuiteBuild.Part::argumentsForCpp).toList(),
@@ -369,6 +361,10 @@ public final class CppDelivery {
             planner,
             form.allCalls());
     return new CppTestBody(test, context, recordings.of(test));
+  }
+
+  private static List<String> linkFlags(boolean incomplete) {
+    return incomplete ? CppTrial.WITHOUT_OTHER_FILES : List.of();
   }
 
   private List<String> flags() {

@@ -147,6 +147,9 @@ final class CppScenario {
     if (constructs) {
       return Role.BUILT;
     }
+    if (entry.effects().constant() && entry.unit().arguments().getFirst().equals(object)) {
+      return Role.READ;
+    }
     return object.passing().parameterType().startsWith("const ") ? Role.OTHER : Role.PASSED;
   }
 

@@ -6,6 +6,7 @@ import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -118,6 +119,7 @@ public final class ObserverPlan {
     return new CppEntry.Effects(
         result.kind() != CXType_Void,
         CppNames.of(result).replaceFirst(".*?(&*)$", "$1"),
+        clang_CXXMethod_isConst(function) != 0,
         own.assigned(),
         own.callees(),
         observers);
