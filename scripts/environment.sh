@@ -115,6 +115,8 @@ fi
 
 # libclang's crash recovery would take over SIGSEGV, which the JVM needs.
 export LIBCLANG_DISABLE_CRASH_RECOVERY=1
+# libclang then parses on Farkas's large stack. Setting this from Java takes longer.
+export LIBCLANG_NOTHREADS=1
 
 jar_sources=(pom.xml "${product_modules[@]/%//pom.xml}" "${product_modules[@]/%//src/main}")
 

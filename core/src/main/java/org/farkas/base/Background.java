@@ -14,8 +14,14 @@ public final class Background<T> implements AutoCloseable {
 
   /** Starts work that ends by itself: it is never cancelled. */
   public static <T> Background<T> start(String name, Supplier<T> work) {
+    return start(name, 0, work);
+  }
+
+  /** The same with a stack of this size; 0 gives the usual one. */
+  public static <T> Background<T> start(String name, long stackBytes, Supplier<T> work) {
     return new Background<>(
-        CompletableFuture.supplyAsync(work, Thread.ofPlatform().daemon().name(name)::start));
+        CompletableFuture.supplyAsync(
+            work, Thread.ofPlatform().daemon().name(name).stackSize(stackBytes)::start));
   }
 
   /** Waits for the result; throws what the work has thrown. */

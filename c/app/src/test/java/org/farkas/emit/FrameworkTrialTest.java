@@ -60,7 +60,7 @@ class FrameworkTrialTest {
         List<EmittedFile> files =
             new StyledEmitter(framework).emit(trial.request(suite.function(), whole));
         FrameworkTrial run =
-            new FrameworkTrial(library.get(), trial.source(folder.resolve("probe")));
+            new FrameworkTrial(library.get(), trial.source(folder.resolve("probe")), false);
 
         assertThat(run.problem(files, whole.size())).as(each).isEmpty();
       }

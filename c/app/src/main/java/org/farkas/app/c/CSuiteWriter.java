@@ -46,6 +46,7 @@ final class CSuiteWriter implements SuiteWriter {
     this.program = engine.program();
 
     this.scratch = scratch;
+    warnings.set(QuietWarnings.expected(program.clangWarnings()));
     program.clangRefusal().map(SuiteCompilers.BOTH::gccAlone).ifPresent(compilers::set);
   }
 

@@ -113,6 +113,7 @@ public final class ClangEngine implements UnitEngine {
   private final SuiteWriter suites;
   private final MutatedModule mutated;
   private final Queue<Machine> idleMachines = new ConcurrentLinkedQueue<>();
+  private final Object searchBuildLock = new Object();
   private Optional<NativeProgram> builtForSearches;
   private NativeProgram built;
   private String othersHash;
@@ -457,7 +458,7 @@ public final class ClangEngine implements UnitEngine {
 
   /** It has a lock of its own, so that other searches can go on. */
   private Optional<NativeProgram> buildForSearches() {
-    synchronized (replaySource) {
+    synchronized (searchBuildLock) {
       if (builtForSearches == null) {
         builtForSearches = NativeBuild.buildForSearches(replaySource, scratch.path());
       }

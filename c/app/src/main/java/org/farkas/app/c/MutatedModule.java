@@ -29,7 +29,7 @@ final class MutatedModule {
   /** Gives it up if its build would take longer. Returns whether it does. */
   synchronized boolean omitBeyond(long millis) {
     boolean slow =
-        !omitted && program.bitcodeFiles().getFirst().toFile().length() / BYTES_PER_MILLI > millis;
+        !omitted && program.bitcode().own().getFirst().toFile().length() / BYTES_PER_MILLI > millis;
     omitted |= slow;
     return slow;
   }

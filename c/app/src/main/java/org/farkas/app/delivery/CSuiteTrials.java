@@ -45,6 +45,7 @@ final class CSuiteTrials {
 
   private boolean numbersTried;
   private boolean macrosKnown;
+  private boolean untried = true;
 
   /**
    * Prepares the trials.
@@ -102,6 +103,15 @@ final class CSuiteTrials {
   }
 
   private Attempt inTheirForm(Set<String> chosen, Set<String> omitted) {
+    if (untried && !chosen.isEmpty() && output.orElse(null) instanceof FrameworkSuite framework) {
+      untried = false;
+      Optional<Attempt> passed =
+          framework.atOnce(
+              request(tests.among(chosen), omitted), source.suitedTo(whole.compilers()));
+      if (passed.isPresent()) {
+        return passed.get();
+      }
+    }
     Attempt plain = plain(chosen, omitted);
     if (output.isEmpty() || plain instanceof Attempt.Failed) {
       return plain;

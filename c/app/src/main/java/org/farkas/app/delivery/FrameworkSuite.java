@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.frameworks.TestFramework;
@@ -15,7 +16,7 @@ import org.farkas.replay.trial.TrialFailure;
 import org.farkas.replay.trial.TrialSource;
 
 /**
- * Suites for a framework, of tests that pass as plain programs.
+ * Suites for a framework.
  *
  * @param library empty if it is not installed here; then nothing is tried with it
  */
@@ -33,6 +34,20 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
 
   @Override
   public Attempt of(EmissionRequest all, TrialSource source) {
+    return of(all, source, false);
+  }
+
+  /** The suite, if the framework is installed and all tests pass as they are. */
+  Optional<Attempt> atOnce(EmissionRequest all, TrialSource source) {
+    try {
+      return library.map(_ -> of(all, source, true)).filter(Attempt.Passed.class::isInstance);
+    } catch (RuntimeException e) {
+      DebugLog.failure("the suite needs a trial as a plain program", e);
+      return Optional.empty();
+    }
+  }
+
+  private Attempt of(EmissionRequest all, TrialSource source, boolean first) {
     EmissionRequest request = all.only(test -> test.finding().isEmpty());
     StyledEmitter emitter = new StyledEmitter(framework);
     List<EmittedFile> draft = emitter.emit(request);
@@ -46,7 +61,7 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
             source.hiddenNames(draft.getFirst(), request.source(), library.get().compileFlags()));
     List<EmittedFile> files = more ? emitter.emit(request.undefining(macros)) : draft;
     Optional<TrialFailure> failure =
-        new FrameworkTrial(library.get(), source).problem(files, written);
+        new FrameworkTrial(library.get(), source, first).problem(files, written);
     return failure.isEmpty()
         ? new Attempt.Passed(files)
         : Attempt.failed(

@@ -66,7 +66,7 @@ class CppEntrySelectionTest {
     assertThat(one.source().function("second").orElseThrow().parameters())
         .isEqualTo(all.source().function("second").orElseThrow().parameters());
     assertThat(callbacks(one)).hasSize(1).isSubsetOf(callbacks(all).toList());
-    assertThat(one.nativeText().flags()).contains("-include-pch");
+    assertThat(one.instrumentedFile().resolveSibling("preamble.pch")).exists();
   }
 
   private static final String LOG =
@@ -142,7 +142,7 @@ class CppEntrySelectionTest {
             "#include \"size.hpp\"\nstruct Late { int x; };\nint f() { return late(); }\n",
             EntryRequest.DIRECT);
 
-    assertThat(program.nativeText().file()).isEqualTo(program.instrumentedFile());
+    assertThat(program.instrumentedFile().resolveSibling("preamble.pch")).doesNotExist();
     assertThat(program.source().function("f").orElseThrow().callable()).isTrue();
   }
 }

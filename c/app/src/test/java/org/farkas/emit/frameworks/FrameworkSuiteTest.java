@@ -96,7 +96,7 @@ class FrameworkSuiteTest {
     Optional<FrameworkLibrary> library =
         FrameworkLibrary.find(named(framework), UNITY, Path.of("").toAbsolutePath(), scratch);
     Tools.require(library.isPresent(), framework);
-    return new FrameworkTrial(library.get(), trial.source(scratch))
+    return new FrameworkTrial(library.get(), trial.source(scratch), false)
         .problem(files, tests)
         .map(TrialFailure::reason);
   }

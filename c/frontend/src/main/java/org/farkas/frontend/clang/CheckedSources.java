@@ -27,6 +27,7 @@ import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.frontend.clang.text.ContinuedComments;
+import org.farkas.frontend.clang.text.NestingDepth;
 import org.farkas.source.DataModel;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
@@ -45,6 +46,12 @@ import org.jspecify.annotations.NullMarked;
 final class CheckedSources {
   static final String MISREAD = "the build's compiler reads other lines";
   private static final String SCANNED = "scanned.c";
+
+  /** Up to these, libclang's stack suffices. */
+  private static final int SAFE_DEPTH = 5_000;
+
+  private static final int SAFE_BYTES = 4 << 20;
+
   private static final Pattern MACRO_LINE = Pattern.compile("(?md)^#(?:define|undef) .*");
 
   /** The preprocessor's output for a file that it has read without errors and without overlay. */
@@ -69,6 +76,9 @@ final class CheckedSources {
   private ClangFlags flags;
   private boolean oldStyle;
 
+  /** Whether the errors of a plain file are left for libclang to find. */
+  private boolean optimistic;
+
   /** Whether the overlay makes clang read other lines, as the build's compiler does. */
   private boolean followsCompiler;
 
@@ -88,11 +98,15 @@ final class CheckedSources {
   /**
    * Checks the files.
    *
-   * @throws DiagnosticException for all of the user's errors
+   * @param optimistic whether clang checks only files that are unsafe to parse in this process; if
+   *     reading then fails, the caller must start again without it
+   * @throws DiagnosticException for the user's errors
    */
-  static CheckedSources of(List<Path> files, ClangDriver driver, ClangFlags flags, Path scratch)
+  static CheckedSources of(
+      List<Path> files, ClangDriver driver, ClangFlags flags, Path scratch, boolean optimistic)
       throws IOException {
     CheckedSources sources = new CheckedSources(driver, flags, scratch);
+    sources.optimistic = optimistic;
     for (Path file : files) {
       sources.check(file);
     }
@@ -223,7 +237,7 @@ final class CheckedSources {
     Optional<Diagnostic> errors;
     do {
       found.addAll(scan(file));
-      errors = errors(file);
+      errors = optimistic && isPlain(file) ? Optional.empty() : errors(file);
     } while (adapt(errors));
     for (Path each : found) {
       for (int line : ContinuedComments.swallowedLines(overlay.text(each))) {
@@ -286,6 +300,20 @@ final class CheckedSources {
       withholdProofs(MISREAD);
     }
     return result instanceof CompilerReading.Adapted;
+  }
+
+  /** A crash of libclang would end the JVM, so a child process reads any other file first. */
+  private boolean isPlain(Path file) {
+    Scan scan = scans.get(file);
+    return scan != null
+        && !dialect.rewrites()
+        && scan.text().length() <= SAFE_BYTES
+        && !scan.text().contains(" __debug ")
+        && NestingDepth.of(scan.text()) <= SAFE_DEPTH;
+  }
+
+  boolean isOptimistic() {
+    return optimistic;
   }
 
   boolean isMisread() {

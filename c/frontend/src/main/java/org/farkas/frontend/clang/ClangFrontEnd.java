@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -17,6 +19,7 @@ import org.farkas.base.Background;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FrontEndPass;
 import org.farkas.base.FullDisk;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.stubs.StubAnalysis;
@@ -35,6 +38,7 @@ import org.farkas.frontend.clang.link.NullableArrays;
 import org.farkas.frontend.clang.link.OutsideImport;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.Initialisers;
+import org.farkas.frontend.clang.nativecode.GeneratedCode;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
 import org.farkas.source.CallSequence;
@@ -43,7 +47,9 @@ import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.farkas.source.MarkRequest;
+import org.farkas.source.Preparations;
 import org.farkas.source.SourceModel;
+import org.farkas.source.StandaloneDeclarations;
 
 /** From a C or C++ file and its flags to a {@link Program}. */
 public final class ClangFrontEnd {
@@ -57,12 +63,21 @@ public final class ClangFrontEnd {
   /** The tested file and its other files as they were read; later loads only add other entries. */
   private Optional<Read> read = Optional.empty();
 
+  /** Until reading has failed. Clang's check then names the error, or adapts the file. */
+  private boolean optimistic = true;
+
   private record Read(CheckedSources sources, ReadSource unit, List<OtherFile> others) {}
 
-  /** The last instrumented text, and the module that was made of it. */
+  /** The text of which the tested file's bitcode was made. */
+  private String compiledText = "";
+
+  /** What has been read of the bitcode files since. */
+  private final Map<Path, ModuleLinker.Part> imported = new ConcurrentHashMap<>();
+
+  /** The last instrumented text with all entries, and what was made of it. */
   private Optional<Compiled> compiled = Optional.empty();
 
-  private record Compiled(String text, ModuleLinker.Linked linked) {}
+  private record Compiled(String text, List<Path> bitcode, ModuleLinker.Linked linked) {}
 
   private record OtherFile(Program.Companion companion, ReadSource read, Path bitcode) {}
 
@@ -125,6 +140,7 @@ public final class ClangFrontEnd {
     }
     ClangFlags given = ClangFlags.withToolchain(language, clangFlags);
     ClangTools tools = ClangTools.unpacked();
+    FrontEndPass.assign(scratchDir, file);
     ClangDriver driver = driver(language, tools.clang(), scratchDir);
     ClangFrontEnd frontEnd = new ClangFrontEnd(tools, driver, scratchDir, initialisers);
     return entries -> frontEnd.load(files, given, marks, entries);
@@ -134,12 +150,25 @@ public final class ClangFrontEnd {
       List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries) {
     Path file = files.getFirst();
     try (Background<?> _ = tools.loadLibrariesAhead()) {
-      return switch (Language.of(file)) {
-        case C -> loadC(files, given, marks, entries);
-        case CPP ->
-            new CppFrontEnd(tools, driver, scratchDir, initialisers)
-                .load(files, given, marks, entries);
-      };
+      while (true) {
+        try {
+          return switch (Language.of(file)) {
+            case C -> loadC(files, given, marks, entries);
+            case CPP ->
+                new CppFrontEnd(tools, driver, scratchDir, initialisers)
+                    .load(files, given, marks, entries, optimistic);
+          };
+        } catch (DiagnosticException e) {
+          if (!optimistic
+              || compiled.isPresent()
+              || e.diagnostic().category() == Category.RESOURCES
+              || e.diagnostic().code().equals("no-functions")) {
+            throw e;
+          }
+          optimistic = false;
+          read = Optional.empty();
+        }
+      }
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {
         throw FullDisk.failure(
@@ -166,7 +195,7 @@ public final class ClangFrontEnd {
   private Read read(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)
       throws IOException {
     Path file = files.getFirst();
-    CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir);
+    CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir, optimistic);
     ReadSource unit =
         SourceReader.ofUnit(tools, driver, sources, marks, files.size() == 1, entries)
             .read(file, scratchDir.resolve(stem(file) + ".preprocessed.c"));
@@ -174,13 +203,14 @@ public final class ClangFrontEnd {
     List<OtherFile> others = new ArrayList<>();
     for (Path other : files.subList(1, files.size())) {
       Path folder = Files.createDirectories(scratchDir.resolve("other" + others.size()));
+      FrontEndPass.assign(folder, other);
       Path copy = folder.resolve(stem(other) + ".instrumented.c");
       Path compiled = folder.resolve(stem(other) + ".c" + BitcodeFile.SUFFIX);
       ReadSource text =
           SourceReader.ofCompanion(tools, driver, sources, entries.volatileReads())
               .read(other, folder.resolve(stem(other) + ".preprocessed.c"));
       Files.writeString(copy, text.instrumented(), StandardCharsets.ISO_8859_1);
-      compile(driver, copy, sources.flags(), text.model(), compiled);
+      compile(driver.in(folder), copy, sources.flags(), text.model(), compiled);
       Program.Companion companion =
           new Program.Companion(
               other, copy, definesMain(text.model()), undefined(text.model()), Set.of());
@@ -205,12 +235,12 @@ public final class ClangFrontEnd {
     StringBuilder text = new StringBuilder(source.instrumented());
     SourceModel model = CallSequence.added(source.model(), entries, Program::nativeName, text);
     compiled = compiled.filter(each -> each.text().contentEquals(text));
-    if (compiled.isEmpty()) {
-      Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
-      compile(driver, instrumented, flags, model, bitcode);
-    }
+    List<Path> own =
+        compiled.isPresent()
+            ? compiled.get().bitcode()
+            : compile(text.toString(), entries, instrumented, bitcode);
     List<Program.Companion> companions = new ArrayList<>();
-    List<Path> bitcodeFiles = new ArrayList<>(List.of(bitcode));
+    List<Path> bitcodeFiles = new ArrayList<>();
     List<Columns> columns = new ArrayList<>();
     List<SourceModel> models = new ArrayList<>();
     Set<String> yielding = new LinkedHashSet<>();
@@ -224,16 +254,21 @@ public final class ClangFrontEnd {
       yielding.addAll(inline(its));
     }
     ModuleLinker.Inline inline = new ModuleLinker.Inline(inline(model), yielding);
-    BiFunction<Path, Columns, ModuleLinker.Linked> link =
-        (own, places) ->
+    BiFunction<List<Path>, Columns, ModuleLinker.Linked> link =
+        (parts, places) ->
             BitcodeReader.link(
-                Stream.concat(Stream.of(own), bitcodeFiles.stream().skip(1)).toList(),
-                Stream.concat(Stream.of(places), columns.stream()).toList(),
+                Stream.of(parts.subList(0, 1), bitcodeFiles, parts.subList(1, parts.size()))
+                    .flatMap(List::stream)
+                    .toList(),
+                Stream.of(List.of(places), columns, List.of(Columns.UNKNOWN))
+                    .flatMap(List::stream)
+                    .toList(),
                 inline,
-                missing -> LibraryBitcode.files(tools, flags.original(), missing));
+                missing -> LibraryBitcode.files(tools, flags.original(), missing),
+                imported);
     ModuleLinker.Linked linked =
-        compiled.map(Compiled::linked).orElseGet(() -> link.apply(bitcode, source.columns()));
-    compiled = Optional.of(new Compiled(text.toString(), linked));
+        compiled.map(Compiled::linked).orElseGet(() -> link.apply(own, source.columns()));
+    compiled = Optional.of(new Compiled(text.toString(), own, linked));
     Module module = linked.module();
     SourceModel named =
         Companions.withAliases(withNamedStaticLocals(model, source, bitcode), linked.aliases());
@@ -254,12 +289,12 @@ public final class ClangFrontEnd {
         companions,
         flags.forSuites(),
         flags.preprocessed(),
-        new Program.NativeText(instrumented, flags.preprocessed()),
         sources.flags().toolchain(),
-        bitcodeFiles,
+        new Program.Bitcode(own, bitcodeFiles),
         module,
         sources.notes(),
         sources.clangRefusal(),
+        source.warnings(),
         sources.copies(),
         CppDoubles.NONE,
         sources.misread(settled),
@@ -271,7 +306,10 @@ public final class ClangFrontEnd {
                 Optional.empty(),
                 DEFINES,
                 () -> List.of(text.substring(source.instrumented().length())),
-                link.andThen(ModuleLinker.Linked::module)),
+                (mutated, places) -> {
+                  imported.remove(mutated);
+                  return link.apply(List.of(mutated), places).module();
+                }),
             scratchDir.resolve(stem + ".mutated.c"),
             scratchDir.resolve(stem + ".mutated.c" + BitcodeFile.SUFFIX)));
   }
@@ -309,11 +347,45 @@ public final class ClangFrontEnd {
     return FlagMeanings.narrow(clangFlags) ? List.of("-m32") : List.of();
   }
 
+  /** Compiles the tested file. If only prepared entries are new, it compiles them alone. */
+  private List<Path> compile(String text, EntryRequest entries, Path instrumented, Path bitcode)
+      throws IOException {
+    Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
+    if (text.equals(compiledText)) {
+      return List.of(bitcode);
+    }
+    ReadSource source = read.orElseThrow().unit();
+    ClangFlags flags = read.orElseThrow().sources().flags();
+    StringBuilder unprepared = new StringBuilder(source.instrumented());
+    CallSequence.added(
+        source.model(), entries.with(Preparations.of(List.of())), Program::nativeName, unprepared);
+    if (compiledText.contentEquals(unprepared)) {
+      Path prepared = scratchDir.resolve("farkas-entries.c");
+      Path added = scratchDir.resolve("farkas-entries" + BitcodeFile.SUFFIX);
+      Files.writeString(
+          prepared,
+          StandaloneDeclarations.forPreparations(source.model(), entries)
+              + text.substring(unprepared.length()),
+          StandardCharsets.ISO_8859_1);
+      imported.remove(added);
+      if (driver.compileGenerated(prepared, flags.preprocessed(), added)
+          && GeneratedCode.fits(bitcode, added)) {
+        return List.of(bitcode, added);
+      }
+    }
+    compiledText = "";
+    imported.remove(bitcode);
+    compile(driver, instrumented, flags, source.model(), bitcode);
+    compiledText = text;
+    return List.of(bitcode);
+  }
+
   /** The user's text has been checked, so an error in ours is a bug of ours. */
   private static void compile(
       ClangDriver driver, Path instrumented, ClangFlags flags, SourceModel model, Path bitcode) {
     try {
-      driver.compileToBitcode(instrumented, compilerFlags(flags, model), DEFINES, bitcode);
+      driver.compileToBitcode(
+          instrumented, driver.withNativeChecks(compilerFlags(flags, model)), DEFINES, bitcode);
     } catch (DiagnosticException e) {
       if (e.diagnostic().code().equals("compile-error")) {
         throw DiagnosticException.internal(

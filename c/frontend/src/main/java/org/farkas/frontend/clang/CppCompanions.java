@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
+import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeLinker;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
@@ -67,7 +68,15 @@ final class CppCompanions {
           text,
           "/* %s */%s%s".formatted(new ContentHash().add(users), UnhashedText.REST, expanded),
           StandardCharsets.ISO_8859_1);
-      driver.compileToBitcode(text, flags.forLanguage(language).preprocessed(), List.of(), bitcode);
+      Path folder = Files.createTempDirectory(scratch, "other");
+      FrontEndPass.assign(folder, file);
+      driver
+          .in(folder)
+          .compileToBitcode(
+              text,
+              driver.withNativeChecks(flags.forLanguage(language).preprocessed()),
+              List.of(),
+              bitcode);
       files.put(file, new Compiled(text, bitcode, BitcodeSymbols.of(bitcode)));
     }
   }
@@ -102,13 +111,21 @@ final class CppCompanions {
     return new LinkedSymbols(defined, needed, words);
   }
 
-  /** Adds the files to the bitcode of the tested one. */
-  synchronized void linkInto(Path own) {
-    if (!files.isEmpty()) {
-      SequencedMap<Path, Path> bitcode = new LinkedHashMap<>();
-      files.forEach((file, compiled) -> bitcode.put(file, compiled.bitcode()));
-      functions = BitcodeLinker.link(own, bitcode);
+  /** The bitcode of each file. */
+  List<Path> bitcode() {
+    return files.values().stream().map(Compiled::bitcode).toList();
+  }
+
+  /** The bitcode of the tested file together with that of these files. */
+  synchronized Path linkedWith(Path own) {
+    if (files.isEmpty()) {
+      return own;
     }
+    SequencedMap<Path, Path> bitcode = new LinkedHashMap<>();
+    files.forEach((file, compiled) -> bitcode.put(file, compiled.bitcode()));
+    Path linked = own.resolveSibling("linked-" + own.getFileName());
+    functions = BitcodeLinker.link(own, bitcode, linked);
+    return linked;
   }
 
   /** The files as they were last linked. */

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FrontEndPass;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeOutline;
@@ -53,10 +54,13 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
   /** With it, libstdc++ compiles all of std::string into the program, and checks preconditions. */
   private static final List<String> LIBRARY_FLAGS = List.of("-D_GLIBCXX_ASSERTIONS");
 
-  private static final List<String> DEFINES = List.of("FARKAS_BITCODE");
-
   /** Reads the first file, and links it with the others. */
-  Program load(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)
+  Program load(
+      List<Path> files,
+      ClangFlags given,
+      MarkRequest marks,
+      EntryRequest entries,
+      boolean optimistic)
       throws IOException {
     Path file = files.getFirst();
     requireSupported(marks, entries);
@@ -68,7 +72,8 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
             entries.cpp().has(Feature.SYSTEM_LIBRARIES)
                 ? InstalledLibraries.asSystem(given, file)
                 : given,
-            scratch);
+            scratch,
+            optimistic);
     String stem = ClangFrontEnd.stem(file);
     CppCompanions others =
         new CppCompanions(
@@ -98,10 +103,9 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
     }
     BiFunction<Path, Columns, Startup> link =
         (own, places) -> {
-          others.linkInto(own);
           Module lowered =
               BitcodeReader.link(
-                      List.of(own),
+                      List.of(others.linkedWith(own)),
                       List.of(places),
                       ModuleLinker.Inline.NONE,
                       missing -> LibraryBitcode.files(tools, given.original(), missing))
@@ -140,15 +144,12 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
         others.all(),
         sources.flags().forSuites(),
         flags,
-        preamble
-            .filter(each -> !each.hasAssembly() && files.size() == 1)
-            .map(each -> new Program.NativeText(rest(), each.addedTo(flags)))
-            .orElse(new Program.NativeText(instrumented, flags)),
         sources.flags().toolchain(),
-        List.of(bitcode),
+        new Program.Bitcode(List.of(bitcode), others.bitcode()),
         module,
         notes,
         sources.clangRefusal(),
+        Set.of(),
         HostCopies.NONE,
         source.doubles(),
         Stream.concat(source.unmarked().stream(), sources.misread(model).stream()).toList(),
@@ -158,7 +159,7 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
                 driver,
                 flags,
                 preamble,
-                DEFINES,
+                List.of(),
                 source::entriesForMutants,
                 link.andThen(Startup::module)),
             scratch.resolve(stem + ".mutated.cpp"),
@@ -208,9 +209,10 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
       }
       try {
         if (driver.compileOrRepair(
+            FrontEndPass.BITCODE,
             preamble.isPresent() ? rest() : instrumented,
-            preamble.map(each -> each.addedTo(flags)).orElse(flags),
-            DEFINES,
+            driver.withNativeChecks(preamble.map(each -> each.addedTo(flags)).orElse(flags)),
+            List.of(),
             bitcode,
             source::dropRefused)) {
           return preamble;

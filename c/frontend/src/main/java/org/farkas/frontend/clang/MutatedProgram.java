@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.farkas.base.DebugLog;
+import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.mutants.MutatedText;
@@ -100,7 +101,10 @@ public final class MutatedProgram {
     preamble = preamble.filter(_ -> split.isPresent());
     write(split.map(each -> text.declaration() + each.rest()).orElse(all));
     List<String> flags = preamble.map(each -> each.addedTo(recipe.flags())).orElse(recipe.flags());
-    return recipe.driver().compileOrRepair(file, flags, recipe.defines(), bitcode, this::repair);
+    return recipe
+        .driver()
+        .compileOrRepair(
+            FrontEndPass.MUTANTS, file, flags, recipe.defines(), bitcode, this::repair);
   }
 
   private boolean repair(String messages) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
@@ -40,12 +41,13 @@ public record PlainBitcode(Path bitcode, BitcodeSymbols symbols, List<Path> file
     Language language = Language.of(file);
     ClangFlags flags = ClangFlags.withToolchain(language, clangFlags);
     Path folder = Files.createTempDirectory(scratch, "callee");
+    FrontEndPass.assign(folder, file);
     ClangDriver driver = ClangFrontEnd.driver(language, ClangTools.unpacked().clang(), folder);
     Path bitcode = folder.resolve("plain" + BitcodeFile.SUFFIX);
     Path rule = folder.resolve("plain.d");
     boolean asWritten = flags.target().isEmpty() && flags.inputCharset().isEmpty();
     if (!asWritten || !compiles(() -> driver.compilePlain(file, flags.original(), bitcode, rule))) {
-      CheckedSources adapted = CheckedSources.of(List.of(file), driver, flags, folder);
+      CheckedSources adapted = CheckedSources.of(List.of(file), driver, flags, folder, false);
       driver.compilePlain(file, adapted.flagsFor(file), bitcode, rule);
     }
     ClangTools.loadLibraries();

@@ -17,14 +17,11 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The headers at the start of an instrumented C++ text, precompiled. Most of clang's time goes into
- * them, and the text is compiled for the machine, for mutants and for up to three native programs.
- *
- * @param hasAssembly whether native builds may have to rewrite the headers
+ * them, and the text is compiled again for mutants and after a repair.
  */
 @NullMarked
-record Preamble(Path file, boolean hasAssembly) {
+record Preamble(Path file) {
   private static final Pattern NO_CODE = Pattern.compile("\\s*|#(include|define|undef) .*");
-  private static final Pattern ASSEMBLY = Pattern.compile("\\b(asm|__asm|__asm__)\\b");
 
   /** With less text and no header of the C++ library, precompiling costs more than it saves. */
   private static final int LEAST_BYTES = 100_000;
@@ -79,8 +76,7 @@ record Preamble(Path file, boolean hasAssembly) {
     Path source = scratch.resolve("preamble.h");
     Path output = scratch.resolve("preamble.pch");
     Files.writeString(source, split.declarations() + headers, StandardCharsets.ISO_8859_1);
-    return Optional.of(new Preamble(output, ASSEMBLY.matcher(headers).find()))
-        .filter(_ -> driver.precompile(source, flags, output));
+    return Optional.of(new Preamble(output)).filter(_ -> driver.precompile(source, flags, output));
   }
 
   /** The flags for the rest of the text. */

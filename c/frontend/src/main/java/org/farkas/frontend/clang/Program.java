@@ -34,10 +34,10 @@ import org.farkas.source.UnmarkedCode;
  * @param instrumentedFlags the flags for the instrumented text: {@code -include} and the like have
  *     been applied already
  * @param toolchain the compilers that build it
- * @param bitcodeFiles bitcode of the instrumented text, then of the companions
  * @param module all of it, linked with the models of library functions
  * @param notes what the user should know about how the files were read
  * @param clangRefusal why only gcc compiles the original files, if that is so
+ * @param clangWarnings the names of those that {@code -Wall -Wextra} gives for a C file
  * @param copies what suites compile in place of the original files
  * @param doubles the stubs and fakes of a C++ file
  * @param unmarked the code that has no targets
@@ -50,12 +50,12 @@ public record Program(
     List<Companion> companions,
     List<String> clangFlags,
     List<String> instrumentedFlags,
-    NativeText nativeText,
     BuildToolchain toolchain,
-    List<Path> bitcodeFiles,
+    Bitcode bitcode,
     Module module,
     List<String> notes,
     Optional<String> clangRefusal,
+    Set<String> clangWarnings,
     HostCopies copies,
     CppDoubles doubles,
     List<UnmarkedCode> unmarked,
@@ -77,7 +77,7 @@ public record Program(
     companions = List.copyOf(companions);
     clangFlags = List.copyOf(clangFlags);
     instrumentedFlags = List.copyOf(instrumentedFlags);
-    bitcodeFiles = List.copyOf(bitcodeFiles);
+
     notes = List.copyOf(notes);
   }
 
@@ -110,8 +110,14 @@ public record Program(
     return toolchain.clang();
   }
 
-  /** What native builds compile: the instrumented text, or its rest after a precompiled part. */
-  public record NativeText(Path file, List<String> flags) {}
+  /**
+   * What clang has made of the instrumented texts.
+   *
+   * @param own of the tested file, and then of the entries that were compiled apart from it
+   */
+  public record Bitcode(List<Path> own, List<Path> companions) {
+    public static final Bitcode NONE = new Bitcode(List.of(), List.of());
+  }
 
   /** The words of the user's files, as far as they can still be read. */
   public SourceWords words() {

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.ast.AddressIdioms;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -89,6 +90,9 @@ final class SourceReader {
   /** The definitions of the user's macros in the file that is being read. */
   private String macros = "";
 
+  /** The names of clang's warnings about that file. */
+  private Set<String> warnings = Set.of();
+
   /** Present if only some functions of the file that is being read are linked. */
   private Optional<PartialFile> partial = Optional.empty();
 
@@ -145,10 +149,11 @@ final class SourceReader {
       Map<VariableInfo, Integer> staticLocalLines,
       String instrumented,
       Columns columns,
-      MutatedText mutated) {}
+      MutatedText mutated,
+      Set<String> warnings) {}
 
   /**
-   * Reads a file that has been checked to compile.
+   * Reads a file.
    *
    * @param preprocessed where to put the preprocessed text
    */
@@ -162,7 +167,7 @@ final class SourceReader {
                 : readWithFurther(file, preprocessed, text, original));
   }
 
-  /** Reads a C++ file that has been checked to compile. */
+  /** Reads a C++ file. */
   CppSource readCpp(Path file, Path preprocessed, LinkedSymbols linked) throws IOException {
     return readWith(
         file,
@@ -199,7 +204,13 @@ final class SourceReader {
     String raw = partial.isPresent() ? PartialFile.withoutDirectives(output) : output;
     macros = onRequest.mutants() ? PreprocessedText.macros(raw) : "";
     List<String> arguments = arguments(sources.flagsFor(file));
+    if (marks && driver.language().equals("c")) { // suites silence these warnings
+      arguments.remove(arguments.lastIndexOf("-w"));
+      arguments.addAll(0, List.of("-Wall", "-Wextra"));
+      arguments.add(sources.isOptimistic() ? "-Wfatal-errors" : "-ferror-limit=0");
+    }
     ClangTools.loadLibraries();
+    FrontEndPass.PARSE.count(preprocessed);
     synchronized (SourceReader.class) {
       return LargeStack.call(
           () -> {
@@ -227,6 +238,10 @@ final class SourceReader {
         if (!conflicts.addAll(expandedTwice(unit, extended))) {
           requested.requireNoErrors(unit);
           unit.requireNoErrors();
+          if (sources.isOptimistic()) {
+            original.unit().requireNoErrors();
+          }
+          warnings = original.unit().warnings();
           return reading.of(text, unit, original.unit());
         }
       }
@@ -274,6 +289,7 @@ final class SourceReader {
   }
 
   private TranslationUnit parse(Path preprocessed) {
+    FrontEndPass.PARSE.count(preprocessed);
     return TranslationUnit.parse(preprocessed, arguments(flags.preprocessed()));
   }
 
@@ -428,6 +444,7 @@ final class SourceReader {
         declarations.staticLocalLines(),
         instrumented.text() + probed.after(),
         instrumented.columns(),
-        MutatedText.ofC(text, macros, mutants.changes(), sites, volatileReads, instrumenter));
+        MutatedText.ofC(text, macros, mutants.changes(), sites, volatileReads, instrumenter),
+        warnings);
   }
 }

@@ -49,10 +49,34 @@ public record QuietWarnings(
   /** What clang alone says. */
   private static final Set<String> HARMLESS_TO_CLANG = Set.of("sentinel", "user-defined-warnings");
 
+  /** Whether these occur depends on what a suite uses, so only its trial can tell. */
+  private static final Set<String> OF_UNUSED = Set.of("unused-function", "unused-variable");
+
+  /** Where clang gives one of these, gcc nearly always does. */
+  private static final Set<String> SHARED =
+      Set.of("unused-parameter", "unused-but-set-variable", "unused-label", "sign-compare");
+
   public QuietWarnings {
     gcc = Collections.unmodifiableSortedSet(new TreeSet<>(gcc));
     clang = Collections.unmodifiableSortedSet(new TreeSet<>(clang));
     harmless = Collections.unmodifiableSortedSet(new TreeSet<>(harmless));
+  }
+
+  /** What a suite will meet, judged by clang's warnings about the source alone. */
+  public static QuietWarnings expected(Set<String> ofSource) {
+    SortedSet<String> ofClang = new TreeSet<>(ofSource);
+    ofClang.removeAll(OF_UNUSED);
+    ofClang.remove("unused-const-variable"); // not given for an included file
+    SortedSet<String> ofGcc = new TreeSet<>(ofClang);
+    ofGcc.retainAll(SHARED);
+    return new QuietWarnings(ofGcc, ofClang, new TreeSet<>());
+  }
+
+  /** The warnings of gcc, and those that clang would then give too. */
+  public static QuietWarnings ofGcc(SortedSet<String> names, SortedSet<String> harmless) {
+    SortedSet<String> ofClang = new TreeSet<>(names);
+    ofClang.retainAll(OF_UNUSED);
+    return new QuietWarnings(names, ofClang, harmless);
   }
 
   /** The names of the harmless warnings about the emitted file in a compiler's messages. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * C text to be appended to the instrumented unit.
+ * C text that connects the instrumented unit with the run-time.
  *
  * @param text each item under a line marker that names it, see {@link #MARKER}
  * @param stubs names of the stubs, indexed by the number that the text uses for them

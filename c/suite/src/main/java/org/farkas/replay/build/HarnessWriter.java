@@ -24,6 +24,7 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.Language.Trait;
 import org.farkas.source.SourceModel;
+import org.farkas.source.StandaloneDeclarations;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.VerifierFunctions;
 
@@ -33,7 +34,7 @@ import org.farkas.testcase.VerifierFunctions;
  * type of function that inputs may point to, and for the C library's functions that are to behave
  * as stubs; storage for {@code extern} variables that nobody defines.
  *
- * <p>Being in the same file, it reaches static functions. Stubs are bound to their symbols by
+ * <p>It is compiled alone, or else at the end of the file. Stubs are bound to their symbols by
  * assembler names, so that no declaration of the user's needs to be repeated.
  */
 final class HarnessWriter {
@@ -43,12 +44,17 @@ final class HarnessWriter {
   private final SourceModel source;
   private final SortedSet<String> endingStubs;
   private final Map<String, String> omitted;
+  private final Optional<StandaloneDeclarations> declarations;
   private final StringBuilder text = new StringBuilder();
   private final List<String> stubs = new ArrayList<>();
   private final SortedMap<String, String> unsupported = new TreeMap<>();
 
   private HarnessWriter(
-      SourceModel source, SortedSet<String> endingStubs, Map<String, String> omitted) {
+      SourceModel source,
+      SortedSet<String> endingStubs,
+      Map<String, String> omitted,
+      boolean standalone) {
+    this.declarations = standalone ? Optional.of(new StandaloneDeclarations()) : Optional.empty();
     this.source = source;
     this.endingStubs = endingStubs;
     this.omitted = omitted;
@@ -58,13 +64,15 @@ final class HarnessWriter {
    * @param stubNames functions to be stubs
    * @param endingStubs those that never return
    * @param omitted items that the compiler refused, with its message
+   * @param standalone whether it must compile without the file's text
    */
   static Harness write(
       SourceModel source,
       SortedSet<String> stubNames,
       SortedSet<String> endingStubs,
-      Map<String, String> omitted) {
-    return new HarnessWriter(source, endingStubs, omitted).write(stubNames);
+      Map<String, String> omitted,
+      boolean standalone) {
+    return new HarnessWriter(source, endingStubs, omitted, standalone).write(stubNames);
   }
 
   private Harness write(SortedSet<String> stubNames) {
@@ -78,7 +86,9 @@ final class HarnessWriter {
         extern int __farkas_environment(const char *, void **);
         extern void *__farkas_stream(const void *);
         """);
-    text.append(RecordDefinitions.of(source.imports()));
+    if (declarations.isEmpty()) {
+      text.append(RecordDefinitions.of(source.imports()));
+    }
     for (FunctionInfo function : source.functions()) {
       if (function.defined() && !function.fromSystemHeader()) {
         writeCall(function);
@@ -104,6 +114,8 @@ final class HarnessWriter {
         writeStorage(variable);
       }
     }
+    declarations.ifPresent(
+        each -> text.insert(0, "#ifdef __cplusplus\n#define _Bool bool\n#endif\n" + each.text()));
     return new Harness(
         source.language().withCLinkage(text.toString()), List.copyOf(stubs), unsupported);
   }
@@ -116,6 +128,10 @@ final class HarnessWriter {
         void *__farkas_address_%1$d(void) { return (void *)__farkas_library_%1$d; }
         """
             .formatted(text.length(), symbol));
+  }
+
+  private Optional<String> spell(CType type) {
+    return AbiTypes.spell(type).map(own -> declarations.map(each -> each.spell(type)).orElse(own));
   }
 
   private Optional<CType.Function> typeOf(String name) {
@@ -137,12 +153,12 @@ final class HarnessWriter {
       return;
     }
     String name = Program.nativeName(function.name());
-    StringBuilder call =
-        new StringBuilder(cpp.isPresent() ? CppEntry.identifier(function.name()) : name)
-            .append('(');
+    String callee =
+        cpp.isPresent() || declarations.isPresent() ? CppEntry.identifier(function.name()) : name;
+    StringBuilder call = new StringBuilder(callee).append('(');
     List<CType> parameters = CallSequence.parameterTypes(function);
     for (int i = 0; i < parameters.size(); i++) {
-      Optional<String> spelling = AbiTypes.spell(parameters.get(i));
+      Optional<String> spelling = spell(parameters.get(i));
       if (spelling.isEmpty()) {
         unsupported.put(
             function.name(), "parameter " + (i + 1) + " has a type without a usable name");
@@ -160,14 +176,15 @@ final class HarnessWriter {
     }
     call.append(')');
     marker(item);
-    if (!function.fileLocal() && cpp.isEmpty()) {
+    if (declarations.isPresent()) {
+      text.append(
+          "%s __asm__(\"%s\");\n".formatted(declarations.get().prototype(function, callee), name));
+    } else if (!function.fileLocal() && cpp.isEmpty()) {
       // makes an inline definition an external one (C11 6.7.4p7), so that the call links
       text.append("extern __typeof__(%s) %s;\n".formatted(name, name));
     }
-    if (entry) {
+    if (entry || cpp.isPresent()) {
       text.append("__attribute__((no_sanitize(\"undefined\"))) "); // checks would triple its size
-    } else if (cpp.isPresent()) {
-      text.append("__attribute__((no_sanitize(\"address\", \"undefined\"))) ");
     }
     text.append("void %s%s(void **farkas_arguments) {".formatted(Harness.CALL_PREFIX, name));
     if (function.type().result() instanceof CType.Void) {
@@ -227,7 +244,7 @@ final class HarnessWriter {
       text.append(" __farkas_stub(%d, 0, 0, farkas_pointers);".formatted(number))
           .append(ends ? " if (!a0) { __farkas_exit(0); } }\n" : " }\n");
     } else {
-      String result = type.isEmpty() ? "int" : AbiTypes.spell(type.get().result()).orElseThrow();
+      String result = type.isEmpty() ? "int" : spell(type.get().result()).orElseThrow();
       text.append(" %s farkas_result;".formatted(result))
           .append(
               " __farkas_stub(%d, &farkas_result, sizeof farkas_result, farkas_pointers);"
@@ -262,7 +279,7 @@ final class HarnessWriter {
     } else {
       boolean named = source.variables().stream().anyMatch(v -> v.name().equals("stdin"));
       boolean linked = !source.otherFunctions().isEmpty();
-      if (linked && !named) {
+      if (declarations.isPresent() || (linked && !named)) {
         text.append(" extern struct _IO_FILE *stdin;");
       }
       boolean standard = (named || linked) && !StreamFunctions.moves(name);
@@ -305,15 +322,15 @@ final class HarnessWriter {
   }
 
   /** The head of a function of this type, with {@code %s} for its name and parameters a0, a1... */
-  private static Optional<String> signature(CType.Function type) {
-    Optional<String> result = AbiTypes.spell(type.result());
+  private Optional<String> signature(CType.Function type) {
+    Optional<String> result = spell(type.result());
     if (result.isEmpty()) {
       return Optional.empty();
     }
     StringBuilder head = new StringBuilder(result.get()).append(" %s(");
     if (type.prototyped()) {
       for (int i = 0; i < type.parameters().size(); i++) {
-        Optional<String> spelling = AbiTypes.spell(type.parameters().get(i));
+        Optional<String> spelling = spell(type.parameters().get(i));
         if (spelling.isEmpty()) {
           return Optional.empty();
         }

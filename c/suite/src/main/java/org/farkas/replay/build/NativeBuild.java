@@ -1,8 +1,6 @@
 package org.farkas.replay.build;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,9 +21,9 @@ import org.farkas.base.FullDisk;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.lowering.CppRuntime;
+import org.farkas.frontend.clang.nativecode.NativeBitcode.Purpose;
 import org.farkas.frontend.clang.text.ForeignAssembly;
 import org.farkas.source.ConsoleInput;
-import org.farkas.source.Language;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.StubNames;
 
@@ -42,15 +40,8 @@ public final class NativeBuild {
   /** A large C++ file or suite takes minutes to compile on a busy machine. */
   public static final long CPP_TIMEOUT_MILLIS = 900_000;
 
-  private static final int MAX_ATTEMPTS = 5;
+  private static final int MAX_ATTEMPTS = 6;
   private static final String EXECUTABLE = "replay";
-
-  /**
-   * Code that control must not reach traps instead of running on into the next function; positions
-   * are fixed, so that addresses come from the symbol table.
-   */
-  private static final List<String> BUILD_FLAGS =
-      List.of("-w", "-fno-pic", "-fno-pie", "-ferror-limit=0", "-mllvm", "-trap-unreachable");
 
   /**
    * The instrumented text defines the wrapped operators new and delete. What nobody defines gets
@@ -67,12 +58,6 @@ public final class NativeBuild {
       Pattern.compile(Harness.MARKER + "(\\S+?):\\d+:\\d+: (?:fatal )?error: (.*)");
   private static final Pattern UNDEFINED =
       Pattern.compile("undefined (?:reference to|symbol:) [`']?([A-Za-z_$.][\\w$.]*)");
-
-  private enum Purpose {
-    TRACES,
-    SEARCHES,
-    SANITIZERS
-  }
 
   private final ReplaySource replaySource;
   private final Path scratch;
@@ -126,9 +111,10 @@ public final class NativeBuild {
       Path runtime =
           ReplayRuntime.object(
               ReplayRuntime.SOURCE_FILE, replaySource.clang(), runtimeFlags(), scratch);
-      List<Path> objects = new ArrayList<>(companions(folder));
+      NativeCompiler compiler = new NativeCompiler(replaySource, purpose, scratch, folder);
+      List<Path> objects = companions(compiler);
       objects.add(runtime);
-      Harness harness = attempts(unit, folder, objects);
+      Harness harness = attempts(unit, compiler, objects);
       NativeProgram program =
           new NativeProgram(
               replaySource.source(),
@@ -166,10 +152,12 @@ public final class NativeBuild {
       hash.add(Files.readAllBytes(companion));
     }
     ReplayRuntime.sources().values().forEach(hash::add);
-    return hash.add(
-            HarnessWriter.write(replaySource.source(), stubs, replaySource.endingStubs(), omitted)
-                .text())
-        .toString();
+    return hash.add(harness(false).text()).toString();
+  }
+
+  private Harness harness(boolean standalone) {
+    return HarnessWriter.write(
+        replaySource.source(), stubs, replaySource.endingStubs(), omitted, standalone);
   }
 
   private NativeProgram moveTo(Path kept, Path folder, NativeProgram program) {
@@ -181,136 +169,63 @@ public final class NativeBuild {
     }
   }
 
-  private Harness attempts(byte[] instrumented, Path folder, List<Path> objects)
+  private Harness attempts(byte[] instrumented, NativeCompiler compiler, List<Path> objects)
       throws IOException {
     byte[] unit = instrumented;
     String problem = "";
+    boolean standalone = !replaySource.bitcode().own().isEmpty();
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      Harness harness =
-          HarnessWriter.write(replaySource.source(), stubs, replaySource.endingStubs(), omitted);
-      ToolRun compiler = compile(unit, harness, folder);
-      if (!compiler.succeeded()) {
-        problem = compiler.output();
-        if (unit == instrumented && ForeignAssembly.refused(problem)) {
-          unit = ForeignAssembly.withTraps(instrumented);
-        } else if (!omitRefusedItems(problem)) {
-          throw failure("the instrumented text does not compile", problem);
-        }
+      Harness harness = harness(standalone);
+      if (standalone && !compiler.deriveUnit(harness)) {
+        standalone = false;
         continue;
       }
-      ToolRun linker = link(harness, folder, objects);
+      if (!standalone) {
+        ToolRun compiled = compiler.compileUnit(unit, harness);
+        if (!compiled.succeeded()) {
+          problem = compiled.output();
+          if (unit == instrumented && ForeignAssembly.refused(problem)) {
+            unit = ForeignAssembly.withTraps(instrumented);
+          } else if (!omitRefusedItems(problem)) {
+            throw failure("the instrumented text does not compile", problem);
+          }
+          continue;
+        }
+      }
+      ToolRun linker = link(harness, compiler, objects);
       if (linker.succeeded()) {
         return harness;
       }
       problem = linker.output();
       if (!stubUndefinedFunctions(problem)) {
-        throw failure("the replay program does not link", problem);
+        if (!standalone) {
+          throw failure("the replay program does not link", problem);
+        }
+        standalone = false;
       }
     }
     throw failure("the replay program can't be built", problem);
   }
 
-  private ToolRun compile(byte[] unit, Harness harness, Path folder) throws IOException {
-    Path file = folder.resolve("unit.c");
-    try (OutputStream out = Files.newOutputStream(file)) {
-      out.write(unit);
-      out.write(harness.text().getBytes(StandardCharsets.UTF_8));
-    }
-    return compile(file, folder.resolve("unit.o"), folder, true);
-  }
-
-  private ToolRun compile(Path file, Path object, Path folder, boolean marked) throws IOException {
-    Language language = marked ? replaySource.source().language() : Language.of(file);
-    if (purpose != Purpose.SEARCHES) {
-      return compile(language, List.of("-x", language.label(), "-c"), file, object, folder);
-    }
-    Path assembly = object.resolveSibling(object.getFileName() + ".ll");
-    ToolRun first =
-        compile(
-            language, List.of("-x", language.label(), "-S", "-emit-llvm"), file, assembly, folder);
-    if (!first.succeeded()) {
-      return first;
-    }
-    Files.writeString(
-        assembly,
-        OperandRecording.added(Files.readString(assembly, StandardCharsets.ISO_8859_1), marked),
-        StandardCharsets.ISO_8859_1);
-    return compile(language, List.of("-x", "ir", "-c"), assembly, object, folder);
-  }
-
-  private ToolRun compile(Language language, List<String> mode, Path file, Path object, Path folder)
-      throws IOException {
-    List<String> command = new ArrayList<>(List.of(replaySource.clang().toString()));
-    replaySource.flags().stream()
-        .filter(NativeBuild::harmless)
-        .filter(language::takesFlag)
-        .forEach(command::add);
-    command.addAll(Program.semanticsFlags(replaySource.source()));
-    command.addAll(BUILD_FLAGS);
-    if (purpose == Purpose.SANITIZERS) {
-      Path ignored = Files.writeString(folder.resolve("ignored.txt"), SanitizedBuild.IGNORE_LIST);
-      command.removeIf(flag -> flag.matches("-f(no-)?sanitize.*"));
-      command.addAll(SanitizedBuild.flags(command.contains("-fwrapv"), ignored.toString()));
-    } else if (command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
-      command.addAll(sanitizerFlags());
-    }
-    if (purpose == Purpose.SEARCHES) {
-      // Runs share a process, and must not see what earlier ones left on the stack.
-      command.add("-ftrivial-auto-var-init=zero");
-    }
-    command.addAll(mode);
-    command.add(file.toString());
-    command.addAll(List.of("-o", object.toString()));
-    return ToolRun.run(
-        command,
-        folder.resolve("compiler.txt"),
-        language == Language.CPP ? CPP_TIMEOUT_MILLIS : TIMEOUT_MILLIS);
-  }
-
-  /** Checks for undefined behaviour that the machine does not detect; the run-time counts them. */
-  private List<String> sanitizerFlags() {
-    // Checks for NULL would make the library of C++ slow to compile.
-    boolean library = replaySource.source().language().has(Trait.CLASS_LIBRARY);
-    boolean wraps = replaySource.flags().contains("-fwrapv");
-    String checks =
-        purpose == Purpose.SEARCHES // the fuzzer avoids what the machine would refuse
-            ? "shift,array-bounds" + (wraps ? "" : ",signed-integer-overflow")
-            : "shift-base,array-bounds,vla-bound" + (library ? "" : ",null,pointer-overflow");
-    if (library) {
-      checks += ",enum,bool,nonnull-attribute"; // a suite leaves out a test that fails these
-    }
-    return List.of(
-        "-fsanitize=" + checks, "-fsanitize-recover=" + checks, "-fsanitize-minimal-runtime");
-  }
-
   /** The objects of the program's other files. */
-  private List<Path> companions(Path folder) throws IOException {
+  private List<Path> companions(NativeCompiler compiler) throws IOException {
     List<Path> objects = new ArrayList<>();
     for (Path companion : replaySource.companions()) {
-      Path object = folder.resolve("other" + objects.size() + ".o");
-      ToolRun compiler = compile(companion, object, folder, false);
-      if (!compiler.succeeded() && ForeignAssembly.refused(compiler.output())) {
-        Path trapping = folder.resolve(objects.size() + "-" + companion.getFileName());
-        Files.write(trapping, ForeignAssembly.withTraps(Files.readAllBytes(companion)));
-        compiler = compile(trapping, object, folder, false);
-      }
-      if (!compiler.succeeded()) {
+      Path object = compiler.folder().resolve("other" + objects.size() + ".o");
+      ToolRun compiled = compiler.companion(objects.size(), object);
+      if (!compiled.succeeded()) {
         throw failure(
-            "the text of " + companion.getFileName() + " does not compile", compiler.output());
+            "the text of " + companion.getFileName() + " does not compile", compiled.output());
       }
       objects.add(object);
     }
     return objects;
   }
 
-  /** Flags that turn warnings into errors are about the user's text, not about ours. */
-  private static boolean harmless(String flag) {
-    return !flag.startsWith("-Werror") && !flag.equals("-pedantic-errors");
-  }
-
-  private ToolRun link(Harness harness, Path folder, List<Path> more) {
+  private ToolRun link(Harness harness, NativeCompiler compiler, List<Path> more) {
+    Path folder = compiler.folder();
     List<String> objects = new ArrayList<>();
-    objects.add(folder.resolve("unit.o").toString());
+    objects.add(compiler.unitObject().toString());
     more.forEach(object -> objects.add(object.toString()));
     SortedSet<String> wrapped = new TreeSet<>(ReplayRuntime.WRAPPED);
     harness.stubs().stream()

@@ -18,6 +18,7 @@ import org.farkas.testcase.VerifierFunctions;
  *
  * @param instrumentedFile the instrumented text, see {@link Program}
  * @param companions the texts of the program's other files
+ * @param bitcode of these texts; if there is none, they are compiled
  * @param flags the user's flags for these texts
  * @param toolchain what compiles and links them
  * @param stubs functions that the machine treats as stubs, so that the native program must as well,
@@ -29,6 +30,7 @@ public record ReplaySource(
     SourceModel source,
     Path instrumentedFile,
     List<Path> companions,
+    Program.Bitcode bitcode,
     List<String> flags,
     BuildToolchain toolchain,
     SortedSet<String> stubs,
@@ -51,7 +53,15 @@ public record ReplaySource(
       List<String> flags,
       BuildToolchain toolchain,
       SortedSet<String> stubs) {
-    this(source, instrumentedFile, List.of(), flags, toolchain, stubs, new TreeSet<>());
+    this(
+        source,
+        instrumentedFile,
+        List.of(),
+        Program.Bitcode.NONE,
+        flags,
+        toolchain,
+        stubs,
+        new TreeSet<>());
   }
 
   private static boolean isStub(SourceModel source, Function function) {
@@ -81,9 +91,10 @@ public record ReplaySource(
     }
     return new ReplaySource(
         program.source(),
-        program.nativeText().file(),
+        program.instrumentedFile(),
         program.companions().stream().map(Program.Companion::instrumentedFile).toList(),
-        program.nativeText().flags(),
+        program.bitcode(),
+        program.instrumentedFlags(),
         program.toolchain(),
         stubs,
         endingStubs);

@@ -48,7 +48,7 @@ final class SourceLines {
             program.source().decisions().stream().map(Decision::where))
         .map(SourceSpan::file)
         .distinct()
-        .forEach(file -> files.put(Path.of(file).normalize(), file));
+        .forEach(file -> files.put(Path.of(file).toAbsolutePath().normalize(), file));
   }
 
   static SourceLines of(NativeProgram program) {
@@ -83,7 +83,10 @@ final class SourceLines {
 
   private SourceSpan place(String line) {
     Matcher matcher = LINE.matcher(line);
-    String file = matcher.matches() ? files.get(Path.of(matcher.group(1)).normalize()) : null;
+    String file =
+        matcher.matches()
+            ? files.get(Path.of(matcher.group(1)).toAbsolutePath().normalize())
+            : null;
     return file == null
         ? SourceSpan.UNKNOWN
         : new SourceSpan(file, Integer.parseInt(matcher.group(2)), 0);

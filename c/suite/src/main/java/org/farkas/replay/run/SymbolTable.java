@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.nativecode.NativeBitcode;
 
 /**
  * Functions and variables of a linked executable: the little-endian ELF symbol table (System V ABI,
@@ -24,9 +25,6 @@ import org.farkas.base.DiagnosticException;
 public final class SymbolTable {
   /** A function or variable; a thread-local one's address is negative, see below. */
   public record Symbol(String name, long address, long sizeBytes, boolean function) {}
-
-  /** The name under which the tested file is compiled. */
-  private static final String TESTED_FILE = "unit.c";
 
   private static final int SECTION_SYMBOLS = 2;
   private static final int SECTION_DYNAMIC_SYMBOLS = 11;
@@ -174,7 +172,7 @@ public final class SymbolTable {
       String name = text(elf, names + elf.getInt(entry));
       if (type == TYPE_FILE) {
         ours = !name.isEmpty() && name.equals(runtimeFile);
-        tested = name.equals(TESTED_FILE);
+        tested = name.equals(NativeBitcode.TESTED_FILE);
       }
       boolean function = type == TYPE_FUNCTION;
       long address = word(elf, entry, 8, 4);

@@ -17,11 +17,13 @@ import org.farkas.source.Language;
 
 /**
  * Tries a suite with its framework before it is delivered: it must compile without warnings under
- * {@code -Wall -Wextra}, and all its tests must be run and pass, with the same compilers of the C
+ * {@code -Wall -Wextra}, and all its tests must be run and pass, with the same compiler of the C
  * file as plain programs. It runs in a container, which also bounds what it may say: unlike there,
  * both outputs are read, since frameworks speak on either.
+ *
+ * @param first whether no plain program was tried before; a warning about the source then counts
  */
-public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
+public record FrameworkTrial(FrameworkLibrary library, TrialSource source, boolean first) {
 
   /**
    * What is wrong with a suite, if anything is.
@@ -54,24 +56,19 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
         return problem;
       }
     }
-    for (String compiler : source.compilers()) {
-      SuiteCompiler builder = source.compilerOf(compiler, SuiteCompiler.Variant.FRAMEWORK);
-      SuiteCompiler.Compiled cases =
-          builder.compile(files.getFirst().content(), library.compileFlags());
-      List<String> all = new ArrayList<>(objects);
-      builder.others().forEach(each -> all.add(each.object()));
-      all.add(cases.object());
-      String with = "with %s, ".formatted(Path.of(compiler).getFileName());
-      Optional<TrialFailure> problem =
-          complaint(compiler, cases.run(), work)
-              .or(
-                  () ->
-                      linkAndRun(beside, all, tests, work).map(with::concat).map(TrialFailure::of));
-      if (problem.isPresent()) {
-        return problem;
-      }
+    String compiler = source.compilers().getFirst();
+    SuiteCompiler builder = source.compilerOf(compiler, SuiteCompiler.Variant.FRAMEWORK);
+    SuiteCompiler.Compiled cases =
+        builder.compile(files.getFirst().content(), library.compileFlags());
+    List<String> all = new ArrayList<>(objects);
+    builder.others().forEach(each -> all.add(each.object()));
+    all.add(cases.object());
+    String with = "with %s, ".formatted(Path.of(compiler).getFileName());
+    if (first && !cases.run().output().isBlank()) {
+      return Optional.of(TrialFailure.ofBuild(compiler, cases.run().output()));
     }
-    return Optional.empty();
+    return complaint(compiler, cases.run(), work)
+        .or(() -> linkAndRun(beside, all, tests, work).map(with::concat).map(TrialFailure::of));
   }
 
   /** Builds the files that do not include the source under test, and links the program. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
+import org.farkas.base.FrontEndPass;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.LinkCommand;
@@ -127,6 +128,7 @@ public record SuiteCompiler(
    * @param more flags beside those of the build
    */
   Compiled compile(String text, List<String> more) throws IOException {
+    FrontEndPass.TRIAL.count(scratch);
     Files.createDirectories(folder);
     Path work = Files.createTempDirectory(scratch, "tests");
     String object = work.resolve("tests.o").toString();

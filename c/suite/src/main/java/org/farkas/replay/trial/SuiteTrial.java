@@ -11,7 +11,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.farkas.base.Background;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
@@ -20,8 +19,7 @@ import org.farkas.replay.build.NativeBuild;
 
 /**
  * Tries an emitted test program before it is delivered: it must compile without warnings under
- * {@code -Wall -Wextra} and pass, with gcc if the machine has it and with the clang that Farkas
- * carries. It runs in the container.
+ * {@code -Wall -Wextra} and pass, with the project's kind of compiler. It runs in the container.
  */
 public record SuiteTrial(TrialSource source) {
   private static final long RUN_TIMEOUT_MILLIS = 120_000;
@@ -45,10 +43,6 @@ public record SuiteTrial(TrialSource source) {
       this(failedTests, problem, QuietWarnings.NONE, Optional.empty());
     }
 
-    private boolean ends() {
-      return problem.isPresent() || refusal.isPresent();
-    }
-
     private static Result warned(QuietWarnings loud) {
       return new Result(new TreeMap<>(), Optional.empty(), loud, Optional.empty());
     }
@@ -68,7 +62,7 @@ public record SuiteTrial(TrialSource source) {
   public record Refusal(boolean byGcc, String why, boolean withoutAtomicLibrary) {}
 
   /**
-   * Compiles a program and runs it, with both compilers at the same time.
+   * Compiles a program and runs it. If tests fail, the other compiler may find more of them.
    *
    * @param run false for programs that show undefined behaviour: those are only compiled
    * @param quiet what the file keeps quiet about the source under test, as well as it can
@@ -77,14 +71,10 @@ public record SuiteTrial(TrialSource source) {
     List<String> compilers = source.compilers();
 
     Function<String, Result> trial = compiler -> with(compiler, file, run, quiet);
-    if (compilers.size() == 1) {
-      return trial.apply(compilers.getFirst());
-    }
-    try (Background<Result> second =
-        Background.start("suite trial", () -> trial.apply(compilers.getLast()))) {
-      Result first = trial.apply(compilers.getFirst());
-      return first.ends() ? first : both(first, second.result());
-    }
+    Result first = trial.apply(compilers.getFirst());
+    return compilers.size() == 1 || first.failedTests().isEmpty()
+        ? first
+        : both(first, trial.apply(compilers.getLast()));
   }
 
   /** What can be mended comes first: the file is then written and tried again. */
@@ -93,9 +83,7 @@ public record SuiteTrial(TrialSource source) {
     if (!loud.equals(QuietWarnings.NONE)) {
       return Result.warned(loud);
     }
-    if (first.failedTests().isEmpty()) {
-      return second;
-    }
+
     SortedMap<Integer, String> failed = new TreeMap<>(second.failedTests());
     failed.putAll(first.failedTests());
     return new Result(failed, Optional.empty());
@@ -216,6 +204,6 @@ public record SuiteTrial(TrialSource source) {
     SortedSet<String> none = new TreeSet<>();
     SortedSet<String> own = new TreeSet<>(QuietWarnings.harmlessIn(messages));
     own.removeAll(quiet.harmless());
-    return ours ? new QuietWarnings(none, names, own) : new QuietWarnings(names, none, own);
+    return ours ? new QuietWarnings(none, names, own) : QuietWarnings.ofGcc(names, own);
   }
 }

@@ -67,13 +67,16 @@ public record TrialSource(
         toolchain, compilers, folder, sourceFile, others, onlyInline, flags, scratch);
   }
 
+  /** The project's kind of compiler comes first. */
   List<String> compilers() {
     List<String> compilers = new ArrayList<>();
     if (suited.withGcc()) {
       toolchain.gcc().map(Path::toString).ifPresent(compilers::add);
     }
     if (suited.clangRefusal().isEmpty() || compilers.isEmpty()) {
-      compilers.add(toolchain.clang().toString());
+      boolean projects =
+          toolchain.compiler().isPresent() && !toolchain.cross() && !toolchain.isGcc();
+      compilers.add(projects ? 0 : compilers.size(), toolchain.clang().toString());
     }
     return compilers;
   }

@@ -124,11 +124,10 @@ farkas_count_failures_of(vla_bound_not_positive, 4)
 farkas_count_failures_of(load_invalid_value, 5)
 farkas_count_failures_of(nonnull_arg, 6)
 #ifdef FARKAS_SEARCH
-farkas_count_failures_of(add_overflow, 7)
-farkas_count_failures_of(sub_overflow, 7)
-farkas_count_failures_of(mul_overflow, 7)
-farkas_count_failures_of(negate_overflow, 7)
-farkas_count_failures_of(divrem_overflow, 7)
+farkas_count_failures_of(overflow, 7)
+void __farkas_count_overflow(int overflows) {
+  if (overflows) __ubsan_handle_overflow_minimal();
+}
 #endif
 
 static void farkas_stop(int signal) {

@@ -180,10 +180,7 @@ FARKAS_IGNORED(init) FARKAS_IGNORED(version_mismatch_check_v8) FARKAS_IGNORED(un
 FARKAS_IGNORED(before_dynamic_init) FARKAS_IGNORED(after_dynamic_init) FARKAS_IGNORED(poison_cxx_array_cookie)
 
 #define FARKAS_CHECK(name, problem) void __ubsan_handle_##name(void) { farkas_fail(problem, 0); }
-FARKAS_CHECK(add_overflow, farkas_signed_overflow)
-FARKAS_CHECK(sub_overflow, farkas_signed_overflow)
-FARKAS_CHECK(mul_overflow, farkas_signed_overflow)
-FARKAS_CHECK(negate_overflow, farkas_signed_overflow)
+FARKAS_CHECK(divrem_overflow, farkas_division)
 FARKAS_CHECK(shift_out_of_bounds, farkas_shift)
 FARKAS_CHECK(out_of_bounds, farkas_beyond_object)
 FARKAS_CHECK(pointer_overflow, farkas_pointer_overflow)
@@ -192,15 +189,26 @@ FARKAS_CHECK(float_cast_overflow, farkas_float_cast)
 FARKAS_CHECK(nonnull_arg, farkas_null_pointer)
 FARKAS_CHECK(invalid_builtin, farkas_invalid_argument)
 FARKAS_CHECK(builtin_unreachable, farkas_unreachable)
-FARKAS_CHECK(missing_return, farkas_unreachable)
+FARKAS_CHECK(type_mismatch, farkas_null_pointer)
 FARKAS_CHECK(vla_bound_not_positive, farkas_array_size)
 
-void __ubsan_handle_divrem_overflow(void *place, uintptr_t dividend, uintptr_t divisor) {
-  farkas_fail(divisor == 0 ? farkas_division : farkas_signed_overflow, 0);
+/* The hooks of org.farkas.frontend.clang.nativecode.SanitizerChecks. */
+void __farkas_check_overflow(int overflows) {
+  if (overflows) {
+    farkas_fail(farkas_signed_overflow, 0);
+  }
 }
 
-void __ubsan_handle_type_mismatch_v1(void *place, uintptr_t pointer) {
-  farkas_fail(pointer == 0 ? farkas_null_pointer : farkas_misaligned, pointer);
+void __farkas_check_pointer(uintptr_t pointer, unsigned alignment) {
+  if (pointer == 0 || (pointer & (alignment - 1)) != 0) {
+    farkas_fail(pointer == 0 ? farkas_null_pointer : farkas_misaligned, pointer);
+  }
+}
+
+void __farkas_check_offset(uintptr_t base, uintptr_t result) {
+  if ((base == 0) != (result == 0) || ((intptr_t)(result - base) < 0) != (result < base)) {
+    farkas_fail(farkas_pointer_overflow, 0);
+  }
 }
 
 /*

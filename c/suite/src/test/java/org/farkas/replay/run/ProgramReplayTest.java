@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.model.RunEnd;
@@ -23,6 +24,7 @@ import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
@@ -80,6 +82,91 @@ class ProgramReplayTest {
       assertThat(new TraceReader(program.source()).read(other.trace()).selections()).hasSize(1);
       assertThat(TraceWord.kind(other.trace().word(0))).isEqualTo(TraceWord.ENTER);
     }
+  }
+
+  private int compilations(Program program) {
+    return FrontEndPass.counts().get(program.originalFile()).get(FrontEndPass.BITCODE);
+  }
+
+  @Test
+  void structuresArePassedWithoutCompilingTheFileAgain() throws IOException {
+    Program program =
+        load(
+            """
+            typedef struct { float x; union { char c; int i; }; unsigned bits : 3; } Mixed;
+            struct __attribute__((packed)) tight { char c; int i; };
+            struct large { long all[5]; };
+            Mixed stub(struct large, struct tight);
+            static Mixed f(Mixed m, struct tight t, struct large l, int last) {
+              if (!last) stub(l, t);
+              m.i = last;
+              return m;
+            }
+            """);
+    try (NativeReplay replay = start(program)) {
+      NativeRun run = replay.run(inputs(program, "f").set("last", 7).vector(), 1_000);
+      assertThat(run.returned().orElseThrow().bits(32, 32)).isEqualTo(7);
+    }
+    assertThat(NativeBuild.buildForSearches(ReplaySource.of(program), scratch)).isPresent();
+    assertThat(compilations(program)).isEqualTo(1);
+  }
+
+  @Test
+  void anotherCallingConventionGetsAHarnessInTheSameFile() throws IOException {
+    Program program = load("__attribute__((ms_abi)) int f(int a) { return a + 1; }");
+    try (NativeReplay replay = start(program)) {
+      NativeRun run = replay.run(inputs(program, "f").set("a", 41).vector(), 1_000);
+      assertThat(run.returned().orElseThrow().bits(0, 32)).isEqualTo(42);
+    }
+    assertThat(compilations(program)).isEqualTo(2);
+  }
+
+  @Test
+  void theSanitizersThatAreDerivedFromBitcodeFindEachFaultAtItsLine() throws IOException {
+    String text =
+        """
+        struct Box { int n = 1; ~Box() { n = 0; } int *at() { return &n; } int one() { return 1; } };
+        struct Guard { int &n; ~Guard() { n++; } }; [[gnu::nonnull]] void take(void *) {}
+        int f(int k) {
+          int row[2] = {}, *p = row, most = 2147483647, zero = 0; Box *none = nullptr; double big = 1e30;
+          for (int i = 0; i < 2; i++) { int n = *Box().at(); Guard g[1] = {{n}}, h{n}; if (i) break; }
+          if (k == 6) return p[2]; // BEYOND_OBJECT
+          if (k == 7) { { int gone = 1; p = &gone; } return *p; } // USE_AFTER_SCOPE
+          if (k == 8) { p = Box().at(); return *p; } // USE_AFTER_SCOPE
+          if (k == 9) return none->one(); // NULL_POINTER
+          if (k == 10) return *(int *)((char *)p + 1); // MISALIGNED
+          if (k == 11) return most * 2; // SIGNED_OVERFLOW
+          if (k == 12) return (-most - 1) / (zero - 1); // SIGNED_OVERFLOW
+          if (k == 13) return 1 / zero; // DIVISION_BY_ZERO
+          if (k == 14) return 1 >> most; // SHIFT
+          if (k == 15) return most << 2; // SHIFT
+          if (k == 16) none += k; // POINTER_OVERFLOW
+          if (k == 17) return *(bool *)&most; // INVALID_VALUE
+          if (k == 18) return big; // FLOAT_CAST
+          if (k == 19) return __builtin_clz(zero); // INVALID_ARGUMENT
+          if (k == 20) __builtin_unreachable(); // UNREACHABLE
+          if (k == 21) take(none); // NULL_POINTER
+          return 0;
+        }
+        """;
+    Program program =
+        ClangFrontEnd.load(
+            Files.writeString(scratch.resolve("unit.cpp"), text), List.of(), scratch);
+    try (NativeReplay replay = start(program)) {
+      int line = 0;
+      for (String code : text.lines().toList()) {
+        InputVector inputs = inputs(program, "f").set("k", ++line).vector();
+        assertThat(
+                replay
+                    .runSanitized(inputs, 0, 5_000)
+                    .orElseThrow()
+                    .problem()
+                    .map(it -> it.kind() + " " + it.where().line())
+                    .orElse(""))
+            .isEqualTo(code.contains("//") ? code.replaceAll(".*// ", "") + " " + line : "");
+      }
+    }
+    assertThat(compilations(program)).isEqualTo(1);
   }
 
   @Test

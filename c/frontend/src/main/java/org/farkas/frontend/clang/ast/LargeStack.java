@@ -7,7 +7,7 @@ import org.farkas.base.DiagnosticException;
 
 /** Runs recursive walks over syntax trees, which may be some ten thousand nodes deep. */
 public final class LargeStack {
-  private static final long STACK_BYTES = 512L << 20; // reserved; only what is used is committed
+  static final long STACK_BYTES = 512L << 20; // reserved; only what is used is committed
 
   private LargeStack() {}
 

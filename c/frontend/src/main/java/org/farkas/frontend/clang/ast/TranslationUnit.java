@@ -2,12 +2,18 @@ package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
 
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
@@ -36,6 +42,8 @@ import org.farkas.frontend.clang.driver.ClangTools;
  * {@link #close} frees the rest.
  */
 public final class TranslationUnit implements AutoCloseable {
+  private static final String NO_THREADS = "LIBCLANG_NOTHREADS";
+
   private static List<CXIndex> indices;
 
   private final CXTranslationUnit handle;
@@ -53,8 +61,7 @@ public final class TranslationUnit implements AutoCloseable {
   /**
    * Parses a file, and records its macros.
    *
-   * @throws DiagnosticException if the file has an error; the caller has compiled it before, so
-   *     that is a bug of ours
+   * @throws DiagnosticException if libclang does not start
    */
   public static TranslationUnit parse(Path file, List<String> flags) {
     return new TranslationUnit(
@@ -69,7 +76,9 @@ public final class TranslationUnit implements AutoCloseable {
   public static Pending parseAhead(Path file, List<String> flags, boolean asWritten) {
     CXIndex index = index(flags, 1);
     int options = asWritten ? CXTranslationUnit_Incomplete : CXTranslationUnit_None;
-    return new Pending(Background.start("parser", () -> parse(index, file, flags, options)));
+    return new Pending(
+        Background.start(
+            "parser", LargeStack.STACK_BYTES, () -> parse(index, file, flags, options)));
   }
 
   /** A file that another thread parses. Closing it frees the unit. */
@@ -132,10 +141,43 @@ public final class TranslationUnit implements AutoCloseable {
   private static synchronized CXIndex index(List<String> flags, int thread) {
     if (indices == null) {
       ClangTools.loadLibraries();
+      if (System.getenv(NO_THREADS) == null) {
+        parseInCallingThread();
+      }
       indices = Stream.of(0, 0, 1, 1).map(local -> clang_createIndex(local, 0)).toList();
       clang_toggleCrashRecovery(0);
     }
     return indices.get((flags.contains("c++") ? 2 : 0) + thread);
+  }
+
+  /** Otherwise libclang parses in a thread of its own, whose stack has only 8 MiB. */
+  @SuppressWarnings("restricted")
+  private static void parseInCallingThread() {
+    Linker linker = Linker.nativeLinker();
+    try (Arena arena = Arena.ofConfined()) {
+      linker
+          .downcallHandle(
+              linker.defaultLookup().findOrThrow("setenv"),
+              FunctionDescriptor.ofVoid(
+                  ValueLayout.ADDRESS, ValueLayout.ADDRESS, ValueLayout.JAVA_INT))
+          .invokeExact(arena.allocateFrom(NO_THREADS), arena.allocateFrom("1"), 1);
+    } catch (Throwable e) {
+      throw new IllegalStateException("cannot set " + NO_THREADS, e);
+    }
+  }
+
+  /** The names of the warnings, without {@code -W}. */
+  public Set<String> warnings() {
+    Set<String> names = new TreeSet<>();
+    for (int i = clang_getNumDiagnostics(handle) - 1; i >= 0; i--) {
+      CXDiagnostic diagnostic = clang_getDiagnostic(handle, i);
+      String option = clang.clang_getDiagnosticOption(diagnostic, null).getString();
+      if (option.startsWith("-W")) {
+        names.add(option.substring(2));
+      }
+      clang_disposeDiagnostic(diagnostic);
+    }
+    return names;
   }
 
   /**

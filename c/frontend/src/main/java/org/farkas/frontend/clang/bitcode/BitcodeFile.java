@@ -4,12 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
+import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.llvm.LLVM.LLVMContextRef;
+import org.bytedeco.llvm.LLVM.LLVMDiagnosticHandler;
+import org.bytedeco.llvm.LLVM.LLVMDiagnosticInfoRef;
 import org.bytedeco.llvm.LLVM.LLVMErrorRef;
 import org.bytedeco.llvm.LLVM.LLVMMemoryBufferRef;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
@@ -17,6 +23,7 @@ import org.bytedeco.llvm.LLVM.LLVMPassBuilderOptionsRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FullDisk;
 import org.farkas.frontend.clang.driver.ClangTools;
 
 /**
@@ -52,7 +59,7 @@ public final class BitcodeFile implements AutoCloseable {
    *
    * @throws DiagnosticException if it can't be read or is damaged
    */
-  static BitcodeFile load(Path file) {
+  public static BitcodeFile load(Path file) {
     ClangTools.loadLibraries();
     LLVMContextRef context = LLVM.LLVMContextCreate();
     LLVMModuleRef module;
@@ -75,7 +82,7 @@ public final class BitcodeFile implements AutoCloseable {
   }
 
   /** Reads a file into a context, which then owns the module. */
-  static LLVMModuleRef parse(Path file, LLVMContextRef context) {
+  public static LLVMModuleRef parse(Path file, LLVMContextRef context) {
     byte[] content;
     try {
       content = Files.readAllBytes(file);
@@ -109,11 +116,11 @@ public final class BitcodeFile implements AutoCloseable {
         "check for a full disk or a killed compiler, then run again");
   }
 
-  LLVMModuleRef module() {
+  public LLVMModuleRef module() {
     return module;
   }
 
-  LLVMContextRef context() {
+  public LLVMContextRef context() {
     return context;
   }
 
@@ -122,7 +129,7 @@ public final class BitcodeFile implements AutoCloseable {
   }
 
   /** The functions, variables and aliases. */
-  List<LLVMValueRef> symbols() {
+  public List<LLVMValueRef> symbols() {
     return Stream.of(Llvm.functions(module), Llvm.globals(module), Llvm.aliases(module))
         .flatMap(List::stream)
         .toList();
@@ -141,8 +148,51 @@ public final class BitcodeFile implements AutoCloseable {
     run("globaldce");
   }
 
+  /** Removes some definitions if nothing else uses them, and the code that only they use. */
+  public void dropUnused(Predicate<String> unwanted) {
+    Map<LLVMValueRef, Integer> linkages = new HashMap<>();
+    for (LLVMValueRef each : symbols()) {
+      int linkage = LLVM.LLVMGetLinkage(each);
+      if (LLVM.LLVMIsDeclaration(each) != 0 || linkage == LLVM.LLVMAppendingLinkage) {
+        continue;
+      }
+      boolean drops = unwanted.test(Llvm.name(each));
+      if (drops
+          || !Llvm.isUsed(each)
+          || (Llvm.exists(LLVM.LLVMIsAGlobalVariable(each))
+              && LLVM.LLVMIsGlobalConstant(each) == 0)) {
+        linkages.put(each, linkage);
+        LLVM.LLVMSetLinkage(each, drops ? LLVM.LLVMLinkOnceODRLinkage : LLVM.LLVMExternalLinkage);
+      }
+    }
+    run("globaldce");
+    for (LLVMValueRef each : symbols()) {
+      LLVM.LLVMSetLinkage(each, linkages.getOrDefault(each, LLVM.LLVMGetLinkage(each)));
+    }
+  }
+
+  /** Moves a module of the same context into this one. Returns whether they can be linked. */
+  public boolean link(LLVMModuleRef other) {
+    LLVM.LLVMContextSetDiagnosticHandler(context, Silence.HANDLER, null);
+    return LLVM.LLVMLinkModules2(module, other) == 0;
+  }
+
+  /** Without a handler, LLVM ends the process after an error. */
+  private static final class Silence extends LLVMDiagnosticHandler {
+    static final Silence HANDLER = new Silence().retainReference();
+
+    @Override
+    public void call(LLVMDiagnosticInfoRef message, Pointer context) {}
+  }
+
+  public void write(Path output) {
+    if (LLVM.LLVMWriteBitcodeToFile(module, output.toString()) != 0) {
+      throw FullDisk.failure(output.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
+    }
+  }
+
   /** Runs optimiser passes, in the syntax of LLVM's {@code opt -passes}. */
-  void run(String passes) {
+  public void run(String passes) {
     run(passes, options -> LLVM.LLVMRunPasses(module, passes, null, options));
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.bitcode;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,15 +7,11 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.javacpp.PointerScope;
-import org.bytedeco.llvm.LLVM.LLVMDiagnosticHandler;
-import org.bytedeco.llvm.LLVM.LLVMDiagnosticInfoRef;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.FullDisk;
 import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.frontend.clang.lowering.Startup;
 import org.jspecify.annotations.NullMarked;
@@ -27,32 +22,27 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class BitcodeLinker {
-  /** Without a handler, LLVM ends the process after an error. */
-  private static final LLVMDiagnosticHandler SILENT =
-      new LLVMDiagnosticHandler() {
-        @Override
-        public void call(LLVMDiagnosticInfoRef message, Pointer context) {}
-      }.retainReference();
 
   private BitcodeLinker() {}
 
   /**
-   * Replaces a file by the linked program. Of an inline function, the first file's copy is kept.
+   * Writes the linked program. Of an inline function, the first file's copy is kept.
    *
    * @param others the bitcode of each source file
    * @return for each source file, the functions whose code comes from it
    * @throws DiagnosticException if a name is defined twice
    */
-  public static Map<Path, Set<String>> link(Path own, SequencedMap<Path, Path> others) {
+  public static Map<Path, Set<String>> link(
+      Path own, SequencedMap<Path, Path> others, Path output) {
     Map<Path, Set<String>> added = new HashMap<>();
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(own)) {
-      LLVM.LLVMContextSetDiagnosticHandler(file.context(), SILENT, null);
+
       Set<String> known = bodies(file.module());
       for (Map.Entry<Path, Path> each : others.entrySet()) {
         LLVMModuleRef other = BitcodeFile.parse(each.getValue(), file.context());
         prepare(other, each.getKey(), Startup.OTHER_FILE + (added.size() + 1), file.module());
-        if (LLVM.LLVMLinkModules2(file.module(), other) != 0) {
+        if (!file.link(other)) {
           throw DiagnosticException.user(
               "defined-twice",
               each.getKey() + " cannot be linked with the other files",
@@ -62,9 +52,7 @@ public final class BitcodeLinker {
         bodies.removeIf(name -> !known.add(name));
         added.put(each.getKey(), bodies);
       }
-      if (LLVM.LLVMWriteBitcodeToFile(file.module(), own.toString()) != 0) {
-        throw FullDisk.failure(own.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
-      }
+      file.write(output);
     }
     return added;
   }
@@ -96,8 +84,7 @@ public final class BitcodeLinker {
   }
 
   private static void rename(LLVMValueRef symbol, String suffix) {
-    String name = Llvm.name(symbol) + suffix;
-    LLVM.LLVMSetValueName2(symbol, name, name.getBytes(StandardCharsets.UTF_8).length);
+    Llvm.rename(symbol, Llvm.name(symbol) + suffix);
   }
 
   /** LLVM would rename a local symbol of the first file, such as an entry. */

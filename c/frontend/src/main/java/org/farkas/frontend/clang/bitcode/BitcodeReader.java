@@ -3,12 +3,14 @@ package org.farkas.frontend.clang.bitcode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.lowering.CppLowering;
+import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Barrier;
 import org.farkas.ir.Function;
@@ -31,6 +34,9 @@ import org.farkas.source.WeakDefinitions;
  * its reason, so reading fails on damaged files only. Safe for use by several threads.
  */
 public final class BitcodeReader {
+  /** The library models by their prefix and path. Their files never change. */
+  private static final Map<String, ModuleLinker.Part> MODELS = new ConcurrentHashMap<>();
+
   private BitcodeReader() {}
 
   /**
@@ -62,6 +68,20 @@ public final class BitcodeReader {
       List<Columns> columns,
       ModuleLinker.Inline inline,
       java.util.function.Function<Set<String>, List<Path>> libraryModels) {
+    return link(program, columns, inline, libraryModels, new HashMap<>());
+  }
+
+  /**
+   * The same for files of which some were read before.
+   *
+   * @param imported gets what is read; the caller removes a file that changes
+   */
+  public static ModuleLinker.Linked link(
+      List<Path> program,
+      List<Columns> columns,
+      ModuleLinker.Inline inline,
+      java.util.function.Function<Set<String>, List<Path>> libraryModels,
+      Map<Path, ModuleLinker.Part> imported) {
     List<ModuleLinker.Part> parts = new ArrayList<>();
     List<Set<String>> strong =
         program.size() == 1
@@ -73,12 +93,18 @@ public final class BitcodeReader {
       Set<String> elsewhere = new LinkedHashSet<>();
       others.forEach(elsewhere::addAll);
       String prefix = i == 0 ? "" : "file" + i + ".";
-      parts.add(part(program.get(i), prefix, columns.get(i), elsewhere, false));
+      Columns places = columns.get(i);
+      parts.add(
+          imported.computeIfAbsent(
+              program.get(i), it -> part(it, prefix, places, elsewhere, false)));
     }
     List<Path> models = libraryModels.apply(missing(parts));
     for (int i = 0; i < models.size(); i++) {
       String prefix = "model" + (i == 0 ? "" : i) + ".";
-      parts.add(part(models.get(i), prefix, Columns.UNKNOWN, Set.of(), true));
+      Path model = models.get(i);
+      parts.add(
+          MODELS.computeIfAbsent(
+              prefix + model, _ -> part(model, prefix, Columns.UNKNOWN, Set.of(), true)));
     }
     return ModuleLinker.link(parts, inline);
   }
@@ -127,7 +153,9 @@ public final class BitcodeReader {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
       TypeReader types = new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module()));
+      new NativeChecks(file).remove(name -> !name.equals(NativeChecks.NULL_ARGUMENT));
       if (path.toString().endsWith(BitcodeFile.CPP_SUFFIX)) {
+        file.dropUnused(name -> name.contains(CppRuntime.NATIVE));
         CppLowering.apply(file.module());
       }
       CompilerKnowledge.resolve(file.module(), types);

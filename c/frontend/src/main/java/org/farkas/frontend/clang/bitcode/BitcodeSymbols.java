@@ -36,7 +36,7 @@ public record BitcodeSymbols(
               || Llvm.exists(LLVM.LLVMGetNamedGlobal(file.module(), "llvm.global_ctors"))
               || Llvm.exists(LLVM.LLVMGetNamedGlobal(file.module(), "llvm.global_dtors"));
       functions.remove("main");
-      needed.removeIf(name -> name.startsWith("llvm."));
+      needed.removeIf(name -> name.startsWith("llvm.") || name.startsWith(NativeChecks.HANDLER));
       return new BitcodeSymbols(functions, variables, needed, indivisible);
     }
   }

@@ -1,10 +1,10 @@
 package org.farkas.frontend.clang.bitcode;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.javacpp.SizeTPointer;
@@ -15,41 +15,43 @@ import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 
 /** LLVM-C's linked lists and strings as Java's. */
-final class Llvm {
+public final class Llvm {
   private Llvm() {}
 
-  static List<LLVMValueRef> functions(LLVMModuleRef module) {
+  public static List<LLVMValueRef> functions(LLVMModuleRef module) {
     return chain(LLVM.LLVMGetFirstFunction(module), f -> LLVM.LLVMGetNextFunction(f));
   }
 
-  static List<LLVMValueRef> globals(LLVMModuleRef module) {
+  public static List<LLVMValueRef> globals(LLVMModuleRef module) {
     return chain(LLVM.LLVMGetFirstGlobal(module), g -> LLVM.LLVMGetNextGlobal(g));
   }
 
-  static List<LLVMValueRef> aliases(LLVMModuleRef module) {
+  public static List<LLVMValueRef> aliases(LLVMModuleRef module) {
     return chain(LLVM.LLVMGetFirstGlobalAlias(module), a -> LLVM.LLVMGetNextGlobalAlias(a));
   }
 
-  static List<LLVMBasicBlockRef> blocks(LLVMValueRef function) {
+  public static List<LLVMBasicBlockRef> blocks(LLVMValueRef function) {
     return chain(LLVM.LLVMGetFirstBasicBlock(function), b -> LLVM.LLVMGetNextBasicBlock(b));
   }
 
   /** What uses a value now: the list stays as it is while users are replaced. */
-  static List<LLVMValueRef> users(LLVMValueRef value) {
+  public static List<LLVMValueRef> users(LLVMValueRef value) {
     return chain(LLVM.LLVMGetFirstUse(value), u -> LLVM.LLVMGetNextUse(u)).stream()
         .map(LLVM::LLVMGetUser)
         .toList();
   }
 
-  static List<LLVMValueRef> instructions(LLVMBasicBlockRef block) {
+  public static List<LLVMValueRef> instructions(LLVMBasicBlockRef block) {
     return chain(LLVM.LLVMGetFirstInstruction(block), i -> LLVM.LLVMGetNextInstruction(i));
   }
 
-  static List<LLVMValueRef> instructions(LLVMValueRef function) {
-    return blocks(function).stream().flatMap(block -> instructions(block).stream()).toList();
+  public static List<LLVMValueRef> instructions(LLVMValueRef function) {
+    List<LLVMValueRef> all = new ArrayList<>();
+    blocks(function).forEach(block -> all.addAll(instructions(block)));
+    return all;
   }
 
-  static List<LLVMValueRef> operands(LLVMValueRef user) {
+  public static List<LLVMValueRef> operands(LLVMValueRef user) {
     return IntStream.range(0, LLVM.LLVMGetNumOperands(user))
         .mapToObj(i -> LLVM.LLVMGetOperand(user, i))
         .toList();
@@ -57,21 +59,47 @@ final class Llvm {
 
   /** A copy of a list, so the module may change under a loop. */
   private static <T extends Pointer> List<T> chain(T first, UnaryOperator<T> successor) {
-    return Stream.iterate(first, Llvm::exists, successor).toList();
+    List<T> all = new ArrayList<>();
+    for (T each = first; exists(each); each = successor.apply(each)) {
+      all.add(each);
+    }
+    return all;
   }
 
-  static boolean exists(Pointer pointer) {
+  public static boolean exists(Pointer pointer) {
     return pointer != null && !pointer.isNull();
   }
 
   /** A value's name, or the empty string. */
-  static String name(LLVMValueRef value) {
+  public static String name(LLVMValueRef value) {
     try (SizeTPointer length = new SizeTPointer(1)) {
       return text(LLVM.LLVMGetValueName2(value, length), length.get());
     }
   }
 
-  static String text(BytePointer characters, long length) {
+  public static void rename(LLVMValueRef value, String name) {
+    LLVM.LLVMSetValueName2(value, name, name.getBytes(StandardCharsets.UTF_8).length);
+  }
+
+  public static boolean isUsed(LLVMValueRef value) {
+    return exists(LLVM.LLVMGetFirstUse(value));
+  }
+
+  /** The name of the function that an instruction calls; empty if it calls none directly. */
+  public static String callee(LLVMValueRef instruction) {
+    int opcode = LLVM.LLVMGetInstructionOpcode(instruction);
+    if (opcode != LLVM.LLVMCall && opcode != LLVM.LLVMInvoke) {
+      return "";
+    }
+    LLVMValueRef called = LLVM.LLVMGetCalledValue(instruction);
+    return LLVM.LLVMIsConstant(called) != 0 ? name(called) : "";
+  }
+
+  public static int attribute(String name) {
+    return LLVM.LLVMGetEnumAttributeKindForName(name, name.length());
+  }
+
+  public static String text(BytePointer characters, long length) {
     if (length == 0 || !exists(characters)) {
       return "";
     }
@@ -81,16 +109,16 @@ final class Llvm {
   }
 
   /** A value as LLVM prints it; slow. */
-  static String print(LLVMValueRef value) {
+  public static String print(LLVMValueRef value) {
     return take(LLVM.LLVMPrintValueToString(value));
   }
 
-  static String print(LLVMTypeRef type) {
+  public static String print(LLVMTypeRef type) {
     return take(LLVM.LLVMPrintTypeToString(type));
   }
 
   /** The text of a message, which is freed. */
-  static String take(BytePointer message) {
+  public static String take(BytePointer message) {
     if (message.isNull()) {
       return "";
     }

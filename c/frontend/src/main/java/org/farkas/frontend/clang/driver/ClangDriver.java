@@ -11,8 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.FrontEndPass;
 import org.farkas.base.FullDisk;
 import org.farkas.base.ToolRun;
+import org.farkas.source.Language;
 
 /**
  * Runs clang as a child process, in the caller's working directory so that relative flags mean what
@@ -26,7 +28,7 @@ public final class ClangDriver {
   /** SIGINT, SIGKILL, SIGTERM: somebody wanted it to end. */
   private static final Set<Integer> KILLS = Set.of(2, 9, 15);
 
-  /** Less than the 8 MiB that libclang parses with: what passes here does not overflow there. */
+  /** Less than the usual 8 MiB: what passes here overflows no later stack. */
   private static final String WITH_SMALL_STACK = "ulimit -S -s 7000 2>/dev/null; exec \"$@\"";
 
   private static final List<String> COMMON =
@@ -72,6 +74,7 @@ public final class ClangDriver {
 
   /** The same, with or without generating code. */
   public void check(Path file, List<String> flags, boolean generates) {
+    FrontEndPass.CHECK.count(scratch);
     List<String> command = command(flags);
     command.addAll(0, List.of("sh", "-c", WITH_SMALL_STACK, "sh"));
     command.addAll(
@@ -147,7 +150,27 @@ public final class ClangDriver {
    * @param defines macros for this compilation, {@code NAME=VALUE}
    */
   public void compileToBitcode(Path text, List<String> flags, List<String> defines, Path output) {
+    FrontEndPass.BITCODE.count(scratch);
     run(bitcodeCommand(text, flags, defines, output));
+  }
+
+  /** Compiles code that has no text of the user's in the same way. Returns whether it compiles. */
+  public boolean compileGenerated(Path text, List<String> flags, Path output) {
+    List<String> command = bitcodeCommand(text, flags, List.of(), output);
+    command.addAll(BuildSettings.GENERATED_FLAGS);
+    return run(command, _ -> true);
+  }
+
+  /** Adds the flags for bitcode from which native programs are derived. */
+  public List<String> withNativeChecks(List<String> flags) {
+    List<String> all = new ArrayList<>(flags);
+    all.addAll(BuildSettings.nativeChecks(language.equals("c") ? Language.C : Language.CPP));
+    return all;
+  }
+
+  /** A driver that works in another folder. */
+  public ClangDriver in(Path folder) {
+    return new ClangDriver(clang, folder, timeoutMillis, language);
   }
 
   /**
@@ -156,6 +179,7 @@ public final class ClangDriver {
    * @param dependencies gets a make rule that names the user's headers
    */
   public void compilePlain(Path file, List<String> flags, Path output, Path dependencies) {
+    FrontEndPass.CALLEE.count(scratch);
     List<String> command = command(flags);
     command.addAll(List.of("-O0", "-g0", "-Xclang", "-disable-O0-optnone", "-c", "-emit-llvm"));
     command.addAll(List.of("-MMD", "-MT", "rule", "-MF", dependencies.toString()));
@@ -171,7 +195,13 @@ public final class ClangDriver {
    * @return false if the text was repaired and must be compiled again
    */
   public boolean compileOrRepair(
-      Path text, List<String> flags, List<String> defines, Path output, Predicate<String> repair) {
+      FrontEndPass pass,
+      Path text,
+      List<String> flags,
+      List<String> defines,
+      Path output,
+      Predicate<String> repair) {
+    pass.count(scratch);
     List<String> command = bitcodeCommand(text, flags, defines, output);
     command.add("-ferror-limit=0");
     return run(command, repair);
@@ -179,6 +209,7 @@ public final class ClangDriver {
 
   /** Precompiles a C++ header with the templates that it uses. Returns whether it compiles. */
   public boolean precompile(Path header, List<String> flags, Path output) {
+    FrontEndPass.HEADER.count(scratch);
     List<String> command = command(flags);
     command.addAll(BuildSettings.SEMANTICS_FLAGS);
     command.addAll(List.of("-fbracket-depth=100000", "-fpch-instantiate-templates"));
@@ -196,14 +227,7 @@ public final class ClangDriver {
   private List<String> bitcodeCommand(
       Path text, List<String> flags, List<String> defines, Path output) {
     List<String> command = command(flags);
-    command.addAll(BuildSettings.SEMANTICS_FLAGS);
-    command.addAll(List.of("-Xclang", "-disable-O0-optnone", "-g", "-fno-discard-value-names"));
-    // Without LLVM's passes, an always_inline function stays a function with targets of its own.
-    command.addAll(List.of("-Xclang", "-disable-llvm-passes"));
-    command.addAll(List.of("-fbracket-depth=100000", "-c", "-emit-llvm"));
-    if (!FlagMeanings.allowsNull(flags)) {
-      command.addAll(BuildSettings.SANITIZER_FLAGS);
-    }
+    command.addAll(BuildSettings.bitcodeFlags(flags));
     defines.forEach(define -> command.add("-D" + define));
     command.addAll(List.of("-o", output.toString(), "-x", language, argument(text)));
     return command;

@@ -9,6 +9,12 @@ import org.jspecify.annotations.NullMarked;
 /** The models of the C++ run-time library, as text that is appended to the user's. */
 @NullMarked
 public final class CppRuntime {
+  /** Is part of the symbols that only native programs need. With it, {@code NAME} wraps NAME. */
+  public static final String NATIVE = "__farkas_native_";
+
+  /** Starts the symbols of the models. */
+  public static final String MODEL = ModuleEditor.RUNTIME;
+
   private static final Pattern WRAPPED =
       Pattern.compile("(?m)^FARKAS_(?:EXTRACTION|BLOCKING)\\((\\w+),");
 

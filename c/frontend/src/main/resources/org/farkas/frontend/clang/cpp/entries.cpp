@@ -1,15 +1,10 @@
 /* What the entries and stubs need. It follows runtime.cpp. */
-#ifdef FARKAS_BITCODE
 #define FARKAS_BOUND(name, reason, object)                                      \
   {                                                                             \
     void name(const void *) noexcept __asm__("__farkas_unsupported:" reason); \
     name(object);                                                               \
   }
 #define FARKAS_REAL(function) { function(); }
-#else
-#define FARKAS_BOUND(name, reason, object) { __builtin_trap(); }
-#define FARKAS_REAL(function) { __builtin_trap(); }
-#endif
 
 /* Destroys an object that only some paths build. */
 template <class T> struct __farkas_guard {

@@ -1,4 +1,4 @@
-/* Appended to the instrumented text of a C++ file. In the bitcode, __farkas_cxx_NAME replaces the
+/* Appended to the instrumented text of a C++ file. For the machine, __farkas_cxx_NAME replaces the
    symbol NAME of the C++ run-time library. The native program uses the real library, except for
    operator new and operator delete: they call malloc and free in both, so that both count the same
    allocations. */
@@ -7,15 +7,8 @@
 #if defined(__cpp_exceptions) && (defined(_GLIBCXX_STRING) || defined(_FUNCTEXCEPT_H))
 #include <stdexcept>
 #endif
-#ifdef FARKAS_BITCODE
-#define FARKAS_ALLOCATION(name) __farkas_cxx_##name
 #define FARKAS_UNSUPPORTED(name, reason) \
   void name(const void *) noexcept __asm__("__farkas_unsupported:" reason);
-#else
-#define FARKAS_ALLOCATION(name) __wrap_##name
-#define FARKAS_UNSUPPORTED(name, reason) \
-  static void name(const void *) noexcept { __builtin_trap(); }
-#endif
 #ifdef __cpp_exceptions
 #define FARKAS_THROW(exception) throw exception
 #else
@@ -23,32 +16,29 @@
 #endif
 
 extern "C" {
-void *FARKAS_ALLOCATION(_Znwm)(__SIZE_TYPE__ size) {
+void *__farkas_cxx__Znwm(__SIZE_TYPE__ size) {
   void *block = __builtin_malloc(size);
   if (!block) {
     FARKAS_THROW(std::bad_alloc());
   }
   return block;
 }
-void *FARKAS_ALLOCATION(_Znam)(__SIZE_TYPE__ size) { return FARKAS_ALLOCATION(_Znwm)(size); }
-void *FARKAS_ALLOCATION(_ZnwmRKSt9nothrow_t)(__SIZE_TYPE__ size, void *) {
+void *__farkas_cxx__Znam(__SIZE_TYPE__ size) { return __farkas_cxx__Znwm(size); }
+void *__farkas_cxx__ZnwmRKSt9nothrow_t(__SIZE_TYPE__ size, void *) {
   return __builtin_malloc(size);
 }
-void *FARKAS_ALLOCATION(_ZnamRKSt9nothrow_t)(__SIZE_TYPE__ size, void *) {
+void *__farkas_cxx__ZnamRKSt9nothrow_t(__SIZE_TYPE__ size, void *) {
   return __builtin_malloc(size);
 }
-void FARKAS_ALLOCATION(_ZdlPv)(void *block) { __builtin_free(block); }
-void FARKAS_ALLOCATION(_ZdaPv)(void *block) { __builtin_free(block); }
-void FARKAS_ALLOCATION(_ZdlPvm)(void *block, __SIZE_TYPE__) { __builtin_free(block); }
-void FARKAS_ALLOCATION(_ZdaPvm)(void *block, __SIZE_TYPE__) { __builtin_free(block); }
+void __farkas_cxx__ZdlPv(void *block) { __builtin_free(block); }
+void __farkas_cxx__ZdaPv(void *block) { __builtin_free(block); }
+void __farkas_cxx__ZdlPvm(void *block, __SIZE_TYPE__) { __builtin_free(block); }
+void __farkas_cxx__ZdaPvm(void *block, __SIZE_TYPE__) { __builtin_free(block); }
 
-#if defined(FARKAS_BITCODE) && defined(_SYS_SINGLE_THREADED_H)
+#if defined(_SYS_SINGLE_THREADED_H)
 /* std::shared_ptr asks whether it must count atomically. */
 char __libc_single_threaded = 1;
 #endif
-#ifndef FARKAS_BITCODE
-static void __farkas_cxx_start() {}
-#else
 FARKAS_UNSUPPORTED(__farkas_many_exceptions,
                    "more than 64 exceptions at a time, or one of more than 224 bytes")
 FARKAS_UNSUPPORTED(__farkas_library_method, "delete of a standard exception")
@@ -268,6 +258,5 @@ void __farkas_cxx__ZSt24__throw_out_of_range_fmtPKcz(const char *, ...) {
   ((__farkas_error *)&error)->message = nullptr;
   throw error;
 }
-#endif
 #endif
 }

@@ -1,6 +1,5 @@
 /* The parts of std::list and of the unordered containers that libstdc++ has compiled. Hashes and
    numbers of buckets must be those of the library, because they decide the order of elements. */
-#ifdef FARKAS_BITCODE
 #ifdef _STL_LIST_H
 inline void std::__detail::_List_node_base::_M_hook(_List_node_base *const next) noexcept {
   _M_next = next;
@@ -100,5 +99,4 @@ inline std::size_t std::_Hash_bytes(const void *start, std::size_t size, std::si
   hash = (hash ^ hash >> 47) * factor;
   return hash ^ hash >> 47;
 }
-#endif
 #endif

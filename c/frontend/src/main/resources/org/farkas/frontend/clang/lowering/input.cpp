@@ -99,7 +99,6 @@ static unsigned take(std::string &to) {
   return outcome;
 }
 
-#ifdef FARKAS_BITCODE
 /* All that inline code reads of a stream is the offset of its virtual base. */
 struct Stream {
   const long *table;
@@ -128,8 +127,6 @@ template <typename T> void *extract(void *stream, T &to) {
   return stream;
 }
 
-#define FARKAS_EXTRACTION(symbol, T) \
-  extern "C" void *__farkas_cxx_##symbol(void *stream, T &to) { return extract(stream, to); }
 #define FARKAS_STATE(method, value)                                                         \
   extern "C" bool __farkas_cxx__ZNKSt9basic_iosIcSt11char_traitsIcEE##method(void *base) { \
     require(base, &__farkas_cxx__ZSt3cin.base);                                             \
@@ -140,7 +137,8 @@ FARKAS_STATE(ntEv, __farkas_cxx_cin_failed)
 FARKAS_STATE(4failEv, __farkas_cxx_cin_failed)
 FARKAS_STATE(3eofEv, __farkas_cxx_cin_ended)
 FARKAS_STATE(4goodEv, !(__farkas_cxx_cin_failed | __farkas_cxx_cin_ended))
-#else
+
+namespace __farkas_native_input {
 struct Text : std::streambuf {
   char text[48];
 
@@ -179,13 +177,15 @@ template <typename T> void feed(std::istream &stream) {
   }
 }
 
-#define FARKAS_EXTRACTION(symbol, T)                              \
-  extern "C" void *__real_##symbol(std::istream &, T &);          \
-  extern "C" void *__wrap_##symbol(std::istream &stream, T &to) { \
-    feed<T>(stream);                                              \
-    return __real_##symbol(stream, to);                           \
+} // namespace __farkas_native_input
+
+#define FARKAS_EXTRACTION(symbol, T)                                                          \
+  extern "C" void *__farkas_cxx_##symbol(void *stream, T &to) { return extract(stream, to); } \
+  extern "C" void *__real_##symbol(std::istream &, T &);                                      \
+  extern "C" void *__farkas_native_##symbol(std::istream &stream, T &to) {                    \
+    __farkas_native_input::feed<T>(stream);                                                   \
+    return __real_##symbol(stream, to);                                                       \
   }
-#endif
 
 FARKAS_EXTRACTION(_ZNSirsERb, bool)
 FARKAS_EXTRACTION(_ZNSirsERs, short)

@@ -10,7 +10,6 @@
 #pragma pop_macro("min")
 #pragma pop_macro("max")
 
-#ifdef FARKAS_BITCODE
 namespace __farkas_output {
 FARKAS_UNSUPPORTED(unknown_text, "str() of a stream with a long text, a format or a floating-point number")
 
@@ -131,5 +130,4 @@ FARKAS_INSERTION(x, long long, unsigned long long)
 FARKAS_INSERTION(y, unsigned long long, unsigned long long)
 }
 } // namespace __farkas_output
-#endif
 #endif

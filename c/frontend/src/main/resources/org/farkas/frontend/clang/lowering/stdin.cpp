@@ -1,5 +1,4 @@
 /* What precedes the calls that read C's streams. */
-#ifdef FARKAS_BITCODE
 FARKAS_UNSUPPORTED(__farkas_other_file, "input from a FILE other than stdin")
 extern "C" void __farkas_cxx_require_stdin(const void *stream, const void *input) {
   if (stream != input) {
@@ -15,5 +14,4 @@ extern "C" void __farkas_cxx_after_cin() {
     __farkas_presume("std::cin does not consume what stdin holds");
   }
 }
-#endif
 #endif

@@ -1,13 +1,12 @@
 /* Locks, condition variables and once-flags as the only thread finds them. A function whose name
    starts with __farkas_presuming_ hides from all provers what other threads or the time could do. */
 extern "C" {
-#ifndef FARKAS_BITCODE
 /* The native program traps where the only thread would wait for ever. */
 extern char __farkas_single_threaded __asm__("__libc_single_threaded") __attribute__((weak));
 int __farkas_try_lock(void *) noexcept __asm__("pthread_mutex_trylock");
 #define FARKAS_BLOCKING(symbol, would_block)                            \
   int __real_##symbol(void *, void *);                                  \
-  __attribute__((weak)) int __wrap_##symbol(void *object, void *lock) { \
+  int __farkas_native_##symbol(void *object, void *lock) {              \
     if (&__farkas_single_threaded && __farkas_single_threaded) {        \
       if (would_block) __builtin_trap();                                \
       return 0;                                                         \
@@ -16,7 +15,7 @@ int __farkas_try_lock(void *) noexcept __asm__("pthread_mutex_trylock");
   }
 FARKAS_BLOCKING(pthread_mutex_lock, __farkas_try_lock(object) != 0)
 FARKAS_BLOCKING(_ZNSt18condition_variable4waitERSt11unique_lockISt5mutexE, true)
-#else
+
 void __farkas_presume(const char *) noexcept;
 void __farkas_undefined(const char *) noexcept;
 int __farkas_cxx___cxa_thread_atexit(void *, void *, void *) { return 0; }
@@ -135,7 +134,6 @@ __thread void *__farkas_cxx__ZSt15__once_callable;
 __thread void (*__farkas_cxx__ZSt11__once_call)();
 void __farkas_cxx___once_proxy() { __farkas_cxx__ZSt11__once_call(); }
 #endif
-#endif
 }
 
 /* The clocks of <chrono>. The inputs are the milliseconds that pass before each reading. */
@@ -147,9 +145,7 @@ static unsigned __farkas_cxx_readings;
 static long long __farkas_cxx_elapsed;
 
 inline long long __farkas_presuming_time() noexcept {
-#ifdef FARKAS_BITCODE
   __farkas_presume("a clock starts at a fixed time and advances by whole milliseconds");
-#endif
   if (__farkas_cxx_readings < 16) {
     __farkas_cxx_elapsed += __farkas_clock[__farkas_cxx_readings++];
   } else {

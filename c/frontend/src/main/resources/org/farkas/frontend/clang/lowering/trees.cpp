@@ -2,7 +2,7 @@
    They must get the same shapes as libstdc++'s, because the shape decides which keys a comparison
    of the user's sees. The header node is red; its parent is the root, its children are the first
    and the last node. A side is 0 for left and 1 for right. */
-#if defined(FARKAS_BITCODE) && defined(_STL_TREE_H)
+#if defined(_STL_TREE_H)
 extern "C" {
 struct __farkas_node {
   int black;
