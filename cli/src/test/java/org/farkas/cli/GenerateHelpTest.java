@@ -7,7 +7,7 @@ import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.ProjectQueue;
 import org.farkas.report.console.Style;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -94,7 +94,7 @@ class GenerateHelpTest extends CommandLineFixture {
     assertThat(text.substring(text.indexOf("--budget="), text.indexOf("--framework=")))
         .contains(
             Settings.NONE.get(Options.BUDGET) / 1000 + "s with --function",
-            " " + SearchTime.MILLIS_PER_FUNCTION / 1000 + "s per function");
+            " " + ProjectQueue.MILLIS_PER_FUNCTION / 1000 + "s per function");
   }
 
   @Test

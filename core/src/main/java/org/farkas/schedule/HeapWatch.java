@@ -14,6 +14,8 @@ import java.util.function.Supplier;
 public final class HeapWatch {
   private static final double NEARLY_FULL = 0.9;
 
+  private static final double CROWDED = 0.35;
+
   private final Supplier<Optional<MemoryUsage>> afterCollection;
   private long seenBytes = -1;
 
@@ -35,6 +37,20 @@ public final class HeapWatch {
         .filter(MemoryPoolMXBean::isCollectionUsageThresholdSupported)
         .map(MemoryPoolMXBean::getCollectionUsage)
         .findFirst();
+  }
+
+  /** Whether so much of the heap stays in use that no further file should be opened. */
+  public static boolean isCrowded() {
+    if (usedShare() < 1.5 * CROWDED) {
+      return false;
+    }
+    System.gc();
+    return usedShare() > CROWDED;
+  }
+
+  private static double usedShare() {
+    Runtime heap = Runtime.getRuntime();
+    return (double) (heap.totalMemory() - heap.freeMemory()) / heap.maxMemory();
   }
 
   /** Whether a collection since the last call left next to no room. */

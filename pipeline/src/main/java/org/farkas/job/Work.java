@@ -42,9 +42,10 @@ public record Work(
     return new Work(budgetMillis, false, 1, 1, 1);
   }
 
-  /** The same with another seed and minimisation, on one thread. */
-  public Work alone(long otherSeed, Minimisation otherMinimisation) {
-    return new Work(budgetMillis, deterministic, otherSeed, 1, 1, otherMinimisation, strengthen);
+  /** The same for one pass of one unit. */
+  public Work ofPass(long otherSeed, int otherWorkers, Minimisation otherMinimisation) {
+    return new Work(
+        budgetMillis, deterministic, otherSeed, 1, otherWorkers, otherMinimisation, strengthen);
   }
 
   /** The same with another budget. */

@@ -84,7 +84,8 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
       return with(known.plus(more));
     }
 
-    private Task with(KnownInputs other) {
+    /** The same with all that earlier searches have left. */
+    public Task with(KnownInputs other) {
       return new Task(
           function, ledger, options, budget, simplification, progress, paths, earlier, other);
     }
@@ -123,11 +124,20 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
    * @param budget of this step, beside that of the search
    * @param explainsPairs whether the task's ledger is reported, and so is to say why a condition
    *     has no unique-cause pair
+   * @param deferred whether a later task polishes the tests and findings instead
    */
   record Simplification(
-      Function<StrategyResult, Set<Integer>> kept, Budget budget, boolean explainsPairs) {
+      Function<StrategyResult, Set<Integer>> kept,
+      Budget budget,
+      boolean explainsPairs,
+      boolean deferred) {
     public Simplification(Function<StrategyResult, Set<Integer>> kept, Budget budget) {
-      this(kept, budget, false);
+      this(kept, budget, false, false);
+    }
+
+    /** Leaves tests and findings as they are found. */
+    public static Simplification later(Budget budget) {
+      return new Simplification(_ -> Set.of(), budget, false, true);
     }
 
     /** Leaves the tests as they are. */

@@ -15,6 +15,7 @@ public final class UnitRuns {
         out,
         "",
         OptionalLong.empty(),
+        0,
         jobs,
         true,
         false,

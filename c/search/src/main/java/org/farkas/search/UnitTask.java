@@ -1,6 +1,8 @@
 package org.farkas.search;
 
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,22 +42,42 @@ public record UnitTask(
    * @param seeds tests that there are already: kept, whatever else is found
    * @param refused inputs that must not become tests, because no suite could keep them
    * @param examples tried first, and kept only for what they add
+   * @param confirmed the seeds that this program has run already
+   * @param corpus the tests of the whole file
    */
   public record KnownInputs(
-      List<InputVector> seeds, Set<InputVector> refused, List<Examples> examples) {
-    public static final KnownInputs NONE = new KnownInputs(List.of(), Set.of(), List.of());
+      List<InputVector> seeds,
+      Set<InputVector> refused,
+      List<Examples> examples,
+      Map<InputVector, Candidate> confirmed,
+      Corpus corpus) {
+    public static final KnownInputs NONE =
+        new KnownInputs(List.of(), Set.of(), List.of(), Map.of(), new Corpus());
+
+    /** Starts from the clean tests of an earlier search of the same program. */
+    public static KnownInputs after(List<Candidate> tests, Corpus corpus) {
+      Map<InputVector, Candidate> confirmed = new IdentityHashMap<>();
+      List<Candidate> clean = tests.stream().filter(Candidate::clean).toList();
+      clean.forEach(each -> confirmed.put(each.inputs(), each));
+      return new KnownInputs(
+          clean.stream().map(Candidate::inputs).toList(), Set.of(), List.of(), confirmed, corpus);
+    }
 
     public KnownInputs withSeeds(List<InputVector> others) {
-      return new KnownInputs(others, refused, examples);
+      return new KnownInputs(others, refused, examples, confirmed, corpus);
     }
 
     public KnownInputs refusing(Set<InputVector> inputs) {
-      return new KnownInputs(seeds, inputs, examples);
+      return new KnownInputs(seeds, inputs, examples, confirmed, corpus);
     }
 
     public KnownInputs plus(Examples more) {
       return new KnownInputs(
-          seeds, refused, Stream.concat(examples.stream(), Stream.of(more)).toList());
+          seeds,
+          refused,
+          Stream.concat(examples.stream(), Stream.of(more)).toList(),
+          confirmed,
+          corpus);
     }
   }
 

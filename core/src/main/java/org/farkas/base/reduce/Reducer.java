@@ -53,8 +53,10 @@ public final class Reducer {
     }
   }
 
-  /** Bisects between a number that fails and a greater one that works. */
-  public static void least(long fails, long works, LongPredicate attempt) {
+  /**
+   * Bisects between a number that fails and a greater one that works; returns the least that does.
+   */
+  public static long least(long fails, long works, LongPredicate attempt) {
     long low = fails;
     long high = works;
     while (high - low > 1) {
@@ -65,5 +67,6 @@ public final class Reducer {
         low = middle;
       }
     }
+    return high;
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.Ledger;
@@ -73,17 +74,17 @@ public final class TestNames {
         byCause.computeIfAbsent(
             Stream.concat(Stream.of(call.function()), cause.stream()).toList(), _ -> new Rivals());
     List<Fact> facts = new ArrayList<>(run.all());
-    Map<Boolean, List<String>> mentioned =
-        call.inputs().stream().collect(Collectors.partitioningBy(Wording.mentionedBy(cause)));
-    List<Fact> inputs =
-        Stream.of(true, false)
-            .flatMap(first -> mentioned.getOrDefault(first, List.of()).stream())
-            .map(text -> new Fact(List.of(text), true))
-            .toList();
+    List<Fact> inputs = call.inputs().stream().map(text -> new Fact(List.of(text), true)).toList();
     Set<Fact> all = new HashSet<>(facts);
     all.addAll(inputs);
     if (rivals.show(call.behaviour())) {
-      facts.addAll(inputs);
+      Predicate<String> inCause = Wording.mentionedBy(cause);
+      Map<Boolean, List<Fact>> mentioned =
+          inputs.stream()
+              .filter(fact -> rivals.sharing(fact) < rivals.size())
+              .collect(
+                  Collectors.partitioningBy(fact -> inCause.test(fact.conditions().getFirst())));
+      Stream.of(true, false).map(mentioned::get).forEach(facts::addAll);
     }
     Optional<Fact> rarest =
         facts.stream()

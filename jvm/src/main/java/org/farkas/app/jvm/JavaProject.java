@@ -24,6 +24,7 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
@@ -221,7 +222,7 @@ final class JavaProject implements Project {
       Path folder = options.out().resolve(entry.name());
       measured.ifPresent(each -> proofs = proofs.and(RefutedProofs.report(each, folder, user)));
       if (project.onlyMeasures()) {
-        return time -> time.onCore(() -> run.measure(measured.orElseThrow(), time));
+        return (time, _) -> time.onCore(() -> run.measure(measured.orElseThrow(), time));
       }
       TestPlatform platform = entry.platform(options.framework());
       String settings =
@@ -253,12 +254,12 @@ final class JavaProject implements Project {
       if (sameCode
           && !run.hasUncheckedProofs()
           && before.orElseThrow().hash().equals(run.hash(subject.orElseThrow()))) {
-        return _ ->
+        return (_, _) ->
             new Done(Optional.of(before.orElseThrow().report().reused()), ExitStatus.DECIDED);
       }
       return new Portable() {
         @Override
-        public Done run(SearchTime time) {
+        public Done run(SearchTime time, QueuedFile file) {
           return time.onCore(
               () -> run.run(subject.orElseGet(run::open), fingerprint, sameCode, time));
         }

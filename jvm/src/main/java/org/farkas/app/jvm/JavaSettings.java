@@ -45,7 +45,7 @@ public final class JavaSettings {
     return new JavaOptions(
         settings.convert(JavaSettings::criterion),
         strategy,
-        work.alone(work.seed(), work.minimisation()),
+        work.ofPass(work.seed(), 1, work.minimisation()),
         settings.convert(RunOptions::assertsAllCalls),
         settings.convert(JavaSettings::framework),
         settings.get(Options.INSTALL),

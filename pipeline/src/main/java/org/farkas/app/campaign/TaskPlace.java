@@ -3,11 +3,13 @@ package org.farkas.app.campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BiFunction;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,15 +36,24 @@ public record TaskPlace(Path mirror, TaskOrder order, UserInterface user) {
 
   /** The module's time. A total budget in real time is divided here, since tasks share no clock. */
   public SearchTime time(ProjectOptions options) {
-    Budget whole = Budget.ofMillis(Long.MAX_VALUE);
+    return divided(
+        options, (own, total) -> new SearchTime(own, Budget.ofMillis(Long.MAX_VALUE), total));
+  }
+
+  /** The same for a module that is searched in a queue. */
+  public QueuedFile file(ProjectOptions options) {
+    return divided(
+        options,
+        (own, total) -> own.queue(Budget.ofMillis(Long.MAX_VALUE), total).add(weight(), 0));
+  }
+
+  private <T> T divided(ProjectOptions options, BiFunction<ProjectOptions, Long, T> ofTotalWeight) {
     if (options.deterministic() || options.totalMillis().isEmpty()) {
-      return new SearchTime(options, whole, order.totalWeight());
+      return ofTotalWeight.apply(options, order.totalWeight());
     }
     double share = (double) weight() / Math.max(1, order.totalWeight());
-    return new SearchTime(
-        options.withTotalMillis((long) (share * options.totalMillis().getAsLong())),
-        whole,
-        weight());
+    return ofTotalWeight.apply(
+        options.withTotalMillis((long) (share * options.totalMillis().getAsLong())), weight());
   }
 
   /** The error for an executor that is not like the driver. */

@@ -157,6 +157,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
                     all.find(Options.TOTAL_BUDGET)
                         .map(OptionalLong::of)
                         .orElse(OptionalLong.empty()),
+                    all.find(Options.TOTAL_BUDGET).orElse(0L),
                     RunOptions.jobs(all, defaultJobs),
                     all.get(Options.DETERMINISTIC),
                     all.get(Options.ACCEPT),

@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.existing.Measurement;
+import org.farkas.job.queue.ProjectQueue;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.report.BuildReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
@@ -31,6 +33,11 @@ public interface Project {
 
   /** The folder from which the reports of its modules name source files. */
   Path root();
+
+  /** Whether its modules are searched in the passes of a {@link ProjectQueue}, all together. */
+  default boolean sharesQueue() {
+    return false;
+  }
 
   /** The modules in a fixed order. */
   List<Source> modules();
@@ -94,6 +101,16 @@ public interface Project {
     /** Its share of a total budget, in any unit. */
     long weight();
 
+    /** About how long it takes to compile it and its suite; 0 if its stored result is reused. */
+    default long compileMillis() {
+      return 0;
+    }
+
+    /** Whether it may be left to a later run, because no stored result needs to be checked. */
+    default boolean mayWait() {
+      return false;
+    }
+
     /**
      * Reads it. Modules are opened one at a time and in order, so the first one can claim shared
      * code.
@@ -106,8 +123,11 @@ public interface Project {
   /** A module that is ready to be searched. */
   @FunctionalInterface
   interface Opened {
-    /** Searches and writes the module, and releases what it holds. */
-    Done run(SearchTime time);
+    /**
+     * Searches and writes the module, and releases what it holds. It takes its time from the queue
+     * if its project {@linkplain #sharesQueue shares} one.
+     */
+    Done run(SearchTime time, QueuedFile file);
   }
 
   /** An open module that another machine can run instead. */

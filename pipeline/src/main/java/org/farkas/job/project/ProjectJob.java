@@ -26,10 +26,15 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.job.queue.ProjectQueue;
+import org.farkas.job.queue.QueuedFile;
+import org.farkas.job.queue.Rank;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
+import org.farkas.report.console.Style;
 import org.farkas.report.json.ProjectJson;
+import org.farkas.schedule.HeapWatch;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,9 @@ public final class ProjectJob {
    */
   private static final int MAX_OPEN_MODULES = 4;
 
+  /** In a shared queue, so many stay open if the memory allows it. */
+  private static final int MAX_QUEUED_MODULES = 200;
+
   private final Project project;
   private final ProjectOptions options;
   private final UserInterface user;
@@ -50,6 +58,9 @@ public final class ProjectJob {
 
   /** Set once a disk is full; the modules that are left then fail without being opened. */
   private final AtomicReference<@Nullable DiagnosticException> fullDisk = new AtomicReference<>();
+
+  /** The files that the total budget has left no time to compile. */
+  private final List<String> waiting = new ArrayList<>();
 
   private final Set<Diagnostic> clusterProblems = ConcurrentHashMap.newKeySet();
 
@@ -67,7 +78,8 @@ public final class ProjectJob {
   public Outcome run() {
     List<Project.Done> done = options.cluster().map(this::modulesOn).orElseGet(this::modules);
     Set<String> failed =
-        failures.stream().map(ProjectReport.Failure::file).collect(Collectors.toSet());
+        Stream.concat(failures.stream().map(ProjectReport.Failure::file), waiting.stream())
+            .collect(Collectors.toSet());
     List<ModuleReport> modules =
         SharedTargets.join(
             done.stream().flatMap(each -> each.report().stream()).toList(),
@@ -136,30 +148,72 @@ public final class ProjectJob {
 
   private List<Project.Done> modules() {
     List<Project.Source> sources = project.modules();
-    SearchTime time =
-        new SearchTime(options, whole, sources.stream().mapToLong(Project.Source::weight).sum());
+    long weight = sources.stream().mapToLong(Project.Source::weight).sum();
+    SearchTime time = new SearchTime(options, whole, weight);
+    ProjectQueue queue = options.queue(whole, weight);
+    List<QueuedFile> files =
+        sources.stream()
+            .map(it -> queue.add(it.weight(), queue.hasDeadline() ? it.compileMillis() : 0))
+            .toList();
+    noteShortBudget(queue.unopenedMillis());
+    boolean together = project.sharesQueue() && !options.deterministic();
     // On one core, a second open module would only take memory.
-    int open = options.cores() == 1 ? 1 : Math.min(options.cores() + 1, MAX_OPEN_MODULES);
-    Semaphore slots = new Semaphore(isComplete() ? open : sources.size());
+    int alone = options.cores() == 1 ? 1 : Math.min(options.cores() + 1, MAX_OPEN_MODULES);
+    Semaphore slots =
+        new Semaphore(together ? MAX_QUEUED_MODULES : isComplete() ? alone : sources.size());
     List<CompletableFuture<Project.Done>> running = new ArrayList<>();
+    boolean compiledAny = false;
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      for (Project.Source source : sources) {
-        slots.acquireUninterruptibly();
-        if (whole.cancelled()) {
-          break;
+      try {
+        for (Project.Source source : sources) {
+          if (together && (slots.availablePermits() == 0 || HeapWatch.isCrowded())) {
+            queue.stopOpening();
+            running.forEach(CompletableFuture::join);
+          }
+          slots.acquireUninterruptibly();
+          QueuedFile file = files.get(running.size());
+          queue.open(file);
+          if (!together) {
+            file.swept();
+          }
+          if (whole.cancelled()) {
+            queue.close(file);
+            break;
+          }
+          if (isComplete()) {
+            user.status(source.file(), queue.status("reading " + source.file()));
+          }
+          boolean waits = compiledAny && source.mayWait() && file.spareMillis() < 0;
+          compiledAny |= source.mayWait();
+          Project.Opened opened = waits ? leftToLaterRun(source) : open(source, time, file);
+          running.add(
+              CompletableFuture.supplyAsync(() -> finish(source, opened, time, file), threads)
+                  .whenComplete(
+                      (_, _) -> {
+                        queue.close(file);
+                        slots.release();
+                      }));
         }
-        if (isComplete()) {
-          user.status(
-              source.file(),
-              "file %d of %d: %s".formatted(running.size() + 1, sources.size(), source.file()));
-        }
-        Project.Opened opened = open(source, time);
-        running.add(
-            CompletableFuture.supplyAsync(() -> finish(source, opened, time), threads)
-                .whenComplete((_, _) -> slots.release()));
+      } finally {
+        queue.stopOpening();
       }
     }
     return running.stream().map(CompletableFuture::join).toList();
+  }
+
+  private void noteShortBudget(long compileMillis) {
+    if (compileMillis > options.totalMillis().orElse(Long.MAX_VALUE)) {
+      user.note(
+          ("warning: compiling alone takes about %s, which is more than --total-budget. The run may"
+               + " take longer, or leave files to the next run; give it more time, or choose files"
+               + " with --include")
+              .formatted(Style.duration(compileMillis)));
+    }
+  }
+
+  private Project.Opened leftToLaterRun(Project.Source source) {
+    waiting.add(source.file());
+    return (_, _) -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
   }
 
   /** Modules are opened here and in order, so that they claim and reuse as in a local run. */
@@ -167,6 +221,7 @@ public final class ProjectJob {
     List<Project.Source> sources = project.modules();
     long weight = sources.stream().mapToLong(Project.Source::weight).sum();
     SearchTime time = new SearchTime(options, whole, weight);
+    ProjectQueue queue = options.queue(whole, weight);
     List<CompletableFuture<Project.Done>> done = new ArrayList<>();
     try (Cluster cluster = machines.get()) {
       project.readOn(cluster, whole);
@@ -178,9 +233,11 @@ public final class ProjectJob {
             source.file(),
             "preparing file %d of %d: %s"
                 .formatted(done.size() + 1, sources.size(), source.file()));
+        QueuedFile file = queue.add(source.weight(), 0);
         done.add(
-            send(source, open(source, time), cluster, weight)
-                .thenApply(opened -> finish(source, opened, time)));
+            send(source, open(source, time, file), cluster, weight)
+                .thenApply(opened -> finish(source, opened, time, file))
+                .whenComplete((_, _) -> queue.close(file)));
         user.finished(source.file());
       }
       cluster.run(whole);
@@ -195,29 +252,33 @@ public final class ProjectJob {
           ? cluster.add(source, portable.pack(), totalWeight)
           : CompletableFuture.completedFuture(opened);
     } catch (RuntimeException e) {
-      return CompletableFuture.completedFuture(_ -> failed(source, e));
+      return CompletableFuture.completedFuture((_, _) -> failed(source, e));
     }
   }
 
-  private Project.Opened open(Project.Source source, SearchTime time) {
+  private Project.Opened open(Project.Source source, SearchTime time, QueuedFile file) {
     try {
       DiagnosticException full = fullDisk.get();
       if (full != null) {
         throw full;
       }
       DebugLog.log("opening %s", source.file());
-      Project.Opened opened = time.onCore(source::open);
+      Project.Opened opened =
+          project.sharesQueue()
+              ? file.call(Rank.COMPILING, source::open)
+              : time.onCore(source::open);
       DebugLog.log("opened %s", source.file());
       return opened;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       Project.Done failed = failed(source, e);
-      return _ -> failed;
+      return (_, _) -> failed;
     }
   }
 
-  private Project.Done finish(Project.Source source, Project.Opened opened, SearchTime time) {
+  private Project.Done finish(
+      Project.Source source, Project.Opened opened, SearchTime time, QueuedFile file) {
     try {
-      return opened.run(time);
+      return opened.run(time, file);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       return failed(source, e);
     } finally {
@@ -266,6 +327,10 @@ public final class ProjectJob {
   private List<Untested> untested(List<Project.Done> done) {
     List<Untested> all = new ArrayList<>(project.untested());
     failures.forEach(each -> all.add(each.untested()));
+    waiting.forEach(
+        each ->
+            all.add(
+                Untested.ofFile(each, "no time was left to compile it; run the command again")));
     List<Project.Source> sources = project.modules();
     for (int i = 0; i < sources.size(); i++) {
       if (i >= done.size()

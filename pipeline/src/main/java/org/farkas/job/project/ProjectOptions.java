@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import org.farkas.base.Budget;
 import org.farkas.job.existing.ExistingOptions;
+import org.farkas.job.queue.ProjectQueue;
 import org.farkas.report.ProjectReport;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +15,8 @@ import org.jspecify.annotations.NullMarked;
  * The options of a project run that mean the same in every language.
  *
  * @param criterion the names of the criteria, joined by commas
- * @param totalMillis the time for the whole run; empty for {@link SearchTime#MILLIS_PER_FUNCTION}
+ * @param totalMillis the time for the whole run; empty for {@link ProjectQueue#MILLIS_PER_FUNCTION}
+ * @param askedMillis the total budget that the user gave, before any of it was used; 0 if none
  * @param cores how many searches and builds run at the same time
  * @param accept whether committed tests may be rewritten or dropped
  * @param force whether edited files may be overwritten
@@ -25,6 +28,7 @@ public record ProjectOptions(
     Path out,
     String criterion,
     OptionalLong totalMillis,
+    long askedMillis,
     int cores,
     boolean deterministic,
     boolean accept,
@@ -39,11 +43,17 @@ public record ProjectOptions(
     return existing.filter(ExistingOptions::onlyMeasures).isPresent();
   }
 
+  /** Starts a queue for files of this weight in all. */
+  public ProjectQueue queue(Budget whole, long totalWeight) {
+    return new ProjectQueue(totalMillis, cores, deterministic, whole, totalWeight);
+  }
+
   public ProjectOptions withoutAccept() {
     return new ProjectOptions(
         out,
         criterion,
         totalMillis,
+        askedMillis,
         cores,
         deterministic,
         false,
@@ -60,6 +70,7 @@ public record ProjectOptions(
         out,
         criterion,
         OptionalLong.of(millis),
+        askedMillis,
         cores,
         deterministic,
         accept,

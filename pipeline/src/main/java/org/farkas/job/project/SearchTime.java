@@ -1,29 +1,18 @@
 package org.farkas.job.project;
 
-import java.util.List;
-import java.util.OptionalLong;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.farkas.base.Budget;
+import org.farkas.job.queue.ProjectQueue;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The processors and the time of a project run. Time is accounted in core milliseconds: a total
- * budget of one second on two cores is worth two searches of one second. Safe for several threads.
+ * Divides the time of a run among sources that are searched once: Java classes and named functions.
+ * Time is accounted in core milliseconds: a total budget of one second on two cores is worth two
+ * searches of one second. Safe for several threads.
  */
 @NullMarked
 public final class SearchTime {
-  /** The default total budget. */
-  public static final long MILLIS_PER_FUNCTION = 3_000;
 
   /**
    * The part of a total budget in which searches may run; the rest is for writing the last suites.
@@ -36,26 +25,13 @@ public final class SearchTime {
   /** A long one keeps no more than this. */
   private static final long MAX_SUITE_MILLIS = 90_000;
 
-  /** A shorter time would go into starting the searches. */
-  private static final long LEAST_EXTENSION_MILLIS = 5_000;
-
-  /** The default total budget of a smaller project is that of so many functions. */
-  private static final int LEAST_FUNCTIONS = 10;
-
-  /** So long a run without a total budget does not give up a function that makes no progress. */
-  private static final long PATIENCE_MILLIS = 10_000;
-
   private final ProjectOptions options;
   private final Budget whole;
-  private volatile Budget searching;
-  private final Budget patience;
+  private final Budget searching;
   private final Semaphore cores;
   private final long totalWeight;
   private long weightLeft;
   private long millisLeft;
-
-  /** Without a total budget: the default one, which each module extends by its functions. */
-  private Budget byDefault;
 
   public SearchTime(ProjectOptions options, Budget whole, long totalWeight) {
     long total = options.totalMillis().orElse(0);
@@ -66,9 +42,7 @@ public final class SearchTime {
     this.whole = whole;
     this.searching =
         options.totalMillis().isPresent() && !options.deterministic() ? whole.slice(millis) : whole;
-    this.byDefault = whole.slice(0);
-    boolean patient = options.totalMillis().isEmpty() && !options.deterministic();
-    this.patience = whole.slice(patient ? PATIENCE_MILLIS : 0);
+
     this.cores = new Semaphore(options.cores(), true);
     this.totalWeight = Math.max(1, totalWeight);
     this.weightLeft = this.totalWeight;
@@ -80,41 +54,15 @@ public final class SearchTime {
     return whole;
   }
 
-  /** A budget for one search, starting now. */
-  public Budget search(long millis) {
-    return options.deterministic() ? whole.ofWork(millis) : searching.slice(millis);
-  }
-
-  /** Whether the total budget is used up. */
-  boolean over() {
-    return searching.exhausted();
-  }
-
   /** How long one search may take. Core time alone allows too much while other cores are idle. */
-  synchronized long longestMillis() {
-    if (options.deterministic()) {
-      return Long.MAX_VALUE;
-    }
-    return (options.totalMillis().isPresent() ? searching : byDefault).remainingMillis();
-  }
-
-  /** Whether the run has been so short that a pass without progress may be followed by another. */
-  boolean patient() {
-    return !patience.over();
-  }
-
-  /** As {@link #take}, but a project with few functions gets as much as one function by itself. */
-  public long takeForPasses(long weight, int functionsToSearch) {
-    int least = (int) Math.ceil((double) LEAST_FUNCTIONS * weight / totalWeight);
-    return take(weight, functionsToSearch == 0 ? 0 : Math.max(least, functionsToSearch));
+  long longestMillis() {
+    return options.deterministic() ? Long.MAX_VALUE : searching.remainingMillis();
   }
 
   /** Takes a module's share of the time, in core milliseconds. */
   public synchronized long take(long weight, int functionsToSearch) {
     if (options.totalMillis().isEmpty()) {
-      long more = (long) (SEARCH_SHARE * MILLIS_PER_FUNCTION * functionsToSearch);
-      byDefault = whole.slice(byDefault.remainingMillis() + more);
-      return MILLIS_PER_FUNCTION
+      return ProjectQueue.MILLIS_PER_FUNCTION
           * functionsToSearch
           * (options.deterministic() ? 1 : options.cores());
     }
@@ -126,39 +74,6 @@ public final class SearchTime {
     weightLeft -= weight;
     millisLeft -= share;
     return share;
-  }
-
-  /**
-   * Extends a total budget if a module has got less than half of its share by weight.
-   *
-   * @param taken what {@link #take} has returned
-   * @return the module's time, in core milliseconds
-   */
-  public synchronized long atLeastHalfOfShare(long weight, long taken) {
-    long least = (long) (options.totalMillis().orElse(0) / 2.0 * weight / totalWeight);
-    if (options.deterministic()
-        || least < LEAST_EXTENSION_MILLIS
-        || taken >= least * options.cores()) {
-      return taken;
-    }
-    searching = whole.slice(Math.max(least, searching.remainingMillis()));
-    return least * options.cores();
-  }
-
-  /** A module's share of a total budget by its weight, in core milliseconds; empty without one. */
-  public OptionalLong shareOf(long weight) {
-    double part = (double) weight / totalWeight * (options.deterministic() ? 1 : options.cores());
-    return options.totalMillis().stream().map(total -> (long) (part * (double) total)).findFirst();
-  }
-
-  /** Whether a total budget leaves so long for searches, and the run is not interrupted. */
-  public boolean hasLeft(long millis) {
-    return !whole.cancelled() && searching.remainingMillis() >= millis;
-  }
-
-  /** Lets a module {@link #take} a share once more. */
-  public synchronized void repeat(long weight) {
-    weightLeft += weight;
   }
 
   /** Leaves time that a module did not need to the later ones. */
@@ -174,50 +89,5 @@ public final class SearchTime {
     } finally {
       cores.release();
     }
-  }
-
-  /**
-   * Does some work for each item, each on a free processor. With counted work the items take turns
-   * in order, because what one finds changes what the next one looks for.
-   */
-  public <T> void forEach(List<T> items, Consumer<T> work) {
-    Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
-    repeatWhile(() -> next(waiting, work), items.size());
-  }
-
-  /** Repeats a step on each free processor, until it returns false there. */
-  void repeatWhile(BooleanSupplier step) {
-    repeatWhile(step, Integer.MAX_VALUE);
-  }
-
-  private void repeatWhile(BooleanSupplier step, int mostThreads) {
-    Runnable worker =
-        () -> {
-          while (!whole.cancelled() && onCore(step::getAsBoolean)) {}
-        };
-    int threads = options.deterministic() ? 1 : Math.min(options.cores(), mostThreads);
-    try (ExecutorService pool = Executors.newCachedThreadPool()) {
-      List<CompletableFuture<Void>> helpers =
-          IntStream.range(1, threads)
-              .mapToObj(_ -> CompletableFuture.runAsync(worker, pool))
-              .toList();
-      worker.run();
-      helpers.forEach(CompletableFuture::join);
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
-  }
-
-  private static <T> boolean next(Queue<T> waiting, Consumer<T> work) {
-    T item = waiting.poll();
-    if (item != null) {
-      work.accept(item);
-    }
-    return item != null;
-  }
-
-  /** The time of a run without a total budget, if no function is decided early. */
-  public static long defaultMillis(int functions) {
-    return MILLIS_PER_FUNCTION * Math.max(LEAST_FUNCTIONS, functions);
   }
 }

@@ -108,7 +108,7 @@ public final class UnitProject implements Project {
     @Override
     public Opened open() {
       UnitPipeline.Passage passage = pipeline.enter();
-      return time -> {
+      return (time, _) -> {
         try (passage) {
           return time.whole().cancelled()
               ? new Done(Optional.empty(), ExitStatus.INTERRUPTED)

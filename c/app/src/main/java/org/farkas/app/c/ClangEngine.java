@@ -67,8 +67,8 @@ import org.farkas.replay.build.ReplaySource;
 import org.farkas.replay.run.ContainerReport;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
+import org.farkas.replay.run.ServerPool;
 import org.farkas.replay.store.StoredSuite;
-import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
@@ -105,6 +105,7 @@ public final class ClangEngine implements UnitEngine {
   private final SolverFactory solvers;
   private final ScratchFolder scratch;
   private final LoadedProgram loaded;
+  private final ServerPool servers;
   private final Program program;
   private final String sourceHash;
   private final CallGraph calls;
@@ -125,6 +126,9 @@ public final class ClangEngine implements UnitEngine {
     this.solvers = solvers;
     this.scratch = scratch;
     this.loaded = loaded;
+    this.servers =
+        new ServerPool(
+            ReplayOptions.DEFAULT.withAllowUncontained(request.allowUncontained()), scratch.path());
     this.program = loaded.program();
     this.sourceHash = StoredSuite.hashOf(request.file());
     this.calls = CallGraph.of(program.module());
@@ -205,6 +209,7 @@ public final class ClangEngine implements UnitEngine {
   }
 
   private ClangEngine replaced(SourceRequest other, Supplier<LoadedProgram> load) {
+    servers.close();
     try {
       return new ClangEngine(other, solvers, scratch, load.get());
     } catch (RuntimeException | Error e) {
@@ -242,9 +247,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public NativeReplay runner() {
-    ReplayOptions limits = ReplayOptions.DEFAULT.withAllowUncontained(request.allowUncontained());
-    return NativeReplay.start(built(), limits, scratch.path())
-        .measuringWith(this::buildForSearches);
+    return new NativeReplay(built(), servers).measuringWith(this::buildForSearches);
   }
 
   @Override
@@ -268,7 +271,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public void prepare() {
-    mutated.buildDuring(this::built);
+    built();
   }
 
   @Override
@@ -418,6 +421,13 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
+  /** Takes what searches have found through the simplification of a task. */
+  public StrategyResult simplify(Task task, StrategyResult found) {
+    try (NativeRunner runner = runner()) {
+      return new UnitSearches(units, request, solvers, task, runner).simplified(found);
+    }
+  }
+
   /** Whether a function's targets can be proved for any values of its objects' members. */
   public boolean hasAnyState(String function) {
     return units.hasAnyState(function);
@@ -470,12 +480,13 @@ public final class ClangEngine implements UnitEngine {
    * The builds that searches would otherwise wait for within their budgets. They may run at the
    * same time, and should start in this order.
    */
-  public List<Runnable> builds(Progress progress) {
-    return List.of(
-        () -> mutated.buildDuring(() -> {}),
-        this::built,
-        this::buildForSearches,
-        () -> OptionalStep.run("the build with sanitizers", progress, built().sanitized()::get));
+  public List<Runnable> builds() {
+    return List.of(this::built, this::buildForSearches);
+  }
+
+  /** Builds the mutants, which the first function to be strengthened would otherwise wait for. */
+  public void buildMutants(Progress progress) {
+    mutated.get(progress);
   }
 
   /** Does without mutants if their build would take longer. Returns whether it does. */
@@ -591,6 +602,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public void close() {
+    servers.close();
     scratch.close();
   }
 }

@@ -31,6 +31,7 @@ final class NeededAssumptions {
   private final TextSolver clock;
   private final boolean ownCallsOnly;
   private final long millis;
+  private final long adviceMillis;
   private final Map<Target, Set<NamedAssumption>> needed = new LinkedHashMap<>();
   private final Map<String, String> whyNot = new HashMap<>();
 
@@ -39,6 +40,7 @@ final class NeededAssumptions {
     this.clock = clock;
     this.ownCallsOnly = ownCallsOnly;
     this.millis = millis;
+    this.adviceMillis = Math.min(ADVICE_MILLIS, millis / 2);
   }
 
   /**
@@ -54,13 +56,13 @@ final class NeededAssumptions {
         Stream.of(List.<NamedAssumption>of(), accepted, all).distinct().toList()) {
       if (!open.isEmpty()) {
         Outcome outcome =
-            check.of(open, in(some), accepted.containsAll(some) ? millis : ADVICE_MILLIS);
+            check.of(open, in(some), accepted.containsAll(some) ? millis : adviceMillis);
         note(open, outcome, new LinkedHashSet<>(some));
         whyNot.putAll(outcome.whyNot());
         open = outcome.open(open);
       }
     }
-    long end = clock.nanoTime() + 1_000_000 * ADVICE_MILLIS;
+    long end = clock.nanoTime() + 1_000_000 * adviceMillis;
     dropAny(all.stream().filter(isAccepted.negate()).toList(), end);
     dropAny(accepted, end);
     return groups();
@@ -91,7 +93,7 @@ final class NeededAssumptions {
         Outcome outcome =
             fewer.isEmpty()
                 ? Outcome.untried(claims)
-                : check.quickly(claims, in(fewer), ADVICE_MILLIS / SHORT);
+                : check.quickly(claims, in(fewer), adviceMillis / SHORT);
         note(claims, outcome, fewer);
         kept |= !outcome.whyNot().isEmpty();
       }

@@ -29,11 +29,17 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param ownCallsOnly see {@link Surroundings#ownCallsOnly}
  * @param whole tells whether the user has interrupted; a check may outlast it
+ * @param leastMillis the time that a check gets after a shorter search
  */
 @NullMarked
 public record ProofAdmission(
-    CheckedProgram engine, GenerateOptions options, boolean ownCallsOnly, Budget whole) {
-  private static final long LEAST_MILLIS = 6_000;
+    CheckedProgram engine,
+    GenerateOptions options,
+    boolean ownCallsOnly,
+    Budget whole,
+    long leastMillis) {
+  /** The usual least time of a check. */
+  public static final long LEAST_MILLIS = 6_000;
 
   /** Returns the result with the checked certificates, and corrects the ledger. */
   public StrategyResult admitted(StrategyResult searched, Ledger ledger, long searchMillis) {
@@ -56,7 +62,7 @@ public record ProofAdmission(
       } else {
         CheckingSolver solver =
             CheckingSolver.byDefault(foundWithZ3, options.work().deterministic(), whole);
-        admitted.addAll(checked(each, ledger, solver, Math.max(LEAST_MILLIS, searchMillis)));
+        admitted.addAll(checked(each, ledger, solver, Math.max(leastMillis, searchMillis)));
       }
     }
     Set<String> confirmed = new HashSet<>();

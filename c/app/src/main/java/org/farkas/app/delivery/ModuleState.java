@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.base.ContentHash;
+import org.farkas.job.queue.ProjectQueue;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.LegacyResults;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
  *     are its own
  * @param outputs its files in the tests folder
  * @param build how its suite is built; empty or one
+ * @param budgetMillis the largest total budget of the runs that have searched it; 0 for the default
  */
 @NullMarked
 public record ModuleState(
@@ -31,7 +33,8 @@ public record ModuleState(
     Map<String, Boolean> headerFunctions,
     List<String> outputs,
     List<SuiteBuild> build,
-    ModuleReport report) {
+    ModuleReport report,
+    long budgetMillis) {
   public static final int FORMAT = 1;
   public static final String FILE_NAME = ModuleReport.FILE_NAME;
 
@@ -45,6 +48,17 @@ public record ModuleState(
     return files.stream()
         .distinct()
         .collect(Collectors.toMap(file -> file, file -> ContentHash.ofFile(root.resolve(file))));
+  }
+
+  /** Whether a run with this total budget has more time for its open targets; 0 is the default. */
+  public boolean goesOnWith(long totalMillis) {
+    return effective(totalMillis) > effective(budgetMillis)
+        && report.gaps().stream()
+            .anyMatch(gap -> gap.kind().needsJustification() && !gap.unsupported());
+  }
+
+  private long effective(long totalMillis) {
+    return totalMillis > 0 ? totalMillis : ProjectQueue.defaultMillis(report.functions().size());
   }
 
   /** Whether nothing that it was made from has changed. */

@@ -53,6 +53,8 @@ public final class TestedCalls {
   /** Larger objects are buffers and tables, whose single elements say little. */
   private static final int MAX_OBJECT_BYTES = 2_048;
 
+  private static final int MAX_ELEMENTS = 16;
+
   /** Objects beyond these many facts lie deep behind pointers. */
   private static final int ENOUGH_FACTS = 200;
 
@@ -329,7 +331,11 @@ public final class TestedCalls {
       }
       ObjectValue value = test.inputs().values().get(object.id());
       ValueSpelling spelling = spellings.of(object.id());
-      for (ScalarCell cell : ScalarCell.of(object)) {
+      List<ScalarCell> cells = ScalarCell.of(object);
+      for (ScalarCell cell :
+          object.elementType().isNumber()
+              ? cells.subList(0, Math.min(cells.size(), MAX_ELEMENTS))
+              : cells) {
         spelled(cell.type(), value, cell.bitOffset(), cell.bitWidth(), spelling)
             .ifPresent(it -> facts.add(label(object, cell) + " == " + it));
       }

@@ -18,6 +18,7 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.ModuleStore.Claim;
 import org.farkas.app.project.callees.LinkWrappers;
+import org.farkas.app.project.module.ModuleCosts;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
@@ -35,6 +36,7 @@ import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
@@ -77,6 +79,18 @@ final class CModule implements Project.Source {
   @Override
   public long weight() {
     return layout.root().resolve(source.file()).toFile().length();
+  }
+
+  @Override
+  public long compileMillis() {
+    return stored.filter(each -> each.hasSameSources(layout.root())).isPresent()
+        ? 0
+        : ModuleCosts.of(Language.of(source.file())).compileMillis(weight());
+  }
+
+  @Override
+  public boolean mayWait() {
+    return !project.options.onlyMeasures() && stored.isEmpty() && hasPassed();
   }
 
   /** Runs the committed suite. Call it before anything in the output folder is written. */
@@ -163,10 +177,7 @@ final class CModule implements Project.Source {
     reusable.get().outputs().stream()
         .filter(project.files::isEdited)
         .forEach(path -> project.user.note(path + " was edited and is not overwritten"));
-    return time -> {
-      time.take(weight(), 0);
-      return ModuleStore.done(reusable.get().report().reused(), ExitStatus.DECIDED);
-    };
+    return (_, _) -> ModuleStore.done(reusable.get().report().reused(), ExitStatus.DECIDED);
   }
 
   private String settings(ModuleSource complete, ModuleOptions options) {
@@ -190,6 +201,7 @@ final class CModule implements Project.Source {
             !options.hasSeeds()
                 && !project.options.onlyMeasures()
                 && hasPassed()
+                && !state.goesOnWith(project.options.askedMillis())
                 && state.build().stream()
                     .allMatch(it -> it.program().equals("test_" + source.suite()))
                 && state.holds(settings, layout.root())
@@ -228,18 +240,18 @@ final class CModule implements Project.Source {
           ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
       judge.ifPresent(each -> each.compare(linked.program()));
       ProjectOptions allowed = allowed();
-      return time -> {
+      return (_, time) -> {
         Optional<ModuleRun.Result> first;
         try (linked) {
           SuiteJudge suite = judge.isPresent() ? judge.get() : SuiteJudge.PASSED;
-          first = new ModuleRun(module, allowed, time, suite).run(weight());
+          first = new ModuleRun(module, allowed, time, suite).run();
         }
         if (first.isEmpty()) {
           return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
         }
         StubFallback fallback =
             new StubFallback(project.linked, layout, project.options, options, claim.seen().names);
-        return write(fallback.after(linked, first.get(), time, weight()), linked.program(), claim);
+        return write(fallback.after(linked, first.get(), time), linked.program(), claim);
       };
     } catch (RuntimeException e) {
       linked.close();
@@ -275,8 +287,8 @@ final class CModule implements Project.Source {
     LinkWrappers.write(read.program().link().texts(), layout.root());
     return new Project.Portable() {
       @Override
-      public Project.Done run(SearchTime time) {
-        return compile(options, settings).run(time);
+      public Project.Done run(SearchTime time, QueuedFile file) {
+        return compile(options, settings).run(time, file);
       }
 
       @Override
@@ -318,7 +330,7 @@ final class CModule implements Project.Source {
   private Project.Opened withoutFunctions() {
     store.withoutFunctions();
     scope = new ModuleScope(List.of(file()), Map.of(), List.of());
-    return _ -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
+    return (_, _) -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
   }
 
   private Claim claim(

@@ -341,6 +341,11 @@ public final class CProject implements Project, AutoCloseable {
   }
 
   @Override
+  public boolean sharesQueue() {
+    return true;
+  }
+
+  @Override
   public Path root() {
     return layout.root();
   }

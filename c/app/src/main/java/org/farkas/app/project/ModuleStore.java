@@ -102,7 +102,7 @@ final class ModuleStore {
       storeReports(
           result,
           new ModuleState(
-              ModuleState.FORMAT, "", Map.of(), Map.of(), outputs, build, result.report()));
+              ModuleState.FORMAT, "", Map.of(), Map.of(), outputs, build, result.report(), 0));
       return done(result.report(), result.status());
     }
     List<OutputFile> files = result.files();
@@ -124,6 +124,12 @@ final class ModuleStore {
     layout.out().retain(folder, kept);
 
     layout.store(folder + "/" + ModuleScope.FILE_NAME, RecordJson.write(claim.seen().scope()));
+    long asked = project.options.askedMillis();
+    long budgetMillis =
+        stored
+            .filter(it -> it.holds(claim.settings(), layout.root()) && !it.goesOnWith(asked))
+            .map(ModuleState::budgetMillis)
+            .orElse(asked);
     boolean complete = result.complete() && written == ExitStatus.DECIDED;
     storeReports(
         result,
@@ -134,7 +140,8 @@ final class ModuleStore {
             claim.seen().ofHeaders,
             outputs,
             build,
-            result.report()));
+            result.report(),
+            budgetMillis));
     return done(result.report(), result.status().and(written));
   }
 

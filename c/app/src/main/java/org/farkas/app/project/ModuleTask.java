@@ -25,7 +25,7 @@ import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -80,11 +80,11 @@ public record ModuleTask(
       }
       ModuleOptions options = given.withSettings(settings);
       OpenModule module = checked(opened, options, functions, layout, place.user());
-      SearchTime time = place.time(project);
+      QueuedFile time = place.file(project);
       ModuleRun.Result first =
-          new ModuleRun(module, project, time, SuiteJudge.PASSED).run(place.weight()).orElseThrow();
+          new ModuleRun(module, project, time, SuiteJudge.PASSED).run().orElseThrow();
       return new StubFallback(linked, layout, project, options, functions)
-          .after(opened, first, time, place.weight());
+          .after(opened, first, time);
     }
   }
 

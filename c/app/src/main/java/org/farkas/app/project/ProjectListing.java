@@ -15,7 +15,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Budget;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.ProjectQueue;
 import org.farkas.report.BuildReport;
 import org.farkas.report.console.BuildText;
 import org.farkas.report.console.Style;
@@ -84,7 +84,7 @@ public final class ProjectListing {
     return out.append("Functions are counted in the text, including code that macros switch off.\n")
         .append(
             "Expected time: up to about %s; --total-budget sets another.\n"
-                .formatted(Style.duration(SearchTime.defaultMillis(total))))
+                .formatted(Style.duration(ProjectQueue.defaultMillis(total))))
         .toString();
   }
 }

@@ -24,7 +24,8 @@ import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
+import org.farkas.job.queue.Rank;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
@@ -68,12 +69,8 @@ record StubFallback(
         .orElse(List.of());
   }
 
-  /**
-   * Tries to improve on the result of a module, which may be closed already.
-   *
-   * @param weight the module's share of a total budget
-   */
-  Outcome after(LinkedFiles.Opened module, ModuleRun.Result first, SearchTime time, long weight) {
+  /** Tries to improve on the result of a module, which may be closed already. */
+  Outcome after(LinkedFiles.Opened module, ModuleRun.Result first, QueuedFile time) {
     ReadTask program = module.program();
     Outcome same = new Outcome(first, List.of());
     if (linked.callees() != Callees.AUTO
@@ -83,18 +80,19 @@ record StubFallback(
       return same;
     }
     Set<String> suspects = suspects(module.engine().program(), first.report());
-    if (suspects.isEmpty() || !time.hasLeft(LEAST_MILLIS)) {
+    if (suspects.isEmpty() || time.spareMillis() < LEAST_MILLIS) {
       return same;
     }
     DebugLog.log("searching %s again with stubs for %s", program.file(), suspects);
     Optional<Outcome> better = Optional.empty();
     try {
       ReadTask second =
-          time.onCore(
+          time.call(
+              Rank.COMPILING,
               () -> linked.link(program.with(LinkWrappers.NONE).stubbing(suspects), options));
       if (!second.link().equals(program.link())) {
-        time.repeat(weight);
-        better = search(second, first, time, weight);
+
+        better = search(second, first, time);
       }
     } catch (DiagnosticException e) {
       DebugLog.failure("searching with more stubs", e); // the first result stands
@@ -145,13 +143,13 @@ record StubFallback(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private Optional<Outcome> search(
-      ReadTask program, ModuleRun.Result first, SearchTime time, long weight) {
-    try (LinkedFiles.Opened module = time.onCore(() -> linked.openLinked(program, options))) {
+  private Optional<Outcome> search(ReadTask program, ModuleRun.Result first, QueuedFile time) {
+    try (LinkedFiles.Opened module =
+        time.call(Rank.COMPILING, () -> linked.openLinked(program, options))) {
       ModuleRun run =
           ModuleRun.tentative(
               ModuleTask.checked(module, options, functions, layout, linked.user()), project, time);
-      Optional<ModuleRun.Result> second = run.run(weight).filter(each -> isBetter(each, first));
+      Optional<ModuleRun.Result> second = run.run().filter(each -> isBetter(each, first));
       if (second.isEmpty()) {
         return Optional.empty();
       }

@@ -65,6 +65,21 @@ final class PublicCalls {
 
   private final List<Constructor> constructors;
 
+  private final Map<List<Object>, List<Changer>> changers = new HashMap<>();
+  private final List<FunctionInfo> initialisers;
+
+  /** A function that may change some state. */
+  private record Changer(String name, boolean inserts, Set<String> members, int callees) {
+    /** How many of these names of members it uses too. */
+    int sharedMembers(Set<String> others) {
+      int count = 0;
+      for (String each : members) {
+        count += others.contains(each) ? 1 : 0;
+      }
+      return count;
+    }
+  }
+
   PublicCalls(Program program) {
     this.program = program;
     this.source = program.source();
@@ -92,6 +107,7 @@ final class PublicCalls {
                         ? !each.form().inPlace() || fitsInPlace(each.type())
                         : !each.function().defined())
             .toList();
+    this.initialisers = api.stream().filter(Constructor::initialises).toList();
   }
 
   /** A parameter like {@code struct item **items} may as well be an array that is only read. */
@@ -119,8 +135,8 @@ final class PublicCalls {
   String initialiserFor(FunctionInfo unit) {
     Set<String> state = reach(unit.name()).variables();
     HandleTypes all = handles();
-    return api.stream()
-        .filter(each -> Constructor.initialises(each) && all.takenBy(each).isEmpty())
+    return initialisers.stream()
+        .filter(each -> all.takenBy(each).isEmpty())
         .filter(each -> Constructor.of(each).isEmpty() && writes.toAny(each.name(), state))
         .min(Comparator.comparingInt(each -> each.parameters().size()))
         .filter(_ -> !Constructor.initialises(unit))
@@ -186,16 +202,31 @@ final class PublicCalls {
     if (again || changes.test(unit)) {
       operations.add(unit.name());
     }
-    api.stream()
+    Set<String> own = members(unit);
+    // The functions of a module often share their state, and it may have hundreds.
+    changers
+        .computeIfAbsent(
+            List.of(built, state, entry.automatic()),
+            _ ->
+                api.stream()
+                    .filter(each -> built.containsAll(handles.takenBy(each)) && changes.test(each))
+                    .filter(each -> !entry.automatic() || !initialisesAgain(each, built))
+                    .map(
+                        each ->
+                            new Changer(
+                                each.name(),
+                                Constructor.isNamed(each, INSERTIONS),
+                                members(each),
+                                reach(each.name()).functions().size()))
+                    .toList())
+        .stream()
         .filter(
             each ->
                 !List.of(entry.unit(), entry.setup(), entry.precondition()).contains(each.name()))
-        .filter(each -> built.containsAll(handles.takenBy(each)) && changes.test(each))
-        .filter(each -> !entry.automatic() || !initialisesAgain(each, built))
         .sorted(
-            Comparator.comparing((FunctionInfo each) -> !Constructor.isNamed(each, INSERTIONS))
-                .thenComparingLong(each -> -sharedMembers(unit, each))
-                .thenComparingInt(each -> reach(each.name()).functions().size()))
+            Comparator.comparing((Changer each) -> !each.inserts())
+                .thenComparingInt(each -> -each.sharedMembers(own))
+                .thenComparingInt(Changer::callees))
         .limit(entry.automatic() ? MAX_AUTOMATIC_OPERATIONS - operations.size() : MAX_OPERATIONS)
         .forEach(each -> operations.add(each.name()));
     return returns(entry.unit()) ? operations : List.of();
@@ -205,12 +236,6 @@ final class PublicCalls {
     return Constructor.of(function)
         .filter(each -> built.contains(each.type()) && each.position() >= 0 && each.startsAnew())
         .isPresent();
-  }
-
-  /** How many names of members two functions both use. */
-  private long sharedMembers(FunctionInfo one, FunctionInfo other) {
-    Set<String> own = members(one);
-    return members(other).stream().filter(own::contains).count();
   }
 
   private Set<String> members(FunctionInfo function) {

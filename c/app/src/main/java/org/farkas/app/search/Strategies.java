@@ -10,6 +10,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.ir.Module;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.NumeralSearch;
+import org.farkas.search.random.RandomInputs;
 import org.farkas.search.spi.LateSearch;
 import org.farkas.search.spi.Search;
 import org.farkas.source.CallHistory;
@@ -18,6 +19,7 @@ import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.strategy.fuzz.FuzzSearch;
+import org.farkas.strategy.fuzz.NearestTestSearch;
 import org.farkas.strategy.intervals.IntervalSearch;
 import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.strategy.refine.RefineSearch;
@@ -49,12 +51,44 @@ public final class Strategies {
                   byLanguage(BoundedSearch::new, FuzzSearch::new),
                   byLanguage(FuzzSearch::new, BoundedSearch::new))));
 
+  private static final Strategy FUZZING =
+      new Strategy("sweep", List.of(FuzzSearch::sweeping), Strategy.RandomUse.NEVER);
+  private static final Strategy GUESSING =
+      new Strategy("sweep", List.of(RandomInputs::sweeping), Strategy.RandomUse.NEVER);
+  private static final Strategy REVIEW =
+      new Strategy("review", List.of(), Strategy.RandomUse.NEVER);
+  private static final Strategy REVIEW_WITH_PROBES =
+      new Strategy(DEFAULT, List.of(), Strategy.RandomUse.NEVER);
+  private static final Strategy REVIEW_WITH_SOLVER =
+      new Strategy(DEFAULT, List.of(ExploreSearch::new), Strategy.RandomUse.NEVER);
+
   private Strategies() {}
+
+  /** The first search of a function in a project run. It is native, and ends when it stalls. */
+  public static Strategy sweep(boolean withFuzzer) {
+    return withFuzzer ? FUZZING : GUESSING;
+  }
+
+  /**
+   * What follows the last pass of a strategy: it compacts the tests and looks for faults near them.
+   *
+   * @param explored whether a solver has looked for faults already
+   */
+  public static Strategy review(Strategy searched, boolean explored) {
+    return !searched.name().equals(DEFAULT)
+        ? REVIEW
+        : explored ? REVIEW_WITH_PROBES : REVIEW_WITH_SOLVER;
+  }
+
+  static boolean isReview(Strategy strategy) {
+    return List.of(REVIEW, REVIEW_WITH_PROBES, REVIEW_WITH_SOLVER).contains(strategy);
+  }
 
   /** The portfolio, with the two searches that follow the exploration in this order. */
   private static List<Search.Factory> portfolio(Search.Factory second, Search.Factory third) {
     return List.of(
         IntervalSearch::new,
+        NearestTestSearch::new,
         ExploreSearch::new,
         RowSearch::new,
         LateSearch.after(400, RowSearch::new),
@@ -136,6 +170,9 @@ public final class Strategies {
   /** The user's choice, unless paths are to be counted: only the exploration does that. */
   static Strategy of(GenerateOptions options, Module module) {
     if (module.isOutline() && !options.strategy().searches().isEmpty()) {
+      if (isReview(options.strategy())) {
+        return REVIEW;
+      }
       return new Strategy(DEFAULT, List.of(FuzzSearch::new), Strategy.RandomUse.FIRST);
     }
     return options.countPaths() ? named("explore") : options.strategy();

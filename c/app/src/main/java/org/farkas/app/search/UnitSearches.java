@@ -102,12 +102,18 @@ public final class UnitSearches {
     if (task.simplification().explainsPairs()) {
       explainMissingPairs(found);
     }
-    StrategyResult result = withCallsOfFindings(simplified(routes, found));
+    StrategyResult result =
+        task.simplification().deferred() ? found : withCallsOfFindings(simplified(routes, found));
     return new UnitEngine.Outcome(
         result,
         result
             .paths()
             .map(p -> Report.Paths.counted(p.feasible(), p.infeasible(), result.complete())));
+  }
+
+  /** Simplifies what earlier tasks have found. */
+  public StrategyResult simplified(StrategyResult found) {
+    return withCallsOfFindings(simplified(Routes.of(entries), found));
   }
 
   /** Whether the time for strengthening is more than it takes to prepare the mutated code. */
@@ -192,6 +198,11 @@ public final class UnitSearches {
                 unit,
                 options.work().workers(),
                 (confirmer, statistics) -> {
+                  if (task.simplification().deferred()
+                      && !Strategies.isReview(options.strategy())) {
+                    return;
+                  }
+
                   optional(
                       "the compaction of the suite", () -> compact(unit, confirmer, statistics));
                   optional(

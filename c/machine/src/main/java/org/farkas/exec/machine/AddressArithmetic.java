@@ -237,10 +237,17 @@ record AddressArithmetic(Execution x, Pointers pointers) {
   }
 
   private List<Option> options(int operand, int width) {
-    return pointers.comparable(pointers.options(x.bits(operand), x.reference(operand), width));
+    List<Option> all = pointers.options(x.bits(operand), x.reference(operand), width);
+    return x.reference(operand) instanceof MemoryObject ? all : pointers.comparable(all);
   }
 
   private Term equal(List<Option> left, List<Option> right, int width) {
+    if (left.size() == 1
+        && right.size() == 1
+        && left.getFirst().guard().isTrue()
+        && right.getFirst().guard().isTrue()) {
+      return equal(left.getFirst(), right.getFirst(), width);
+    }
     Term result = x.terms.bool(false);
     boolean alike = guards(left).equals(guards(right)); // both from one choice
     for (Option l : left) {

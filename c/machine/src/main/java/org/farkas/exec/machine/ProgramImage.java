@@ -54,6 +54,7 @@ final class ProgramImage {
 
   private final Module module;
   private final SourceModel source;
+  private final Map<String, CType> variableTypes = new HashMap<>();
   private final TermContext terms;
   private final MachineOptions options;
   private final int pointerBits;
@@ -186,10 +187,10 @@ final class ProgramImage {
 
   /** A variable's C type, by its IR name. */
   Optional<CType> variableType(String irName) {
-    return source.variables().stream()
-        .filter(v -> v.irName().equals(irName))
-        .map(VariableInfo::type)
-        .findFirst();
+    if (variableTypes.isEmpty()) {
+      source.variables().forEach(each -> variableTypes.putIfAbsent(each.irName(), each.type()));
+    }
+    return Optional.ofNullable(variableTypes.get(irName));
   }
 
   Optional<MemoryObject> global(String name) {

@@ -197,6 +197,9 @@ final class SharingWatch {
 
   /** Two pointers are about to be compared, or subtracted. */
   void compared(Object one, Object other) {
+    if (other == MemoryObject.ABSOLUTE) {
+      return; // a number, such as NULL, shares memory with nothing
+    }
     Set<MemoryObject> left = Pointers.objects(one);
     Set<MemoryObject> right = Pointers.objects(other);
     if (left.stream().anyMatch(mine -> right.stream().anyMatch(each -> untyped(mine, each)))) {

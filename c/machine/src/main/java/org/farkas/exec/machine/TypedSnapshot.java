@@ -47,10 +47,18 @@ final class TypedSnapshot {
     if (type.sizeBytes() <= 0) {
       return raw;
     }
-    for (long i = 0; i < count && (i + 1) * type.sizeBytes() <= typed.memory.length; i++) {
-      typed.read(type, i * type.sizeBytes());
-    }
+    typed.readAll(type, 0, Math.min(count, typed.memory.length / type.sizeBytes()));
     return new Snapshot(new ObjectValue(typed.bytes, typed.pointers), typed.unknown);
+  }
+
+  private void readAll(CType element, long offset, long count) {
+    if (element instanceof CType.Int && count > 0) {
+      keep(offset, count * element.sizeBytes(), false);
+      return;
+    }
+    for (long i = 0; i < count; i++) {
+      read(element, offset + i * element.sizeBytes());
+    }
   }
 
   private void read(CType type, long offset) {
@@ -59,11 +67,7 @@ final class TypedSnapshot {
           keep(offset, type.sizeBytes(), false);
       case CType.Floating floating -> keep(offset, floating.valueBits() / 8, false);
       case CType.Pointer pointer -> pointer(offset, (int) pointer.sizeBytes());
-      case CType.Array array -> {
-        for (long i = 0; i < array.count(); i++) {
-          read(array.element(), offset + i * array.element().sizeBytes());
-        }
-      }
+      case CType.Array array -> readAll(array.element(), offset, array.count());
       case CType.Record record when record.union() -> keep(offset, record.sizeBytes(), true);
       case CType.Record record -> {
         for (CType.Field field : record.fields()) {
@@ -79,6 +83,10 @@ final class TypedSnapshot {
   }
 
   private void keep(long offset, long size, boolean union) {
+    if (rawUnknown.isEmpty() && addresses.isEmpty() && size > 0) {
+      System.arraycopy(memory, (int) offset, bytes, (int) offset, (int) size);
+      return;
+    }
     for (int i = (int) offset; i < offset + size; i++) {
       bytes[i] = memory[i];
       if (rawUnknown.get(i) || !union && addresses.get(i)) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.source.constants.ConstantUse.Role;
@@ -25,6 +26,8 @@ public final class SlotNames {
 
   private final List<Map<BigInteger, List<ConstantUse>>> byDistance = new ArrayList<>();
   private final Set<Role> roles = EnumSet.noneOf(Role.class);
+
+  private final Map<BigInteger, Optional<String>> spelled = new ConcurrentHashMap<>();
 
   /** The values of the flags, the widest first. */
   private final List<BigInteger> flags;
@@ -47,6 +50,10 @@ public final class SlotNames {
 
   /** The value as {@code -EINVAL}, {@code MAX + 1} or {@code READ | WRITE}. */
   public Optional<String> spell(BigInteger value) {
+    return roles.isEmpty() ? Optional.empty() : spelled.computeIfAbsent(value, this::find);
+  }
+
+  private Optional<String> find(BigInteger value) {
     boolean accident = has(Role.COMPUTED) && value.signum() >= 0 && value.compareTo(SMALL) < 0;
     return nearest(List.of(value), use -> namesValue(use, accident))
         .map(ConstantUse::text)

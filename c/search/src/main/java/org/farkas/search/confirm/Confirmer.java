@@ -82,6 +82,11 @@ public final class Confirmer {
   private boolean idles;
 
   private final Mismatches mismatches;
+
+  /** A search often probes inputs and then confirms them. */
+  private InputVector lastInputs;
+
+  private NativeRun lastRun;
   private long nativeRuns;
   private long endlessRuns;
   private int idleHangs;
@@ -259,6 +264,11 @@ public final class Confirmer {
    * whose run goes wrong, or that is not meant.
    */
   public synchronized void keep(InputVector stored) {
+    Candidate known = task.known().confirmed().get(stored);
+    if (known != null && crediting) {
+      credit(known.withNumber(candidates.size()));
+      return;
+    }
     InputVector inputs = stored.with(stubs);
     if (ContractWalk.keeps(inputs, task.options()) && meant(inputs)) {
       ConcreteRun concrete = machine.runConcretely(inputs, instructionLimit());
@@ -426,9 +436,13 @@ public final class Confirmer {
   }
 
   private NativeRun runNatively(InputVector inputs, long timeoutMillis) {
-    nativeRuns++;
-    task.budget().spend(Effort.NATIVE_RUN_NANOS);
-    return task.runner().run(inputs, timeoutMillis);
+    if (inputs != lastInputs || lastRun.end().kind() == RunEnd.Kind.TIMEOUT) {
+      nativeRuns++;
+      task.budget().spend(Effort.NATIVE_RUN_NANOS);
+      lastRun = task.runner().run(inputs, timeoutMillis);
+      lastInputs = inputs;
+    }
+    return lastRun;
   }
 
   private boolean promising(Trace trace) {

@@ -8,6 +8,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.spi.Search;
+import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ShapeGuess;
@@ -52,7 +53,19 @@ public final class RandomInputs implements Search {
   private int endless;
 
   public RandomInputs(UnitTask task, Confirmer confirmer) {
-    this.shareMillis = task.budget().remainingMillis() / 8;
+    this(task, confirmer, task.budget().remainingMillis() / 8);
+  }
+
+  /** A search that tries the first inputs within half of the budget, and ends. */
+  public static Search sweeping(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    return budget -> {
+      new RandomInputs(task, confirmer, budget.remainingMillis() / 2).begin();
+      return false;
+    };
+  }
+
+  private RandomInputs(UnitTask task, Confirmer confirmer, long shareMillis) {
+    this.shareMillis = shareMillis;
     this.task = task;
     this.confirmer = confirmer;
   }

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
@@ -107,5 +109,25 @@ public record InputCell(int object, ScalarCell cell) {
   public boolean isHidden(InputVector inputs) {
     ObjectValue contents = inputs.values().get(object);
     return inputs.object(object).slots().stream().anyMatch(slot -> slot.hides(cell, contents));
+  }
+
+  /**
+   * Whether an integer seems to be the smallest that will do, as the boundary of a comparison is.
+   * Three tries spare a bisection.
+   */
+  public boolean isLeast(InputVector inputs, Predicate<InputVector> holds) {
+    if (!(cell.type() instanceof CType.Int type)
+        || type.kind() == CType.IntKind.INPUT
+        || character()
+        || !enumerators().isEmpty()
+        || cell.bitWidth() > Long.SIZE) {
+      return false;
+    }
+    long value = integer(inputs);
+    long sign = Long.signum(value);
+    return sign * value >= 20
+        && sign * value < 1 << 15
+        && LongStream.of(value - sign, value / 2, value - sign * Long.highestOneBit(sign * value))
+            .noneMatch(each -> holds.test(with(inputs, encode(each))));
   }
 }

@@ -328,6 +328,12 @@ public final class VectorShrinker {
   }
 
   private void simplify(InputCell place) {
+    if (place.isLeast(
+        best,
+        each ->
+            plain.allowed(place.cell(), place.bits(each)) && trials-- > 0 && holds.test(each))) {
+      return;
+    }
     List<Long> easier = plain.easierThan(place.cell(), bits(place));
     for (long value : easier.subList(Math.min(1, easier.size()), easier.size())) {
       if (nearerToZero(place.cell(), value, bits(place)) && attempt(place, value)) {

@@ -56,6 +56,8 @@ public final class FuzzSearch implements Search {
   private static final long LEAD_MILLIS = 500;
   private static final long JOINS_AFTER_MILLIS = 200;
   private static final long BATCH_NANOS = 30_000_000;
+  private static final long FIRST_SWEEP_NANOS = 1_500_000;
+  private static final long SWEEP_NANOS_PER_TARGET = 400_000;
   private static final long BATCH_OVERHEAD_NANOS = 1_500_000;
   private static final long HANG_NANOS = 1_000_000_000;
   private static final long FLIP_AFTER_NANOS = 150_000_000;
@@ -85,7 +87,7 @@ public final class FuzzSearch implements Search {
   private final BranchFlipper flipper;
   private final FuzzedHistories histories;
   private final boolean linksMuchCode;
-  private final boolean sharesBuild;
+  private final Use use;
   private @Nullable Tools tools;
   private @Nullable Boolean essential;
   private boolean unavailable;
@@ -99,22 +101,35 @@ public final class FuzzSearch implements Search {
   private long workNanos;
   private long workAtLastGain;
 
+  private enum Use {
+    ALONE,
+    /** The functions of a large module share the cost of the build. */
+    SHARED,
+    /** It runs without solvers, in short batches, and ends at its first stall. */
+    SWEEP
+  }
+
   /** What is prepared in the first time slice; most units never need it. */
   private record Tools(Fuzzer fuzzer, FuzzedInputs inputs, Machine machine) {}
 
   public FuzzSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
-    this(task, confirmer, statistics, false);
+    this(task, confirmer, statistics, Use.ALONE);
   }
 
   /** For a function of a large module, whose functions share the cost of the build. */
   public static FuzzSearch sharingItsBuild(
       UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
-    return new FuzzSearch(task, confirmer, statistics, true);
+    return new FuzzSearch(task, confirmer, statistics, Use.SHARED);
   }
 
-  private FuzzSearch(
-      UnitTask task, Confirmer confirmer, SolverStatistics statistics, boolean sharesBuild) {
-    this.sharesBuild = sharesBuild;
+  /** For the first search of a function of a large module. */
+  public static FuzzSearch sweeping(
+      UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    return new FuzzSearch(task, confirmer, statistics, Use.SWEEP);
+  }
+
+  private FuzzSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, Use use) {
+    this.use = use;
     this.task = task;
     this.confirmer = confirmer;
     this.flipper = new BranchFlipper(task, confirmer, statistics);
@@ -137,7 +152,12 @@ public final class FuzzSearch implements Search {
     boolean promising =
         task.ledger().undecided().size() >= SEVERAL_TARGETS
             || !confirmer.startingPoints().isEmpty();
-    return isLarge() || (sharesBuild && promising) ? 0 : JOINS_AFTER_MILLIS;
+    return isLarge() || (use == Use.SHARED && promising) ? 0 : JOINS_AFTER_MILLIS;
+  }
+
+  @Override
+  public boolean goesFirst() {
+    return use == Use.SWEEP;
   }
 
   /** Its preparation is one compilation, whatever the size of the unit's formulas. */
@@ -200,10 +220,13 @@ public final class FuzzSearch implements Search {
       } else if (!finds.isEmpty()) {
         // Later finds often cover what earlier ones do.
         confirm(tools, finds.removeLast());
-      } else if (workNanos - workAtLastGain > HISTORIES_AFTER_NANOS
+      } else if (workNanos - workAtLastGain
+              > (use == Use.SWEEP ? sweepPatienceNanos() : HISTORIES_AFTER_NANOS)
           && tools.inputs().addHistories()) {
         sharedTests = 0; // their calls were left out
         noteGain();
+      } else if (use == Use.SWEEP && workNanos - workAtLastGain > sweepPatienceNanos()) {
+        break;
       } else if (flipper.hasTests()
           && workNanos - workAtLastGain > flipAfterNanos() * (flips + 1)) {
         flip();
@@ -220,12 +243,11 @@ public final class FuzzSearch implements Search {
   }
 
   /**
-   * In C++ the build may take the unit's whole budget. The first batch then still runs, and the
-   * finds of the last one are confirmed.
+   * In a sweep, and in C++, the start may take the whole budget. The first batch then still runs,
+   * and the finds of the last one are confirmed.
    */
   private boolean isOwedTime() {
-    return tools != null
-        && task.function().cpp().isPresent()
+    return (use == Use.SWEEP || (tools != null && task.function().cpp().isPresent()))
         && task.budget().exhausted()
         && !task.budget().cancelled()
         && (batches == 0 || !finds.isEmpty())
@@ -243,6 +265,14 @@ public final class FuzzSearch implements Search {
       DebugLog.failure("the fuzzer ends", e);
       unavailable = true;
     }
+  }
+
+  private long sweepPatienceNanos() {
+    return Math.min(
+        FLIP_AFTER_NANOS,
+        2 * FIRST_SWEEP_NANOS
+            + SWEEP_NANOS_PER_TARGET * task.ledger().undecided().size()
+            + workAtLastGain / 2);
   }
 
   private long flipAfterNanos() {
@@ -288,7 +318,8 @@ public final class FuzzSearch implements Search {
     unavailable = fuzzer.isEmpty();
     if (fuzzer.isPresent()) {
       tools = new Tools(fuzzer.get(), inputs, machine);
-      Stream.generate(inputs::guess).limit(GUESSED_SEEDS).forEach(seeds::add);
+      long guesses = use == Use.SWEEP ? 4L + task.ledger().undecided().size() : GUESSED_SEEDS;
+      Stream.generate(inputs::guess).limit(Math.min(guesses, GUESSED_SEEDS)).forEach(seeds::add);
     }
   }
 
@@ -296,6 +327,9 @@ public final class FuzzSearch implements Search {
     shareTests(ready);
     seeds.forEach(ready.inputs()::addCallsOf);
     ImageFormat format = ready.inputs().format();
+    if (batches == 1) { // an easy function is done by now
+      seeds.addAll(task.known().corpus().nearest(format.base().layout()));
+    }
     Fuzzer.Result result =
         ready
             .fuzzer()
@@ -306,7 +340,9 @@ public final class FuzzSearch implements Search {
                     seeds.stream().map(seed -> ImageEncoder.of(format, seed)).toList(),
                     goals,
                     new SplittableRandom(task.seed() + batches++).nextLong(),
-                    BATCH_NANOS));
+                    use == Use.SWEEP
+                        ? Math.clamp(workNanos / 2, FIRST_SWEEP_NANOS, BATCH_NANOS)
+                        : BATCH_NANOS));
     seeds.clear();
     long nanos = BATCH_OVERHEAD_NANOS + (result.hung() ? HANG_NANOS : result.workNanos());
     task.budget().spend(nanos);

@@ -3,9 +3,11 @@ package org.farkas.strategy.strengthen;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.exec.machine.ConcreteRun;
@@ -19,6 +21,7 @@ import org.farkas.search.Effort;
 import org.farkas.search.confirm.MachineOutcome;
 import org.farkas.search.confirm.RunComparison;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,7 @@ final class Judge {
   private static final long RUN_NANOS = 60_000;
 
   private static final long BYTE_NANOS = 40;
+  private static final int MAX_RECENT = 128;
 
   /** Of all undefined behaviour, only these kinds surely end a test. */
   private static final Set<UndefinedKind> CRASHES =
@@ -63,6 +67,7 @@ final class Judge {
     final InputVector inputs;
     final MutantRuns.Original original;
 
+    private final Map<Integer, Fate> fates = new HashMap<>();
     private @Nullable TestPlan plan;
 
     private Baseline(InputVector inputs, MutantRuns.Original original) {
@@ -89,6 +94,10 @@ final class Judge {
 
   private final MutantRuns runs;
   private final TestPlanner planner;
+
+  /** Searches and tidying come back to the same inputs. */
+  private final SequencedMap<List<ObjectValue>, Baseline> recent = new LinkedHashMap<>();
+
   private Budget budget;
 
   /** Creates a judge for a machine that runs the program with all mutants. */
@@ -105,6 +114,17 @@ final class Judge {
 
   /** Empty if the run faults, is long, or rests on values that the machine does not know. */
   Optional<Baseline> baseline(InputVector inputs) {
+    Baseline known = recent.get(inputs.values());
+    Optional<Baseline> run =
+        known != null && known.inputs.equals(inputs) ? Optional.of(known) : run(inputs);
+    run.ifPresent(each -> recent.putLast(inputs.values(), each));
+    if (recent.size() > MAX_RECENT) {
+      recent.pollFirstEntry();
+    }
+    return run;
+  }
+
+  private Optional<Baseline> run(InputVector inputs) {
     MutantRuns.Original original = runs.original(inputs, MAX_INSTRUCTIONS);
     ConcreteRun result = original.run().result();
     spend(inputs, result);
@@ -136,9 +156,12 @@ final class Judge {
   }
 
   Fate fate(Baseline test, int mutant) {
-    if (!test.reached().get(mutant)) {
-      return Fate.UNNOTICED;
-    }
+    return test.reached().get(mutant)
+        ? test.fates.computeIfAbsent(mutant, _ -> runMutant(test, mutant))
+        : Fate.UNNOTICED;
+  }
+
+  private Fate runMutant(Baseline test, int mutant) {
     ConcreteRun before = test.result();
     long limit = ENDLESS_INSTRUCTIONS + ENDLESS_FACTOR * before.instructions();
     MutantRuns.Run mutated = runs.mutated(test.inputs, test.original.run(), mutant, limit);

@@ -142,7 +142,7 @@ final class Killers {
   /** A solver's large numbers become the smallest that do. */
   private static InputVector plainer(
       InputVector inputs, InputCell cell, Predicate<InputVector> kills) {
-    if (Variations.isReadable(cell, inputs)) {
+    if (Variations.isReadable(cell, inputs) || cell.isLeast(inputs, kills)) {
       return inputs;
     }
     for (double value : Variations.readableValues(cell, inputs)) {

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.farkas.base.Budget;
+import org.farkas.base.reduce.Reducer;
 import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.InputPointer;
 import org.farkas.strategy.strengthen.Judge.Baseline;
@@ -35,6 +37,7 @@ final class SurvivorSearch {
   /** After inputs for a new test are found, a mutant gets so many more tries to fit an old one. */
   private static final int TRIES_TO_FIT = 25;
 
+  private static final int MAX_MOVED_CELLS = 8;
   private static final int MAX_BISECTIONS = 34;
   private static final int TRIES_PER_QUERY = 30;
 
@@ -95,6 +98,8 @@ final class SurvivorSearch {
     }
     Budget filling = budget.slice(budget.remainingMillis() / 5);
     List.copyOf(suite.tests()).forEach(test -> fillPointers(test, filling));
+    Budget moving = budget.slice(budget.remainingMillis() / 5);
+    List.copyOf(suite.tests()).forEach(test -> moveToLimits(test, moving));
     // The search for coverage has often found boundaries already.
     Budget seeding = budget.slice(budget.remainingMillis() / 4);
     others.forEach(
@@ -104,7 +109,7 @@ final class SurvivorSearch {
                 .ifPresent(each -> judge(each, Integer.MAX_VALUE));
           }
         });
-    varyAll(budget.slice(budget.remainingMillis() / 3), maxTries / 3);
+    varyAll(budget.slice(budget.remainingMillis() / 3), maxTries / 8);
     Budget solving = budget.slice(budget.remainingMillis() * 3 / 4);
     for (int round = 0; round < Math.min(MAX_PARENTS, maxTries / TRIES_PER_QUERY); round++) {
       for (Survivor survivor : List.copyOf(survivors.values())) {
@@ -134,6 +139,57 @@ final class SurvivorSearch {
     if (!filled.equals(start)) {
       judge(new Sample(test.entry, filled, Optional.of(start.inputs)), Integer.MAX_VALUE);
     }
+  }
+
+  /**
+   * Moves each number of a test to the last constant of the program at which its path stays the
+   * same. That kills most mutants of comparisons in a few runs, and without a new test.
+   */
+  private void moveToLimits(Suite.Test test, Budget part) {
+    if (test.fixed || part.exhausted()) {
+      return;
+    }
+    InputVector planned = test.baseline.original.planned();
+    for (InputCell cell :
+        used.cells(test.baseline.original).stream().limit(MAX_MOVED_CELLS).toList()) {
+      for (int sign = -1; sign <= 1; sign += 2) {
+        Baseline start = test.baseline;
+        if (part.exhausted() || suite.survivorsIn(start).isEmpty()) {
+          return;
+        }
+        if (!cell.floating()
+            && !cell.truth()
+            && cell.enumerators().isEmpty()
+            && cell.isAlike(planned, start.inputs)
+            && !used.choices(start.inputs).steers(cell)) {
+          atLimit(test.entry, start, cell, sign)
+              .ifPresent(
+                  run ->
+                      judge(
+                          new Sample(test.entry, run, Optional.of(start.inputs)),
+                          Integer.MAX_VALUE));
+        }
+      }
+    }
+  }
+
+  /** Empty if the number is at its limit already, or has none. */
+  private Optional<Baseline> atLimit(Entry entry, Baseline start, InputCell cell, int sign) {
+    long[] values = variations(entry).limitsBeyond(cell, cell.integer(start.inputs), sign);
+    LongFunction<Optional<Baseline>> run =
+        index ->
+            Optional.of(cell.with(start.inputs, cell.encode(values[(int) index])))
+                .filter(entry::allows)
+                .flatMap(judge::baseline)
+                .filter(each -> each.returns() && each.reached().equals(start.reached()));
+    if (values.length < 2 || run.apply(values.length - 1L).isPresent() || run.apply(0).isEmpty()) {
+      return Optional.empty();
+    }
+    return run.apply(Reducer.least(0, values.length - 1L, index -> run.apply(index).isEmpty()) - 1);
+  }
+
+  private Variations variations(Entry entry) {
+    return variations.computeIfAbsent(entry, _ -> new Variations(used, entry.task, random));
   }
 
   private void varyAll(Budget part, int tries) {
@@ -172,8 +228,7 @@ final class SurvivorSearch {
     Sample parent = any(survivor.parents);
     Entry entry = parent.entry();
     Variation variation =
-        variations
-            .computeIfAbsent(entry, _ -> new Variations(used, entry.task, random))
+        variations(entry)
             .of(
                 parent.run().original,
                 cells.computeIfAbsent(parent.run(), run -> used.cells(run.original)),

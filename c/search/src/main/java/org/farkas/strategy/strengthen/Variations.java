@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.farkas.exec.machine.MutantRuns;
 import org.farkas.search.UnitTask;
 import org.farkas.search.random.ProgramConstants;
@@ -54,6 +55,7 @@ final class Variations {
   private final SplittableRandom random;
   private final List<Long> integers = new ArrayList<>();
   private final List<Double> reals;
+  private final long[] limits;
 
   Variations(UsedInputs used, UnitTask task, SplittableRandom random) {
     this.used = used;
@@ -64,6 +66,26 @@ final class Variations {
         .integers()
         .forEach((width, all) -> all.forEach(bits -> integers.add(bits << -width >> -width)));
     this.reals = constants.reals();
+    this.limits =
+        integers.stream()
+            .flatMapToLong(each -> LongStream.of(each - 1, each, each + 1))
+            .distinct()
+            .toArray();
+  }
+
+  /** The program's constants and their neighbours on one side of a value, the nearest first. */
+  long[] limitsBeyond(InputCell cell, long value, int sign) {
+    return Arrays.stream(limits)
+        .map(each -> sign * each)
+        .filter(each -> each > sign * value)
+        .sorted()
+        .map(each -> sign * each)
+        .filter(
+            each ->
+                cell.cell().signed()
+                    ? each << -cell.cell().valueBits() >> -cell.cell().valueBits() == each
+                    : each >= 0 && cell.encode(each) == each)
+        .toArray();
   }
 
   /** Changes many numbers at once: most become those of other inputs. */

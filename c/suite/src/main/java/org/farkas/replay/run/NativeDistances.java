@@ -1,6 +1,5 @@
 package org.farkas.replay.run;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -23,10 +22,10 @@ final class NativeDistances implements DistanceRunner {
   private final ProgramAddresses symbols;
   private final ReplayServer server;
 
-  NativeDistances(NativeProgram program, ReplayOptions options, Path scratch) {
+  NativeDistances(NativeProgram program, ServerPool pool) {
     this.program = program;
     this.symbols = ProgramAddresses.of(program);
-    this.server = ReplayServer.start(program, symbols, options, scratch);
+    this.server = pool.take(program);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package org.farkas.replay.run;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,12 +29,15 @@ final class NativeFuzzer implements Fuzzer {
   private final ProgramAddresses symbols;
   private final GoalNumbers goals;
   private final ReplayServer server;
+  private final ServerPool pool;
+  private boolean closed;
 
-  NativeFuzzer(NativeProgram program, ReplayOptions options, Path scratch) {
+  NativeFuzzer(NativeProgram program, ServerPool pool) {
     this.program = program;
     this.symbols = ProgramAddresses.of(program);
     this.goals = new GoalNumbers(program.source());
-    this.server = ReplayServer.start(program, symbols, options, scratch);
+    this.server = pool.take(program);
+    this.pool = pool;
   }
 
   @Override
@@ -159,6 +161,15 @@ final class NativeFuzzer implements Fuzzer {
 
   @Override
   public void close() {
-    server.close();
+    if (closed) {
+      return;
+    }
+    closed = true;
+    try {
+      server.exchange(new MessageWriter().number(0).message(), 0); // frees the corpus
+      pool.giveBack(program, server);
+    } catch (DiagnosticException _) {
+      server.close();
+    }
   }
 }

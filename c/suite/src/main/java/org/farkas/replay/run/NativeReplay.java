@@ -26,18 +26,19 @@ import org.farkas.testcase.fuzz.Fuzzer;
  */
 public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
   private final NativeProgram program;
-  private final ReplayOptions options;
-  private final Path scratch;
+  private final ServerPool pool;
   private final ProgramAddresses symbols;
   private ReplayServer server;
   private InitialVariables initial;
   private Supplier<Optional<NativeProgram>> forSearches = Optional::empty;
   private Optional<NativeReplay> sanitized = Optional.empty();
 
-  private NativeReplay(NativeProgram program, ReplayOptions options, Path scratch) {
+  private boolean closed;
+
+  /** Takes a server from a pool. */
+  public NativeReplay(NativeProgram program, ServerPool pool) {
     this.program = program;
-    this.options = options;
-    this.scratch = scratch;
+    this.pool = pool;
     this.symbols = ProgramAddresses.of(program);
     start();
   }
@@ -49,13 +50,15 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
    * @throws DiagnosticException category RESOURCES if it can't be started, or not be contained
    */
   public static NativeReplay start(NativeProgram program, ReplayOptions options, Path scratch) {
-    return new NativeReplay(program, options, scratch);
+    try (ServerPool own = new ServerPool(options, scratch)) {
+      return new NativeReplay(program, own);
+    }
   }
 
   private void start() {
-    server = ReplayServer.start(program, symbols, options, scratch);
+    server = pool.take(program);
     try {
-      requireContainer(server.container(), options);
+      requireContainer(server.container(), pool.options());
     } catch (DiagnosticException e) {
       server.close();
       throw e;
@@ -90,12 +93,12 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
 
   @Override
   public Optional<DistanceRunner> distances() {
-    return forSearches.get().map(build -> new NativeDistances(build, options, scratch));
+    return forSearches.get().map(build -> new NativeDistances(build, pool));
   }
 
   @Override
   public Optional<Fuzzer> fuzzer() {
-    return forSearches.get().map(build -> new NativeFuzzer(build, options, scratch));
+    return forSearches.get().map(build -> new NativeFuzzer(build, pool));
   }
 
   /** What stands around each run. */
@@ -116,7 +119,7 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
   public Optional<SanitizedRun> runSanitized(
       InputVector inputs, int variation, long timeoutMillis) {
     if (sanitized.isEmpty() && container().seccomp()) {
-      sanitized = program.sanitized().get().map(build -> new NativeReplay(build, options, scratch));
+      sanitized = program.sanitized().get().map(build -> new NativeReplay(build, pool));
     }
     return sanitized.map(replay -> replay.runWithReport(inputs, variation, timeoutMillis));
   }
@@ -158,7 +161,10 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
 
   @Override
   public void close() {
-    sanitized.ifPresent(NativeReplay::close);
-    server.close();
+    if (!closed) {
+      closed = true;
+      sanitized.ifPresent(NativeReplay::close);
+      pool.giveBack(program, server);
+    }
   }
 }

@@ -94,6 +94,10 @@ final class ReplayServer implements AutoCloseable {
     }
   }
 
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
   ContainerReport container() {
     return container;
   }

@@ -109,6 +109,18 @@ static void farkas_self_test(uint64_t *container) {
   *container = child > 0 && (status & 0x7f) == 0 ? (uint64_t)(status >> 8 & 0xff) : 0;
 }
 
+#ifdef FARKAS_SEARCH
+static void farkas_new_campaign(void) {
+  if (farkas_campaign != 0) {
+    farkas_call2(__NR_munmap, farkas_campaign, sizeof *farkas_campaign);
+  }
+  farkas_campaign = farkas_map(0, sizeof *farkas_campaign, farkas_map_shared | farkas_map_no_reserve);
+  if (farkas_campaign == 0) {
+    farkas_exit(3);
+  }
+}
+#endif
+
 static void farkas_set_up(void) {
   farkas_receive();
   if (farkas_next() != farkas_version) {
@@ -138,10 +150,7 @@ static void farkas_set_up(void) {
     copy += farkas_padded(farkas_variables[i].size);
   }
 #ifdef FARKAS_SEARCH
-  farkas_campaign = farkas_map(0, sizeof *farkas_campaign, farkas_map_shared | farkas_map_no_reserve);
-  if (farkas_campaign == 0) {
-    farkas_exit(3);
-  }
+  farkas_new_campaign();
 #endif
   farkas_landlock_prepare();
   farkas_filter_build();
@@ -273,6 +282,13 @@ static void farkas_feed(void) {
 static void farkas_serve(void) {
   for (uint64_t run = 1;; run++) {
     farkas_receive();
+#ifdef FARKAS_SEARCH
+    if (*farkas_cursor == 0) { /* no timeout: the fuzzer is done, and gets an empty answer */
+      farkas_new_campaign();
+      farkas_write_all(farkas_cursor, sizeof *farkas_cursor);
+      continue;
+    }
+#endif
     uint64_t result_capacity;
     uint64_t timeout_millis = farkas_parse_head(&result_capacity);
     farkas_share(result_capacity);

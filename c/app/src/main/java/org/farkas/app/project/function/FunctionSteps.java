@@ -3,14 +3,13 @@ package org.farkas.app.project.function;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
-import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.ProjectQueue;
 import org.farkas.search.StrategyResult;
 import org.farkas.strategy.strengthen.StrengtheningTime;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
@@ -29,17 +28,12 @@ public final class FunctionSteps {
   private long searchedMillis;
   private long strengthenedMillis;
 
-  /**
-   * Prepares the steps.
-   *
-   * @param ownCallsOnly see {@link ProofAdmission}
-   */
-  public FunctionSteps(
-      UnitEngine engine, GenerateOptions options, boolean ownCallsOnly, Budget whole) {
+  /** Prepares the steps for the program and the options of an admission. */
+  public FunctionSteps(UnitEngine engine, ProofAdmission admission) {
     this.engine = engine;
-    this.work = options.work();
-    this.whole = whole;
-    this.admission = new ProofAdmission(engine, options, ownCallsOnly, whole);
+    this.work = admission.options().work();
+    this.whole = admission.whole();
+    this.admission = admission;
   }
 
   public ProofAdmission admission() {
@@ -73,7 +67,7 @@ public final class FunctionSteps {
    * @param fixedBudget whether the function has a budget of its own, which it may hardly overrun
    */
   public StrengtheningTime strengtheningTime(Criterion criterion, boolean fixedBudget) {
-    long budgetMillis = fixedBudget ? work.budgetMillis() : SearchTime.MILLIS_PER_FUNCTION;
+    long budgetMillis = fixedBudget ? work.budgetMillis() : ProjectQueue.MILLIS_PER_FUNCTION;
     StrengtheningTime wanted = StrengtheningTime.after(searchedMillis, budgetMillis, criterion);
     if (!fixedBudget || criterion.parts().contains(new MutationCriterion())) {
       return wanted;
@@ -106,6 +100,11 @@ public final class FunctionSteps {
             });
     strengthenedMillis += started.stream().mapToLong(it -> millis - it.remainingMillis()).sum();
     return stronger;
+  }
+
+  /** The time that the searches have taken so far. */
+  public long searchedMillis() {
+    return searchedMillis;
   }
 
   /** The time that strengthening has taken so far. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.delivery.TestedCalls;
 import org.farkas.app.generate.SearchResults;
@@ -67,7 +68,15 @@ final class NamedFunctionRun {
     this.engine = engine;
     this.user = user;
     this.unit = unit;
-    this.steps = new FunctionSteps(engine, options, /* ownCallsOnly= */ false, unit.whole());
+    this.steps =
+        new FunctionSteps(
+            engine,
+            new ProofAdmission(
+                engine,
+                options,
+                /* ownCallsOnly= */ false,
+                unit.whole(),
+                ProofAdmission.LEAST_MILLIS));
   }
 
   UnitOutcome run() {
@@ -75,7 +84,7 @@ final class NamedFunctionRun {
       switch (stage) {
         case RESTORE -> options.contract().seeds().ifPresent(this::restore);
         case SEARCH -> search();
-        case SEQUENCES, PROOFS -> {} // routes of the one pass
+        case SEQUENCES, PROOFS, SHRINKING -> {} // parts of the one pass
         case RANKING -> rank();
         case STRENGTHENING -> planned = planned.map(this::strengthen);
         case DELIVERY -> {} // UnitFolder waits for the deliveries of other functions
@@ -113,7 +122,7 @@ final class NamedFunctionRun {
         user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
     task =
         new UnitEngine.Task(unit.function(), unit.ledger(), options, budget, progress)
-            .then(new UnitEngine.Simplification(this::testsToSimplify, simplifying, true));
+            .then(new UnitEngine.Simplification(this::testsToSimplify, simplifying, true, false));
     UnitEngine.Outcome found = steps.search(task.with(seeds.inputs()));
     result = found.result();
     paths = found.paths();

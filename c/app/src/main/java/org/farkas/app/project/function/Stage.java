@@ -15,6 +15,8 @@ public enum Stage {
   SEQUENCES,
   /** Tries proofs for any state of an object. */
   PROOFS,
+  /** Looks for faults near the chosen tests, and simplifies their inputs. */
+  SHRINKING,
   /** Ranks the findings. */
   RANKING,
   STRENGTHENING,

@@ -129,14 +129,20 @@ record FunctionResult(
     return with(List.of(), left);
   }
 
-  FunctionResult finished() {
+  FunctionResult withFinished(boolean finished) {
     return with(
         new Progress(
             progress.passes(),
             progress.progressed(),
-            true,
+            finished,
             progress.foundWithZ3(),
             progress.stages()));
+  }
+
+  FunctionResult without(List<Finding> some) {
+    List<Finding> left = findings.stream().filter(each -> !some.contains(each)).toList();
+    return new FunctionResult(
+        tests, left, preconditions, mismatches, certificates, verdicts, progress);
   }
 
   FunctionResult withStages(Set<Stage> stages) {

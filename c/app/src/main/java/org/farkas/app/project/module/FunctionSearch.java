@@ -1,17 +1,16 @@
 package org.farkas.app.project.module;
 
-import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.project.function.FunctionSteps;
 import org.farkas.app.project.function.Stage;
 import org.farkas.app.search.PreparedUnits;
@@ -19,6 +18,7 @@ import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Contradiction;
 import org.farkas.criteria.Ledger;
@@ -26,11 +26,13 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Work;
-import org.farkas.job.project.GreedyPasses;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
+import org.farkas.job.queue.SearchPasses;
 import org.farkas.model.OpenReason;
 import org.farkas.search.Candidate;
+import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
 import org.farkas.search.examples.RecordedInputs;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.Language.Trait;
@@ -45,9 +47,19 @@ import org.jspecify.annotations.NullMarked;
  * <p>It is long because every stage changes its one result, under the same guard against failures.
  */
 @NullMarked
-final class FunctionSearch implements GreedyPasses.Unit {
+final class FunctionSearch implements SearchPasses.Unit {
 
-  private static final int MANY_CPP_TARGETS = 60;
+  /** A result is stored before the end of the run when it has taken so long to find. */
+  private static final long UNSAVED_MILLIS = 2_000;
+
+  private static final long UNSAVED_MILLIS_PER_TEST = 20;
+
+  private static final long REVIEW_MILLIS = 800;
+
+  /** The check of one proof must not take much of a total budget. */
+  private static final int CHECKS_PER_BUDGET = 60;
+
+  private static final long LEAST_CHECK_MILLIS = 1_500;
 
   private final OpenModule module;
   private final String name;
@@ -56,13 +68,22 @@ final class FunctionSearch implements GreedyPasses.Unit {
   private final String owner;
 
   private final GenerateOptions options;
-  private final SearchTime time;
+  private final QueuedFile time;
   private final Predicate<Target> provedFromCallers;
   private final Ledger scope;
   private final FunctionStore store;
   private final FunctionSteps steps;
   private final FunctionStrengthening strengthening;
-  private final Set<InputVector> refused = new HashSet<>();
+  private final TestChoice choice;
+
+  /** The inputs of the tests and findings that an earlier run has simplified. */
+  private final Set<InputVector> simple = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private long savedMillis;
+
+  /** Whether a pass has had time left to look for faults. */
+  private boolean explored;
+
   private volatile FunctionResult result = FunctionResult.NONE;
   private volatile List<Target> undecided;
   private volatile boolean searched;
@@ -71,7 +92,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
   FunctionSearch(
       OpenModule module,
       String name,
-      SearchTime time,
+      QueuedFile time,
       boolean accept,
       Predicate<Target> provedFromCallers) {
     this.module = module;
@@ -82,8 +103,18 @@ final class FunctionSearch implements GreedyPasses.Unit {
     this.provedFromCallers = provedFromCallers;
     this.scope = module.ledger(module.scopeOf(name));
     this.store = new FunctionStore(module, name, options, scope, accept);
-    this.steps = new FunctionSteps(module.engine, options, /* ownCallsOnly= */ true, time.whole());
+    long checkMillis =
+        Math.clamp(
+            time.spareMillis() / CHECKS_PER_BUDGET,
+            LEAST_CHECK_MILLIS,
+            ProofAdmission.LEAST_MILLIS);
+    this.steps =
+        new FunctionSteps(
+            module.engine,
+            new ProofAdmission(
+                module.engine, options, /* ownCallsOnly= */ true, time.whole(), checkMillis));
     this.strengthening = new FunctionStrengthening(module, name, scope, time, steps);
+    this.choice = new TestChoice(module, scope, options.work(), time.whole());
     this.undecided = scope.undecided();
   }
 
@@ -127,13 +158,24 @@ final class FunctionSearch implements GreedyPasses.Unit {
     return status;
   }
 
-  /** Runs the stored tests, and takes over the stored verdicts if they still hold. */
-  void restore() {
+  /**
+   * Runs the stored tests, and takes over the stored verdicts if they still hold.
+   *
+   * @param goesOn whether this run has more time than the one that gave up the open targets
+   */
+  void restore(boolean goesOn) {
     guarded(
         () -> {
           FunctionResult stored = store.restore(time.whole()).checked(steps.admission(), scope);
           adopt(strengthening.restored(stored, store.restoredKills()));
           searched = isDue(Stage.DELIVERY);
+          boolean hadItsPass = fixedMillis().isPresent() && passes() > 0 && !goesOn;
+          result = result.withFinished(hadItsPass || (result.progress().finished() && !goesOn));
+          choice.serve(
+              scope.targets().stream().filter(choice.credited(result.tests())::covered).toList());
+          if (!isDue(Stage.SHRINKING)) {
+            result.asStrategyResult().inputs().forEach(simple::add);
+          }
         });
   }
 
@@ -148,55 +190,40 @@ final class FunctionSearch implements GreedyPasses.Unit {
         () -> {
           adopt(strengthening.strengthened(result, mostMillis));
           ended(Stage.STRENGTHENING);
-          store.write(result);
         });
     return steps.strengthenedMillis() - before;
   }
 
-  @Override
-  public List<Target> wantedTargets() {
+  private List<Target> wantedTargets() {
     return module.isCallable(name)
         ? uncoveredTargets().stream().filter(target -> !result.isConditional(target)).toList()
         : List.of();
   }
 
   private List<Target> uncoveredTargets() {
-    Set<Target> uncovered = module.uncovered();
+
     boolean helper = module.helpers.isHelper(name);
     return undecided.stream()
         .filter(
             target ->
                 !module.helpers.isSearchedThroughCallers(target.function())
-                    || uncovered.contains(target))
+                    || !isCoveredByOthers(target))
         .filter(target -> !helper || !provedFromCallers.test(target))
         .toList();
   }
 
   @Override
   public boolean isCoveredByOthers(Target target) {
-    return !module.uncovered().contains(target);
+    return module.coverage.covers(target);
   }
 
-  @Override
-  public boolean owns(Target target) {
+  private boolean owns(Target target) {
     return target.function().equals(owner);
   }
 
   @Override
-  public boolean isInMainFile() {
-    String file = module.engine.source().function(name).orElseThrow().where().file();
-    return module.layout.relative(Path.of(file)).equals(module.paths.file());
-  }
-
-  @Override
-  public int wanted() {
-    return result.progress().finished() ? 0 : wantedTargets().size();
-  }
-
-  /** Such a function of C++ is typically a parser with private helpers, which tests cannot call. */
-  @Override
-  public boolean isSlowToCover() {
-    return module.has(Trait.SHARED_TARGETS) && wanted() >= MANY_CPP_TARGETS;
+  public List<Target> wanted() {
+    return result.progress().finished() && !untried() ? List.of() : wantedTargets();
   }
 
   @Override
@@ -210,42 +237,116 @@ final class FunctionSearch implements GreedyPasses.Unit {
   }
 
   @Override
-  public boolean progressed() {
-    return result.progress().progressed();
-  }
-
-  @Override
   public OptionalLong fixedMillis() {
     return module.options.hasFixedBudget(name)
         ? OptionalLong.of(options.work().budgetMillis())
         : OptionalLong.empty();
   }
 
+  /** Another strategy than the default gets no help, so that its results are its own. */
   @Override
-  public void search(Budget budget) {
-    module.status(name + (passes() == 0 ? "" : ", pass " + (passes() + 1)));
-    guarded(() -> pass(wantedTargets(), budget, false));
+  public void sweep(Budget budget) {
+    if (takesLatePasses()) {
+      module.status(time, name);
+      Strategy cheap = Strategies.sweep(module.isLarge());
+      guarded(() -> pass(scope.only(wantedTargets()), cheap, budget, 1, PassMerge.Kind.SWEEP));
+    }
+  }
+
+  @Override
+  public void search(Budget budget, int workers) {
+    module.status(time, name + ", pass " + (passes() + 1));
+    guarded(
+        () -> pass(scope.only(wantedTargets()), strategy(), budget, workers, PassMerge.Kind.PASS));
+    explored |= !budget.over();
+  }
+
+  /** Reviews and simplifies the chosen tests, and returns the time that this took. */
+  long shrink(long mostMillis) {
+    if (status != ExitStatus.DECIDED
+        || result.asStrategyResult().inputs().allMatch(simple::contains)) {
+      return 0;
+    }
+    module.status(time, name + ", simplifying");
+    Strategy review = Strategies.review(options.strategy(), explored);
+    Minimisation asked = options.work().minimisation();
+    long reviewMillis =
+        REVIEW_MILLIS + (asked.equals(Minimisation.DEFAULT) ? 0 : asked.exactMillis());
+    long used =
+        mostMillis <= 0
+            ? 0
+            : time.timed(
+                Math.min(reviewMillis, mostMillis / 2),
+                budget ->
+                    guarded(
+                        () ->
+                            pass(
+                                choice.coveredBy(result.tests()),
+                                review,
+                                budget,
+                                1,
+                                PassMerge.Kind.EXTRA)));
+    return used
+        + time.timed(
+            Math.clamp(mostMillis - used, 0, FunctionSteps.SIMPLIFICATION_MILLIS),
+            budget -> guarded(() -> simplify(budget)));
+  }
+
+  private void simplify(Budget budget) {
+    Set<Integer> raw =
+        result.tests().stream()
+            .filter(test -> !simple.contains(test.inputs()) && !module.kept.contains(test.inputs()))
+            .map(Candidate::number)
+            .collect(Collectors.toSet());
+    List<Finding> findings =
+        result.findings().stream().filter(each -> !simple.contains(each.inputs())).toList();
+    Ledger ledger = choice.credited(result.tests());
+    SuiteSelection.preferBoundaries(module, result.tests(), ledger, time.whole());
+    StrategyResult simpler =
+        module.engine.simplify(
+            task(ledger, options, budget, 1).then(new UnitEngine.Simplification(_ -> raw, budget)),
+            StrategyResult.NONE.with(result.tests(), findings, List.of()));
+    adopt(
+        PassMerge.of(
+            result.without(findings),
+            simpler,
+            scope,
+            scope.only(List.of()),
+            simpler.candidates(),
+            PassMerge.Kind.EXTRA));
+    ended(Stage.SHRINKING);
+  }
+
+  /** Stores what it has found so far. */
+  void save() {
+    if (searched && status == ExitStatus.DECIDED) {
+      savedMillis = steps.searchedMillis();
+      store.write(result);
+    }
   }
 
   /** Searches for tests to replace those that delivery left out; returns whether it found any. */
   boolean replace(Set<InputVector> leftOut, Budget budget) {
     FunctionResult before = result;
-    refused.addAll(leftOut);
+    choice.refuse(leftOut);
+    choice.serve(scope.targets());
     guarded(
         () -> {
-          UnitEngine.Task task = task(credited(before.tests()), options, budget);
+          UnitEngine.Task task = task(choice.credited(before.tests()), options, budget, 1);
           StrategyResult more =
               ReplacementSearch.run(
-                  module.engine, task, before.asStrategyResult(), refusedAmong(before.tests()));
+                  module.engine,
+                  task,
+                  before.asStrategyResult(),
+                  choice.refusedAmong(before.tests()));
           adopt(
               PassMerge.of(
                   before,
                   more,
                   scope,
                   scope.only(List.of()),
-                  chosen(more.candidates(), Set.of()),
-                  true));
-          store.write(result);
+                  choice.among(List.of(), more.candidates()),
+                  PassMerge.Kind.EXTRA));
         });
     return !result.equals(before);
   }
@@ -266,8 +367,15 @@ final class FunctionSearch implements GreedyPasses.Unit {
 
   /** Searches call sequences alone. Open targets keep their reasons. */
   void searchSequences(Budget budget) {
-    module.status(name + ", call sequences");
-    guarded(() -> pass(wantedSequences(), budget, true));
+    module.status(time, name + ", call sequences");
+    guarded(
+        () ->
+            pass(
+                scope.only(wantedSequences()),
+                Strategies.SEQUENCES,
+                budget,
+                1,
+                PassMerge.Kind.EXTRA));
   }
 
   /** The targets that an {@link AnyStatePass} would try to prove. */
@@ -292,8 +400,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
                   scope,
                   ledger,
                   result.tests(),
-                  true));
-          store.write(result);
+                  PassMerge.Kind.EXTRA));
         });
   }
 
@@ -301,7 +408,7 @@ final class FunctionSearch implements GreedyPasses.Unit {
   void finish(boolean complete) {
     ended(Stage.DELIVERY);
     if (complete) {
-      result = result.finished();
+      result = result.withFinished(true);
     }
     boolean skipped =
         module.has(Trait.SLOW_BUILDS) && !complete && result.equals(FunctionResult.NONE);
@@ -310,50 +417,52 @@ final class FunctionSearch implements GreedyPasses.Unit {
     }
   }
 
-  private void pass(List<Target> wanted, Budget budget, boolean sequences) {
+  private void pass(
+      Ledger ledger, Strategy strategy, Budget budget, int workers, PassMerge.Kind kind) {
     searched = true;
-
     FunctionResult before = result;
-    Ledger ledger = scope.only(wanted);
-    if (!ledger.pairs().isEmpty() && !sequences) {
-      before.tests().stream()
-          .filter(Candidate::clean)
-          .forEach(test -> ledger.credit(-1 - test.number(), test.usable()));
-    }
-    Budget simplifying =
-        steps.simplifying(
-            budget, Math.min(FunctionSteps.SIMPLIFICATION_MILLIS, budget.remainingMillis()));
-    Set<Integer> raw = new HashSet<>();
-    GenerateOptions own = options.with(sequences ? Strategies.SEQUENCES : strategy());
+    choice.serve(ledger.targets());
     UnitEngine.Task task =
-        task(ledger, own, budget)
-            .then(
-                new UnitEngine.Simplification(
-                    found -> chosenAmong(found.candidates(), raw), simplifying));
-    // A C++ pass goes on from the objects that earlier tests build.
-    List<InputVector> known =
-        sequences
-            ? before.asStrategyResult().inputs().toList()
-            : before.tests().stream()
-                .filter(test -> module.has(Trait.GENERATED_ENTRIES) && test.clean())
-                .map(Candidate::inputs)
-                .toList();
+        task(ledger, options.with(strategy), budget, workers)
+            .then(UnitEngine.Simplification.later(budget));
+    task =
+        strategy.equals(Strategies.SEQUENCES)
+            ? task.with(before.asStrategyResult().inputs().toList())
+            : task.with(UnitTask.KnownInputs.after(before.tests(), module.corpus));
     List<RecordedCall> calls =
         module.options.recorded().of(module.engine.source().function(name).orElseThrow());
-    if (!calls.isEmpty() && !sequences) {
+    if (!calls.isEmpty() && kind != PassMerge.Kind.EXTRA) {
       task = task.withExamples(new RecordedInputs(name, calls));
     }
-    StrategyResult found = steps.search(task.with(known)).result();
+    StrategyResult found = steps.search(task).result();
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
-    List<Candidate> tests = chosen(withOwn(found.candidates()), raw);
-    adopt(PassMerge.of(before, found, scope, ledger, tests, sequences || time.whole().cancelled()));
-    if (!sequences) {
+    List<Candidate> tests = choice.among(before.tests(), found.candidates());
+    adopt(
+        PassMerge.of(
+            before,
+            found,
+            scope,
+            ledger,
+            tests,
+            time.whole().cancelled() ? PassMerge.Kind.EXTRA : kind));
+    if (kind != PassMerge.Kind.EXTRA) {
       result = result.withStages(EnumSet.of(Stage.RESTORE));
+      module.corpus.put(name, result.tests());
     }
     strengthening.passed(found.candidates(), result.tests());
-    store.write(result);
+    DebugLog.log(
+        "%s: %s leaves %d of %d targets, with %d ms left",
+        name,
+        strategy.name(),
+        ledger.undecided().size(),
+        ledger.targets().size(),
+        budget.remainingMillis());
+    if (steps.searchedMillis() - savedMillis
+        >= UNSAVED_MILLIS + UNSAVED_MILLIS_PER_TEST * tests.size()) {
+      save();
+    }
   }
 
   private Strategy strategy() {
@@ -361,70 +470,25 @@ final class FunctionSearch implements GreedyPasses.Unit {
   }
 
   /** By default a short pass also has little time for tests that cover several targets at once. */
-  private UnitEngine.Task task(Ledger ledger, GenerateOptions own, Budget budget) {
+  private UnitEngine.Task task(Ledger ledger, GenerateOptions own, Budget budget, int workers) {
     Work work = options.work();
     Minimisation minimisation = work.minimisation();
     if (minimisation.equals(Minimisation.DEFAULT) && fixedMillis().isEmpty()) {
       minimisation =
           new Minimisation(Math.min(minimisation.exactMillis(), budget.remainingMillis() / 4));
     }
-    Work ofPass = work.alone(work.seed() + passes(), minimisation);
+    Work ofPass = work.ofPass(work.seed() + passes() + (untried() ? 0 : 1), workers, minimisation);
     return new UnitEngine.Task(name, ledger, own.withWork(ofPass), budget, module.progress(name));
-  }
-
-  private List<Candidate> withOwn(List<Candidate> found) {
-    return FunctionResult.numbered(Stream.concat(result.tests().stream(), found.stream()).toList());
-  }
-
-  /**
-   * The numbers of those new tests that the function will keep.
-   *
-   * @param raw gets the others, which are not simplified, by their numbers in {@link #withOwn}
-   */
-  private Set<Integer> chosenAmong(List<Candidate> found, Set<Integer> raw) {
-    int own = result.tests().size();
-    List<Candidate> kept = chosen(withOwn(found), Set.of());
-    IntStream.range(own, own + found.size()).forEach(raw::add);
-    kept.forEach(test -> raw.remove(test.number()));
-    return kept.stream()
-        .filter(test -> test.number() >= own)
-        .map(test -> found.get(test.number() - own).number())
-        .collect(Collectors.toSet());
-  }
-
-  /** Refused and raw tests are chosen only for what no other test covers. */
-  private List<Candidate> chosen(List<Candidate> tests, Set<Integer> raw) {
-    Set<Integer> lastResort = new HashSet<>(refusedAmong(tests));
-    lastResort.addAll(raw);
-    return SuiteSelection.plan(
-            module, tests, credited(tests), lastResort, time.whole(), options.work())
-        .tests()
-        .stream()
-        .map(planned -> tests.get(planned.test()))
-        .toList();
-  }
-
-  private Set<Integer> refusedAmong(List<Candidate> tests) {
-    return tests.stream()
-        .filter(test -> refused.contains(test.inputs()))
-        .map(Candidate::number)
-        .collect(Collectors.toSet());
-  }
-
-  private Ledger credited(List<Candidate> tests) {
-    Ledger ledger = scope.fresh();
-    tests.forEach(test -> test.creditTo(ledger));
-    return ledger;
   }
 
   private void adopt(FunctionResult found) {
     FunctionResult next = found.withoutProofsOfSequences(scope);
     // A target that only a faulting test reaches stays wanted: a longer pass may find a clean one.
-    Ledger ledger = credited(next.tests().stream().filter(Candidate::clean).toList());
+    Ledger ledger = choice.credited(next.tests().stream().filter(Candidate::clean).toList());
     next.addProofsTo(ledger);
     undecided = ledger.undecided();
+    time.report(module.coverage.update(name, result, next, ledger));
     result = next;
-    module.share(next.tests());
   }
 
   /** A function that cannot be searched leaves its targets open, and stops no other one. */

@@ -15,6 +15,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.StoredSeeds;
+import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.store.Fingerprint;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.app.project.store.ProjectLayout;
@@ -61,7 +62,7 @@ final class FunctionStore {
   private final String folder;
   private Fingerprint fingerprint = new Fingerprint("", "");
 
-  /** That of a new C++ function is slow to compute, and not needed if time runs out before it. */
+  /** That of a new function is not needed before its result is written. */
   private boolean fingerprintIsDue;
 
   private KeptTests kept = KeptTests.NONE;
@@ -129,7 +130,7 @@ final class FunctionStore {
   /** What is left of the stored result: all of it, only its tests, or nothing. */
   FunctionResult restore(Budget whole) {
     Path path = module.layout.resolve(folder);
-    fingerprintIsDue = module.has(Trait.GENERATED_ENTRIES) && !Files.exists(path);
+    fingerprintIsDue = !Files.exists(path);
     if (!fingerprintIsDue) {
       fingerprint = fingerprint();
     }
@@ -145,7 +146,10 @@ final class FunctionStore {
     StrategyResult confirmed =
         inputs.isEmpty() || !module.isCallable(function)
             ? StrategyResult.NONE
-            : confirm(inputs, whole);
+            : confirm(
+                inputs,
+                whole,
+                unchanged && !state.orElseThrow().finishedStages().contains(Stage.SHRINKING));
     if (!held && suite.isPresent()) {
       keep(module.committed.among(suite.get(), state), state, inputs, confirmed.candidates());
     } else if (!held && state.isPresent()) {
@@ -263,7 +267,7 @@ final class FunctionStore {
     return inputs;
   }
 
-  private StrategyResult confirm(List<InputVector> seeds, Budget whole) {
+  private StrategyResult confirm(List<InputVector> seeds, Budget whole, boolean shrinksLater) {
     UnitEngine.Task task =
         new UnitEngine.Task(
                 function,
@@ -271,7 +275,10 @@ final class FunctionStore {
                 options.with(SEEDS_ONLY),
                 whole.ofWork(SEEDS_MILLIS),
                 module.progress(function))
-            .then(UnitEngine.Simplification.ofFindings(whole.ofWork(0)));
+            .then(
+                shrinksLater
+                    ? UnitEngine.Simplification.later(whole)
+                    : UnitEngine.Simplification.ofFindings(whole.ofWork(0)));
     return module.engine.search(task.with(seeds)).result();
   }
 

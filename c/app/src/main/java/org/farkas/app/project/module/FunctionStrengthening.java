@@ -12,10 +12,9 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.project.function.FunctionSteps;
 import org.farkas.app.project.function.Stage;
 import org.farkas.criteria.Ledger;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.Language.Trait;
 import org.farkas.strategy.strengthen.StrengtheningTime;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
@@ -30,7 +29,7 @@ final class FunctionStrengthening {
   private final String name;
   private final GenerateOptions options;
   private final Ledger scope;
-  private final SearchTime time;
+  private final QueuedFile time;
   private final FunctionSteps steps;
   private final Set<InputVector> stored = new HashSet<>();
 
@@ -38,7 +37,7 @@ final class FunctionStrengthening {
   private final List<Candidate> spare = new ArrayList<>();
 
   FunctionStrengthening(
-      OpenModule module, String name, Ledger scope, SearchTime time, FunctionSteps steps) {
+      OpenModule module, String name, Ledger scope, QueuedFile time, FunctionSteps steps) {
     this.steps = steps;
     this.module = module;
     this.name = name;
@@ -86,11 +85,8 @@ final class FunctionStrengthening {
     StrengtheningTime wanted =
         steps.strengtheningTime(options.criterion(), module.options.hasFixedBudget(name));
     boolean fresh = result.tests().stream().noneMatch(test -> stored.contains(test.inputs()));
-    // Even without time it would run each test on the mutants, which is slow in C++.
-    if (module.has(Trait.SLOW_BUILDS)
-        && fresh
-        && scope.mutants().isEmpty()
-        && (mostMillis <= 0 || !time.hasLeft(1))) {
+    // Even without time it would run each test on the mutants.
+    if (fresh && scope.mutants().isEmpty() && mostMillis <= 0) {
 
       return result;
     }
@@ -124,13 +120,13 @@ final class FunctionStrengthening {
                 module.killed,
                 limits.triesPerMutant()),
             limits.millis(),
-            time::search);
+            time::budget);
 
     List<Candidate> tests =
         found.candidates().stream()
             .filter(test -> test.number() < own || test.number() >= all.size())
             .toList();
     tests.forEach(test -> module.killed.addAll(test.kills()));
-    return PassMerge.of(before, found, scope, scope.only(List.of()), tests, true);
+    return PassMerge.of(before, found, scope, scope.only(List.of()), tests, PassMerge.Kind.EXTRA);
   }
 }

@@ -9,26 +9,26 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.function.Stage;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.DebugLog;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Target;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
-import org.farkas.job.project.GreedyPasses;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.SearchPasses;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
+import org.farkas.job.queue.Rank;
+import org.farkas.job.queue.SearchPasses;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
-import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,20 +40,24 @@ public final class ModuleRun {
   private static final long REPLACEMENT_MILLIS = 2_000;
 
   /** Less is spent on setting up, so it is better to strengthen fewer functions. */
-  private static final long LEAST_MILLIS_PER_TEST = 60;
+  private static final long LEAST_MILLIS_PER_TEST = 15;
 
-  private static final int MANY_TESTS = 100;
+  /** The parts of the time for polishing. */
+  private static final double SEQUENCES_PART = 0.15;
+
+  private static final double PROOFS_PART = 0.1;
+  private static final double SHRINKING_PART = 0.4;
+  private static final double STRENGTHENING_PART = 0.35;
 
   private final OpenModule module;
   private final ProjectOptions options;
-  private final SearchTime time;
+  private final QueuedFile time;
   private final ProofsAgainstTests contradictions;
   private final SequencedMap<String, FunctionSearch> searches = new LinkedHashMap<>();
   private final ModuleVerdicts verdicts;
   private final SuiteJudge judge;
   private List<ModuleReport.Change> changes = List.of();
-  private int lateRounds;
-  private StageTimes times;
+
   private Optional<UnitJob.Suite> delivered = Optional.empty();
 
   /**
@@ -75,26 +79,26 @@ public final class ModuleRun {
       boolean complete,
       ExitStatus status) {}
 
-  public ModuleRun(OpenModule module, ProjectOptions options, SearchTime time, SuiteJudge judge) {
+  public ModuleRun(OpenModule module, ProjectOptions options, QueuedFile time, SuiteJudge judge) {
     this(module, options, time, judge, options.deterministic() && !options.onlyMeasures());
   }
 
   private ModuleRun(
       OpenModule module,
       ProjectOptions options,
-      SearchTime time,
+      QueuedFile time,
       SuiteJudge judge,
       boolean restarts) {
     if (restarts) {
       UnfinishedRun.begin(module);
     }
-    this.times = new StageTimes(module, 0, false);
+
     this.module = module;
     this.judge = judge;
     this.options = options;
     this.time = time;
     this.contradictions = new ProofsAgainstTests(module);
-    this.verdicts = new ModuleVerdicts(module, searches, time.whole(), options.onlyMeasures());
+    this.verdicts = new ModuleVerdicts(module, searches, time, options.onlyMeasures());
     if (options.onlyMeasures()) {
       return;
     }
@@ -119,7 +123,7 @@ public final class ModuleRun {
    * A run that may replace the one that has just ended. It starts from that run's tests, whose
    * results may change, and stores nothing before {@link #store}.
    */
-  public static ModuleRun tentative(OpenModule module, ProjectOptions options, SearchTime time) {
+  public static ModuleRun tentative(OpenModule module, ProjectOptions options, QueuedFile time) {
     ModuleRun run = new ModuleRun(module, options, time, SuiteJudge.PASSED, /* restarts= */ false);
     run.searches.values().forEach(each -> each.store().hold());
     return run;
@@ -130,114 +134,98 @@ public final class ModuleRun {
     searches.values().forEach(each -> each.store().release(each.result()));
   }
 
-  /**
-   * Runs it; empty after an interrupt, when each function's result is on disk.
-   *
-   * @param weight its share of a total budget
-   */
-  public Optional<Result> run(long weight) {
+  /** Runs it; empty after an interrupt, when each function's result is on disk. */
+  public Optional<Result> run() {
     if (searches.isEmpty() && module.options.existing().isPresent()) {
-      time.take(weight, 0);
+      time.swept();
       UnfinishedRun.end(module.layout, module.name);
       return Optional.of(result(judgedSuite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
     for (Stage stage : Stage.values()) {
-      times.spent(stage, run(stage, all, weight));
+      DebugLog.log("%s: stage %s", module.name, stage);
+      run(stage, all);
       if (time.whole().cancelled()) {
+        all.forEach(FunctionSearch::save);
         return Optional.empty();
       }
       all.forEach(each -> each.ended(stage));
     }
     UnfinishedRun.end(module.layout, module.name);
-    return Optional.of(result(delivered.orElseThrow(), isComplete()));
+    return Optional.of(
+        time.call(Rank.DELIVERY, () -> result(delivered.orElseThrow(), isComplete())));
   }
 
-  /** Returns the core time that counts against the share of the stage. */
-  private long run(Stage stage, List<FunctionSearch> all, long weight) {
-    long millis = times.allowed(stage);
-    return switch (stage) {
-      case RESTORE -> {
-        restore(all, weight);
-        yield 0;
-      }
-      case SEARCH -> millis - search(all, millis);
-      case SEQUENCES -> SequencePass.run(all, time, millis);
-      case PROOFS -> AnyStatePass.run(all, time, millis);
-      case RANKING -> rankFindings();
-      case STRENGTHENING -> millis - strengthen(millis);
-      case DELIVERY -> {
-        time.giveBack(times.unused());
-        deliver(all);
-        yield 0;
-      }
-    };
+  private void run(Stage stage, List<FunctionSearch> all) {
+    switch (stage) {
+      case RESTORE -> restore(all);
+      case SEARCH -> search(all);
+      case SEQUENCES -> SequencePass.run(all, time, SEQUENCES_PART);
+      case PROOFS -> AnyStatePass.run(all, time, PROOFS_PART);
+      case SHRINKING ->
+          time.polish(SHRINKING_PART, due(stage), ModuleRun::tests, FunctionSearch::shrink);
+      case RANKING ->
+          time.call(
+              Rank.POLISHING,
+              () -> verdicts.found().findings().stream().map(verdicts::rank).toList());
+      case STRENGTHENING -> strengthen(due(stage));
+      case DELIVERY -> deliver(all);
+    }
+  }
+
+  private List<FunctionSearch> due(Stage stage) {
+    return searches.values().stream().filter(each -> each.isDue(stage)).toList();
+  }
+
+  private static long tests(FunctionSearch search) {
+    return search.result().tests().size();
   }
 
   /** The stored results tell how much is left to search, and so how much time the module takes. */
-  private void restore(List<FunctionSearch> all, long weight) {
+  private void restore(List<FunctionSearch> all) {
     module.engine.keepMutantsOf(Set.copyOf(module.functions));
     ModuleBuilds builds = new ModuleBuilds(module, time);
-    builds.makeFirst(weight);
+    builds.makeFirst();
     module.engine.uncontainedNote().ifPresent(module.user::note);
-    time.forEach(all, FunctionSearch::restore);
-    times =
-        new StageTimes(
-            module, prepareSearches(all, builds, weight), options.totalMillis().isPresent());
+    boolean goesOn =
+        ModuleState.read(module.layout.resolve(ProjectLayout.module(module.name)))
+            .filter(state -> state.goesOnWith(options.askedMillis()))
+            .isPresent();
+    time.forEach(Rank.COMPILING, all, each -> each.restore(goesOn));
+    if (all.stream().anyMatch(FunctionSearch::untried)) {
+      builds.makeForSearches();
+    }
+    time.allow(functionsToSearch(all));
   }
 
   private void deliver(List<FunctionSearch> all) {
-    module.status("checking the suite");
+    module.status(time, "checking the suite");
     delivered = Optional.of(judgedSuite());
     boolean complete = isComplete();
     Set<InputVector> chosen = inputsInSuite(delivered.get());
     all.forEach(each -> each.store().chosen(chosen));
-    time.forEach(all, each -> each.finish(complete));
+    time.forEach(Rank.DELIVERY, all, each -> each.finish(complete));
   }
 
   private boolean isComplete() {
     return searches.values().stream().noneMatch(FunctionSearch::untried);
   }
 
-  /** Returns the time that is left. Where functions share targets, strengthening matters less. */
-  private long search(List<FunctionSearch> all, long coreMillis) {
-    boolean limited = options.totalMillis().isPresent();
-    if (limited
-        && module.has(Trait.SHARED_TARGETS)
-        && all.stream().allMatch(each -> each.fixedMillis().isEmpty())) {
-      return GreedyPasses.run(all, time, coreMillis, times.share(Stage.STRENGTHENING));
-    }
+  private void search(List<FunctionSearch> all) {
     Map<Boolean, List<FunctionSearch>> byHelper =
         all.stream()
             .collect(
                 Collectors.partitioningBy(
                     each -> module.helpers.isSearchedThroughCallers(each.name())));
-    return new SearchPasses(time, coreMillis, limited)
-        .run(
-            List.of(
-                byHelper.getOrDefault(false, List.of()), byHelper.getOrDefault(true, List.of())));
-  }
-
-  /** Returns the module's time. A C++ module gets some even if compiling has used it all. */
-  private long prepareSearches(List<FunctionSearch> all, ModuleBuilds builds, long weight) {
-    if (!module.has(Trait.SLOW_BUILDS) || all.stream().noneMatch(FunctionSearch::untried)) {
-      return time.takeForPasses(weight, functionsToSearch(all));
-    }
-    builds.makeForSearches();
-    long taken = time.takeForPasses(weight, functionsToSearch(all));
-    long millis = time.atLeastHalfOfShare(weight, taken);
-    if (millis > taken) {
-      module.user.note(
-          module.paths.file() + ": compiling took much of --total-budget, so the run takes longer");
-    }
-    return millis;
+    new SearchPasses(time)
+        .run(byHelper.getOrDefault(false, List.of()), byHelper.getOrDefault(true, List.of()));
   }
 
   /** The default budget also counts the C++ functions that only their callers can search. */
   private int functionsToSearch(List<FunctionSearch> all) {
     Set<String> functions = new HashSet<>();
     for (FunctionSearch each : all) {
-      if (each.untried() || each.wanted() > 0) {
+      if (!each.wanted().isEmpty()) {
         functions.add(each.name());
         each.scopeTargets().stream()
             .map(Target::function)
@@ -251,14 +239,15 @@ public final class ModuleRun {
   /** Makes the new suite, and finds out whether it may replace the committed one. */
   private UnitJob.Suite judgedSuite() {
     UnitJob.Suite suite =
-        time.onCore(
+        time.deliver(
             () ->
                 UnitJob.run(
                     new ModuleSuite(
                         module, verdicts, Set.of(), this::replace, this::mayTryAgain, time.whole()),
                     UnaryOperator.identity()));
     if (!options.onlyMeasures()) {
-      changes = time.onCore(() -> SuiteChanges.of(module, searches.values(), suite, judge));
+      changes =
+          time.call(Rank.DELIVERY, () -> SuiteChanges.of(module, searches.values(), suite, judge));
     }
     if (!isBlocked()) {
       searches.values().forEach(each -> each.store().freeze(false));
@@ -281,39 +270,23 @@ public final class ModuleRun {
     return !options.accept() && !changes.isEmpty();
   }
 
-  /** Returns the time that the checks with real callees took. */
-  private long rankFindings() {
-    long start = time.whole().nowMillis();
-    time.onCore(verdicts::found);
-    return options.deterministic() ? 0 : time.whole().nowMillis() - start;
+  /** Functions share the time by their numbers of tests. */
+  private void strengthen(List<FunctionSearch> due) {
+    if (!due.isEmpty()) {
+      new ModuleBuilds(module, time).makeMutants(STRENGTHENING_PART);
+    }
+    time.polish(
+        STRENGTHENING_PART,
+        due,
+        ModuleRun::tests,
+        (each, millis) ->
+            each.strengthen(
+                millis <= 0 ? 0 : Math.max(millis, LEAST_MILLIS_PER_TEST * tests(each))));
   }
 
-  /** Functions share the time by their numbers of tests. Returns what is left of it. */
-  private long strengthen(long coreMillis) {
-    List<FunctionSearch> searched =
-        searches.values().stream().filter(each -> each.isDue(Stage.STRENGTHENING)).toList();
-    AtomicLong left = new AtomicLong(coreMillis);
-    AtomicLong tests =
-        new AtomicLong(searched.stream().mapToLong(each -> each.result().tests().size()).sum());
-    time.forEach(
-        searched,
-        each -> {
-          int own = each.result().tests().size();
-          long even = left.get() / Math.max(1, tests.getAndAdd(-own));
-          long share = Math.min(left.get(), Math.max(even, LEAST_MILLIS_PER_TEST) * own);
-          left.addAndGet(-share);
-          left.addAndGet(share - each.strengthen(share));
-        });
-    return left.get();
-  }
-
-  /** After the end of a total budget, a large C++ suite is compiled only once more. */
+  /** Another trial of the suite may overrun a total budget only a little. */
   private boolean mayTryAgain() {
-    long tests = searches.values().stream().mapToLong(each -> each.result().tests().size()).sum();
-    return !module.has(Trait.SLOW_BUILDS)
-        || tests < MANY_TESTS
-        || time.hasLeft(1)
-        || lateRounds++ == 0;
+    return time.spareMillis() > -options.totalMillis().orElse(0) / 20;
   }
 
   /** Only the functions with new tests look for others. */
@@ -322,7 +295,9 @@ public final class ModuleRun {
     for (FunctionSearch search : searches.values()) {
       if (search.isDue(Stage.DELIVERY)
           && search.result().tests().stream().map(Candidate::inputs).anyMatch(leftOut::contains)) {
-        replaced |= search.replace(leftOut, time.search(REPLACEMENT_MILLIS));
+        replaced |=
+            search.replace(
+                leftOut, time.budget(Math.clamp(time.spareMillis(), 0, REPLACEMENT_MILLIS)));
       }
     }
     return replaced;

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.findings.FindingRanks;
-import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.frontend.clang.cpp.text.EntryText;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
@@ -38,12 +38,12 @@ final class ModuleVerdicts {
   ModuleVerdicts(
       OpenModule module,
       SequencedMap<String, FunctionSearch> searches,
-      Budget whole,
+      QueuedFile time,
       boolean onlyMeasures) {
     this.onlyMeasures = onlyMeasures;
     this.module = module;
     this.searches = searches;
-    this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, whole)::confirms);
+    this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, time)::confirms);
   }
 
   /**

@@ -2,14 +2,11 @@ package org.farkas.app.project.module;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.callees.ModuleCallees;
@@ -21,15 +18,14 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.job.UserInterface;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Mutant;
-import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
 import org.farkas.schedule.Progress;
-import org.farkas.search.Candidate;
+import org.farkas.search.Corpus;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.ExistingCoverage;
-import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class OpenModule {
-  private static final int MANY_CONDITIONS = 60;
+  private static final int MANY_TARGETS = 60;
 
   final String name;
   final String suite;
@@ -65,11 +61,8 @@ public final class OpenModule {
   /** The mutants that the tests of some function are expected to kill. */
   final Set<Mutant> killed = ConcurrentHashMap.newKeySet();
 
-  /** The targets of the helpers, and in C++ all others, with the clean tests of all functions. */
-  private final Ledger sharedLedger;
-
-  private final Set<Trace> shared = Collections.newSetFromMap(new IdentityHashMap<>());
-  private @Nullable Set<Target> uncovered;
+  final ModuleCoverage coverage;
+  final Corpus corpus = new Corpus();
 
   private final Optional<ExistingCoverage> existing;
   private final TargetKeys keys;
@@ -103,11 +96,9 @@ public final class OpenModule {
     this.committed = new CommittedTests(layout.resolve(ProjectLayout.module(name)));
     this.existing = options.existing().map(each -> each.of(engine.source()));
     this.helpers = new StaticHelpers(engine.program());
-    this.sharedLedger =
-        ledger(
-            functions.stream()
-                .filter(each -> has(Trait.SHARED_TARGETS) || helpers.isSearchedThroughCallers(each))
-                .collect(Collectors.toSet()));
+    this.coverage =
+        new ModuleCoverage(
+            ledger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
     this.keys = new TargetKeys(engine.source());
     Path root = layout.resolve(ProjectLayout.function(name, "f")).relativize(layout.root());
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
@@ -123,8 +114,8 @@ public final class OpenModule {
   }
 
   /** Tells the user what is being done for the file. */
-  void status(String text) {
-    user.status(paths.file().toString(), paths.file() + ": " + text);
+  void status(QueuedFile time, String text) {
+    user.status(paths.file().toString(), time.status(paths.file() + ": " + text));
   }
 
   /** Whether an earlier run has left results of its functions. */
@@ -148,18 +139,9 @@ public final class OpenModule {
         || hasStoredResult(function);
   }
 
-  /** Whether a second native build pays for the module as a whole. In C++ it takes too long. */
+  /** Whether the build of the fuzzer pays before any function has stalled. */
   boolean isLarge() {
-    return !has(Trait.SLOW_BUILDS) && engine.source().conditions().size() >= MANY_CONDITIONS;
-  }
-
-  /** Whether its own functions will probably need the fuzzer and the sanitizers. */
-  boolean hasManyConditions() {
-    Set<String> own = Set.copyOf(functions);
-    return engine.source().conditions().stream()
-            .filter(it -> own.contains(engine.source().decisions().get(it.decision()).function()))
-            .count()
-        >= MANY_CONDITIONS;
+    return coverage.targets() >= MANY_TARGETS;
   }
 
   /** The functions whose targets a function is searched for, itself included. */
@@ -202,29 +184,5 @@ public final class OpenModule {
       programHash = engine.programHash(paths.flags());
     }
     return programHash;
-  }
-
-  /** Tells the other functions what these tests cover. */
-  void share(List<Candidate> tests) {
-    synchronized (sharedLedger) {
-      for (Candidate test : tests) {
-        if (test.clean()
-            && test.run().end().kind() != RunEnd.Kind.TIMEOUT
-            && shared.add(test.usable())) {
-          sharedLedger.credit(shared.size(), test.usable());
-          uncovered = null;
-        }
-      }
-    }
-  }
-
-  /** The targets of helpers, and in C++ all others, that no function's clean test covers yet. */
-  Set<Target> uncovered() {
-    synchronized (sharedLedger) {
-      if (uncovered == null) {
-        uncovered = new HashSet<>(sharedLedger.undecided());
-      }
-      return uncovered;
-    }
   }
 }

@@ -27,6 +27,21 @@ import org.jspecify.annotations.Nullable;
 /** Adds what one pass found to a function's result. */
 @NullMarked
 final class PassMerge {
+  private static final Verdict ONLY_SWEPT =
+      new Verdict.Open(
+          new OpenReason.OutOfBudget(
+              "time ran out after a short search; try a larger --total-budget"),
+          SourceSpan.UNKNOWN);
+
+  /** What a search says about the targets that it leaves open. */
+  enum Kind {
+    /** They were tried, but no solver has seen them. */
+    SWEEP,
+    PASS,
+    /** Nothing: it was interrupted, or had another aim. */
+    EXTRA
+  }
+
   private PassMerge() {}
 
   /**
@@ -35,7 +50,6 @@ final class PassMerge {
    * @param scope all targets of the function, without any credit
    * @param ledger of the pass
    * @param tests chosen among the old and the new ones
-   * @param interrupted whether the pass was cut short, so that it does not count as a try
    */
   static FunctionResult of(
       FunctionResult before,
@@ -43,7 +57,9 @@ final class PassMerge {
       Ledger scope,
       Ledger ledger,
       List<Candidate> tests,
-      boolean interrupted) {
+      Kind kind) {
+    boolean interrupted = kind == Kind.EXTRA;
+    boolean complete = kind == Kind.PASS && found.complete();
     FunctionResult.Progress progress = before.progress();
     // Certificates are numbered within a pass, and an untried target may add a first pass later.
     Set<String> taken =
@@ -71,7 +87,7 @@ final class PassMerge {
         case Verdict.Covered covered when faulting.containsAll(covered.tests()) -> {
           boolean early =
               !interrupted
-                  && !found.complete()
+                  && !complete
                   && !unsupported.containsAll(covered.tests())
                   && !isEvaluated(target, scope, tests);
           OpenReason reason =
@@ -94,7 +110,7 @@ final class PassMerge {
         }
         case Verdict.Open open -> {
           if (!interrupted || open.kind() == OpenReason.Kind.ASSUMPTION) {
-            verdicts.put(target, open);
+            verdicts.put(target, kind == Kind.SWEEP && open.lacksCause() ? ONLY_SWEPT : open);
           }
         }
       }
@@ -116,9 +132,9 @@ final class PassMerge {
             certificates,
             verdicts,
             new FunctionResult.Progress(
-                progress.passes() + (interrupted ? 0 : 1),
+                progress.passes() + (kind == Kind.PASS ? 1 : 0),
                 interrupted ? progress.progressed() : progressed,
-                interrupted ? progress.finished() : found.complete(),
+                interrupted ? progress.finished() : complete,
                 progress.foundWithZ3() || found.effort().refutedByFallback(),
                 progress.stages()));
     return merged.mismatches().isEmpty()
@@ -154,6 +170,6 @@ final class PassMerge {
   static FunctionResult givenUp(FunctionResult before, List<Target> open, OpenReason reason) {
     Map<Target, Verdict> verdicts = new HashMap<>(before.verdicts());
     open.forEach(target -> verdicts.put(target, new Verdict.Open(reason, SourceSpan.UNKNOWN)));
-    return before.with(before.certificates(), verdicts).finished();
+    return before.with(before.certificates(), verdicts).withFinished(true);
   }
 }

@@ -17,6 +17,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Ledger;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Finding;
@@ -32,18 +33,20 @@ import org.jspecify.annotations.NullMarked;
 final class RealCalleeCheck {
   private static final long MILLIS = 1_200;
 
-  /** The faults of further functions keep a lower rank. */
+  /** The faults of further functions, and those after the end of the budget, keep a lower rank. */
   private static final int MAX_FUNCTIONS = 6;
 
   private final OpenModule module;
+  private final QueuedFile time;
   private final Budget whole;
 
   /** By function, the places of its likely faults with the real callees. */
   private final Map<String, Set<String>> places = new HashMap<>();
 
-  RealCalleeCheck(OpenModule module, Budget whole) {
+  RealCalleeCheck(OpenModule module, QueuedFile time) {
     this.module = module;
-    this.whole = whole;
+    this.time = time;
+    this.whole = time.whole();
   }
 
   /** Empty if the project defines none of the stubs that its test calls. */
@@ -52,7 +55,7 @@ final class RealCalleeCheck {
       return Optional.empty();
     }
     String function = finding.inputs().kind().unit();
-    if (!places.containsKey(function) && places.size() < MAX_FUNCTIONS) {
+    if (!places.containsKey(function) && places.size() < MAX_FUNCTIONS && time.spareMillis() > 0) {
       places.put(
           function,
           module

@@ -4,13 +4,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.search.Candidate;
 import org.farkas.search.confirm.Faults;
-import org.farkas.source.EntryKind;
 import org.farkas.source.Preparation;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,41 +19,32 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SequencePass {
-  private static final int DIVISOR = 8;
+
   private static final long MILLIS_PER_TARGET = 100;
   private static final long LEAST_MILLIS = 300;
   private static final long MOST_MILLIS = 1_500;
 
   private SequencePass() {}
 
-  /** What the other passes leave to it of a total budget. */
-  static long shareOf(long millis, OpenModule module) {
-    boolean any =
-        module.engine.source().sequences().stream()
-            .anyMatch(each -> EntryKind.of(each.name()).isPrepared());
-    return any ? millis / DIVISOR : 0;
-  }
-
-  /**
-   * Functions with such faults go first, then those with open targets. Returns the core time that
-   * the pass took.
-   */
-  static long run(List<FunctionSearch> searches, SearchTime time, long coreMillis) {
+  /** Functions with such faults go first, then those with open targets. */
+  static void run(List<FunctionSearch> searches, QueuedFile time, double part) {
     List<FunctionSearch> wanting =
         searches.stream()
             .filter(each -> !each.wantedSequences().isEmpty())
             .sorted(
                 Comparator.comparing((FunctionSearch each) -> !hasAssignedFault(each.result()))
-                    .thenComparingInt(each -> -each.wanted()))
+                    .thenComparingInt(each -> -each.wanted().size()))
             .toList();
-    long even = coreMillis / Math.max(1, wanting.size());
-    ToLongFunction<FunctionSearch> millis =
-        each ->
-            Math.clamp(
-                Math.min(even, MILLIS_PER_TARGET * each.wantedSequences().size()),
-                LEAST_MILLIS,
-                MOST_MILLIS);
-    return StageTimes.inTurn(wanting, time, coreMillis, millis, FunctionSearch::searchSequences);
+    time.polish(
+        part,
+        wanting,
+        _ -> 1,
+        (each, millis) -> {
+          long wished = Math.min(millis, MILLIS_PER_TARGET * each.wantedSequences().size());
+          return wished <= 0
+              ? 0
+              : time.timed(Math.clamp(wished, LEAST_MILLIS, MOST_MILLIS), each::searchSequences);
+        });
   }
 
   /**

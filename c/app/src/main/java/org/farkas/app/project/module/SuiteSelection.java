@@ -42,9 +42,7 @@ final class SuiteSelection {
       Set<Integer> leftOut,
       Budget whole,
       Work work) {
-    boolean wrap = module.options.general().source().wrap();
-    new BoundaryMutants(module.engine.program().module(), module.engine.source(), wrap, whole)
-        .prefer(ledger, tests);
+    preferBoundaries(module, tests, ledger, whole);
     StrategyResult result = StrategyResult.NONE.with(tests, List.of(), List.of());
     // A later search may find the inputs of a kept test again.
     Map<InputVector, Integer> first =
@@ -53,6 +51,14 @@ final class SuiteSelection {
             .collect(Collectors.toMap(Candidate::inputs, Candidate::number, Math::min));
     Set<Integer> kept = new HashSet<>(first.values());
     return SearchResults.plan(result, kept, leftOut, ledger, decisions(ledger), work, whole);
+  }
+
+  /** Tells the ledger which tests kill the mutants of its boundary targets. */
+  static void preferBoundaries(
+      OpenModule module, List<Candidate> tests, Ledger ledger, Budget whole) {
+    boolean wrap = module.options.general().source().wrap();
+    new BoundaryMutants(module.engine.program().module(), module.engine.source(), wrap, whole)
+        .prefer(ledger, tests);
   }
 
   /** The decisions of the functions that a ledger is about. */

@@ -69,7 +69,9 @@ public record FunctionState(
 
   /** Older releases did not store stages, and never went on with one. */
   public Set<Stage> finishedStages() {
-    return stages.isEmpty() ? EnumSet.allOf(Stage.class) : EnumSet.copyOf(stages);
+    return stages.isEmpty() || stages.contains(Stage.DELIVERY)
+        ? EnumSet.allOf(Stage.class)
+        : EnumSet.copyOf(stages);
   }
 
   public static Optional<FunctionState> read(Path folder) {

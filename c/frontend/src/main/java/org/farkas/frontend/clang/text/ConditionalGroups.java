@@ -30,7 +30,7 @@ public final class ConditionalGroups {
   /** A use of gcc's version as a number. */
   private static final Pattern VERSION =
       Pattern.compile(
-          "(?<!\\b(?:defined?|undef)[ \\t(]{1,9})\\b__GNU(C(_MINOR|_PATCHLEVEL)?|G)__\\b");
+          "(?=__GNU)(?<!\\b(?:defined?|undef)[ \\t(]{1,9})\\b__GNU(C(_MINOR|_PATCHLEVEL)?|G)__\\b");
 
   private final String text;
 

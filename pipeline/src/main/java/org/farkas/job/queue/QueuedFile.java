@@ -1,0 +1,197 @@
+package org.farkas.job.queue;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
+import java.util.function.ToLongFunction;
+import org.farkas.base.Budget;
+import org.jspecify.annotations.NullMarked;
+
+/** The access of one file to the processors and the time of a {@link ProjectQueue}. */
+@NullMarked
+public final class QueuedFile {
+  /** The sweeps plan with this part of the time for searches. */
+  private static final double SWEEP_SHARE = 0.6;
+
+  final ProjectQueue queue;
+  final TimeAccount account;
+  final long weight;
+  final long compileMillis;
+
+  private volatile FileLoad load = FileLoad.NONE;
+
+  /** The part of its polishing that is still to come. */
+  private volatile double unpolished = 1;
+
+  QueuedFile(ProjectQueue queue, TimeAccount account, long weight, long compileMillis) {
+    this.queue = queue;
+    this.account = account;
+    this.weight = weight;
+    this.compileMillis = compileMillis;
+  }
+
+  /** The budget of the whole run; it is cancelled when the user interrupts. */
+  public Budget whole() {
+    return queue.whole;
+  }
+
+  /** A budget that starts now, even after the end of the total one. */
+  public Budget budget(long millis) {
+    return queue.deterministic ? whole().ofWork(millis) : whole().slice(millis);
+  }
+
+  /** Does work within such a budget, and returns the time that it took. */
+  public long timed(long millis, Consumer<Budget> work) {
+    Budget budget = budget(millis);
+    long start = budget.nowMillis();
+    work.accept(budget);
+    return budget.nowMillis() - start;
+  }
+
+  /** Starts a search of so many functions. The default budget grows with them. */
+  public void allow(int functions) {
+    account.release(this);
+    polished(-1);
+    queue.allow(this, functions);
+  }
+
+  /** Says that it has had its cheap pass, so that later work need not wait for it. */
+  public void swept() {
+    queue.swept(this);
+  }
+
+  /** Tells the queue what the searches have found so far. */
+  public synchronized void report(FileLoad now) {
+    load = now;
+    if (queue.isLimited()) {
+      account.reserve(
+          this,
+          new FileLoad(
+              now.targets(),
+              now.decided(),
+              (long) (unpolished * (double) now.polishingMillis()),
+              queue.deterministic ? 0 : now.deliveryMillis()));
+    }
+  }
+
+  FileLoad load() {
+    return load;
+  }
+
+  /** The progress of the whole project, followed by a text. */
+  public String status(String text) {
+    return queue.status(text);
+  }
+
+  /** The real time until deliveries must start; very long without a total budget. */
+  public long spareMillis() {
+    return whole().cancelled()
+        ? 0
+        : queue.hasDeadline()
+            ? Math.min(account.untilDeliveryMillis(), account.leftMillis() - load.deliveryMillis())
+            : Integer.MAX_VALUE;
+  }
+
+  /** The processor time that is left for a part of its polishing; very long without a limit. */
+  public long polishingMillis(double part) {
+    return queue.isLimited()
+        ? (long)
+            (part
+                * Math.min(
+                    (double) load.polishingMillis() * account.polishingRatio(),
+                    (double) spareMillis() * account.processors() / Math.max(part, unpolished)))
+        : Integer.MAX_VALUE;
+  }
+
+  /** The processor time that its sweeps may plan with. */
+  long sweepMillis() {
+    return queue.isLimited()
+        ? (long) (SWEEP_SHARE * (double) queue.searchShare(this))
+        : Integer.MAX_VALUE;
+  }
+
+  /** Does work that needs one processor, when it is its turn. */
+  public <T> T call(Rank rank, Supplier<T> work) {
+    return queue.processors.call(queue.effective(rank), priority(rank), work);
+  }
+
+  /** Does some work for each item, each on a free processor. */
+  public <T> void forEach(Rank rank, List<T> items, Consumer<T> work) {
+    double priority = priority(rank);
+    runAll(
+        rank,
+        items.stream().map(item -> new Once(() -> work.accept(item), priority, whole())).toList());
+  }
+
+  private record Once(Runnable work, double priority, Budget whole) implements Step {
+    @Override
+    public boolean run() {
+      if (!whole.cancelled()) {
+        work.run();
+      }
+      return false;
+    }
+  }
+
+  /** The largest suite is finished first, so that other files are polished while it is compiled. */
+  private double priority(Rank rank) {
+    return rank.isEarly() || queue.deterministic ? 0 : (double) load.deliveryMillis();
+  }
+
+  /** Writes and tries the suite, which uses up the time that is reserved for that. */
+  public <T> T deliver(Supplier<T> work) {
+    return call(
+        Rank.DELIVERY,
+        () -> {
+          account.startDelivery(this);
+          return work.get();
+        });
+  }
+
+  /** With counted work the steps take turns, because what one finds changes the next one. */
+  void runAll(Rank rank, List<? extends Step> steps) {
+    if (queue.deterministic) {
+      call(
+          rank,
+          () -> {
+            new Processors(1).runAll(rank, steps);
+            return steps;
+          });
+    } else {
+      queue.processors.runAll(queue.effective(rank), steps);
+    }
+  }
+
+  /**
+   * Runs one stage of polishing. Items share its time by weight; what one leaves or overruns goes
+   * to the next.
+   *
+   * @param part of the time for all stages
+   * @param work gets the time for an item, which may be negative, and returns the time used
+   */
+  public <T> void polish(
+      double part, List<T> items, ToLongFunction<T> weightOf, ToLongBiFunction<T, Long> work) {
+    double total = (double) Math.max(1, items.stream().mapToLong(weightOf).sum());
+    AtomicLong carried = new AtomicLong();
+    polished(items.isEmpty() ? part : 0);
+    forEach(
+        Rank.POLISHING,
+        items,
+        item -> {
+          double own = part * (double) weightOf.applyAsLong(item) / total;
+          long millis = Math.min(carried.getAndSet(0) + polishingMillis(own), spareMillis());
+          long used = work.applyAsLong(item, millis);
+          account.spend(used);
+          carried.addAndGet(millis - used);
+          polished(own);
+        });
+  }
+
+  private synchronized void polished(double part) {
+    double left = unpolished - part;
+    unpolished = Math.clamp(left, 0, 1);
+    report(load);
+  }
+}

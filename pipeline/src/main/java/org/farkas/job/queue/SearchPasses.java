@@ -1,0 +1,220 @@
+package org.farkas.job.queue;
+
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.criteria.Target;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Queues the searches of one file. Each function gets a sweep, and then passes of growing length.
+ * Of all files, the pass goes first that promises most targets for its time.
+ */
+@NullMarked
+public final class SearchPasses {
+  private static final long LEAST_SWEEP_MILLIS = 40;
+  private static final long SWEEP_MILLIS = 200;
+  private static final long SWEEP_MILLIS_PER_TARGET = 15;
+
+  private static final long FIRST_MILLIS = 800;
+  private static final long FIRST_MILLIS_PER_TARGET = 10;
+  private static final long LONGEST_FIRST_MILLIS = 10_000;
+
+  /** A shorter pass would end before its solvers have started. */
+  private static final long LEAST_MILLIS = 200;
+
+  /** After a pass of this length, a further one needs progress, or a large budget. */
+  private static final long PATIENCE_MILLIS = 2_400;
+
+  private static final int GROWTH = 3;
+
+  /** The weight of a target that only lacks a test of its own function. */
+  private static final double COVERED_WEIGHT = 0.02;
+
+  /** A function that can be searched again and again, each time for what is left. */
+  public interface Unit {
+    /** The targets that a further search could decide; none if it has nothing left to try. */
+    List<Target> wanted();
+
+    /** Whether a test of another function covers the target. */
+    boolean isCoveredByOthers(Target target);
+
+    /** Whether some wanted target has had no search yet. */
+    boolean untried();
+
+    /** The number of its passes so far, also in earlier runs. */
+    int passes();
+
+    /** The budget that the user gave this function; it then gets one pass of that length. */
+    OptionalLong fixedMillis();
+
+    /** Runs the cheap search, which ends early when it stalls. */
+    void sweep(Budget budget);
+
+    /** Runs one pass on so many threads. */
+    void search(Budget budget, int workers);
+  }
+
+  private final QueuedFile file;
+  private final TimeAccount account;
+  private final Map<Unit, Passes> passes = new IdentityHashMap<>();
+
+  /** By target, the number of passes that have looked for it. */
+  private final Map<Target, Integer> tries = new ConcurrentHashMap<>();
+
+  public SearchPasses(QueuedFile file) {
+    this.file = file;
+    this.account = file.account;
+  }
+
+  /**
+   * Searches until nothing makes progress or the time is used.
+   *
+   * @param helpers called directly only for what the first passes of the entry points leave
+   */
+  public void run(List<? extends Unit> entryPoints, List<? extends Unit> helpers) {
+    sweep(entryPoints);
+    file.swept();
+    if (helpers.stream().anyMatch(Unit::untried)) {
+      search(entryPoints, true);
+      sweep(helpers);
+    }
+    search(Stream.concat(entryPoints.stream(), helpers.stream()).toList(), false);
+  }
+
+  /** No function goes without its sweep, even if the time is over. */
+  private void sweep(List<? extends Unit> units) {
+    Map<Unit, Integer> sizes = new LinkedHashMap<>();
+    units.stream().filter(Unit::untried).forEach(each -> sizes.put(each, each.wanted().size()));
+    AtomicLong targets = new AtomicLong(sizes.values().stream().mapToLong(each -> each).sum());
+    AtomicLong left = new AtomicLong(file.sweepMillis());
+    file.forEach(
+        Rank.SWEEP,
+        // Small functions go first: they leave time and inputs to the large ones.
+        sizes.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList(),
+        each -> {
+          long waiting = Math.max(1, targets.getAndAdd(-each.getValue()));
+          Unit unit = each.getKey();
+          if (unit.untried()) {
+            int wanted = unit.wanted().size();
+            long fair = Math.min(left.get(), 2 * left.get() * wanted / waiting);
+            long most =
+                Math.min(
+                    SWEEP_MILLIS + SWEEP_MILLIS_PER_TARGET * wanted,
+                    unit.fixedMillis().orElse(Long.MAX_VALUE) / 4);
+            most = Math.min(most, file.spareMillis() / 2);
+            long used =
+                timed(
+                    Math.clamp(Math.min(fair, most), LEAST_SWEEP_MILLIS, LONGEST_FIRST_MILLIS),
+                    unit::sweep);
+            left.addAndGet(-used);
+          }
+        });
+  }
+
+  private void search(List<? extends Unit> units, boolean onlyFirst) {
+    List<? extends Unit> open = units.stream().filter(each -> !each.wanted().isEmpty()).toList();
+    long even = file.sweepMillis() / Math.max(1, open.size());
+    List<Passes> steps =
+        open.stream()
+            .map(each -> passes.computeIfAbsent(each, _ -> new Passes(each, even)))
+            .toList();
+    steps.forEach(each -> each.onlyFirst = onlyFirst);
+    file.runAll(Rank.SEARCH, steps);
+  }
+
+  private long timed(long millis, Consumer<Budget> search) {
+    long used = file.timed(millis, search);
+    account.spend(used);
+    return used;
+  }
+
+  /** The passes of one function in this run. */
+  private final class Passes implements Step {
+    private final Unit unit;
+
+    /** Its part of a total budget, if all functions got the same. */
+    private final long evenMillis;
+
+    private boolean onlyFirst;
+    private long lastMillis;
+    private long overrunMillis;
+    private int gained;
+
+    Passes(Unit unit, long evenMillis) {
+      this.unit = unit;
+      this.evenMillis = evenMillis;
+    }
+
+    /** A step that will only end goes first, because the helpers of its file wait for that. */
+    @Override
+    public double priority() {
+      List<Target> wanted = unit.wanted();
+      if (!isDue(wanted)) {
+        return Double.MAX_VALUE;
+      }
+      double expected =
+          wanted.stream().mapToDouble(this::weight).sum() + Math.min(gained, wanted.size());
+      // First passes for which helpers wait go before all later ones.
+      return (onlyFirst ? 1 : 0) + expected / (double) (wishedMillis(wanted) + overrunMillis);
+    }
+
+    private double weight(Target target) {
+      int attempt = 1 + tries.getOrDefault(target, 0);
+      return (unit.isCoveredByOthers(target) ? COVERED_WEIGHT : 1.0) / attempt / attempt;
+    }
+
+    private boolean isDue(List<Target> wanted) {
+      if (wanted.isEmpty() || file.whole().cancelled()) {
+        return false;
+      }
+      return lastMillis == 0
+          || (!onlyFirst
+              && unit.fixedMillis().isEmpty()
+              && (gained > 0 || lastMillis < PATIENCE_MILLIS || file.queue.isPatient(lastMillis)));
+    }
+
+    private long wishedMillis(List<Target> wanted) {
+      if (unit.fixedMillis().isPresent()) {
+        return Math.min(unit.fixedMillis().getAsLong(), Math.max(LEAST_MILLIS, evenMillis));
+      }
+      if (lastMillis > 0) {
+        return GROWTH * lastMillis;
+      }
+      long base = Math.clamp(evenMillis / 2, LEAST_MILLIS, FIRST_MILLIS);
+      long first = Math.clamp(FIRST_MILLIS_PER_TARGET * wanted.size(), base, LONGEST_FIRST_MILLIS);
+      return unit.passes() > 0 ? GROWTH * first : first;
+    }
+
+    @Override
+    public boolean run() {
+      List<Target> wanted = unit.wanted();
+      if (!isDue(wanted)) {
+        return false;
+      }
+      long millis = wishedMillis(wanted);
+      if (lastMillis > 0 || file.queue.isLimited()) {
+        // The helpers keep half of the time.
+        long left = account.searchMillis() - (onlyFirst ? account.elapsedMillis() : 0);
+        if (left < LEAST_MILLIS || (left <= lastMillis && gained == 0)) {
+          return false;
+        }
+        millis = Math.min(millis, left);
+      }
+      // Counted now, so that another processor turns to other targets.
+      wanted.forEach(each -> tries.merge(each, 1, Integer::sum));
+      int workers = file.queue.deterministic ? 1 : 1 + file.queue.processors.idle();
+      overrunMillis = Math.max(0, timed(millis, budget -> unit.search(budget, workers)) - millis);
+      lastMillis = Math.max(1, millis);
+      gained = Math.max(0, wanted.size() - unit.wanted().size());
+      return true;
+    }
+  }
+}
