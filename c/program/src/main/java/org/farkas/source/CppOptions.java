@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -18,9 +19,14 @@ import org.jspecify.annotations.NullMarked;
  * @param edition the rules by which the entries are planned
  * @param privateAccess whether tests may set private members and call private methods
  * @param instantiate further instances of templates, such as {@code Ring<int, 4>}, or their aliases
+ * @param legacy writes the entries in place of the harness, for a certificate that is older than it
  */
 @NullMarked
-public record CppOptions(Edition edition, boolean privateAccess, List<String> instantiate) {
+public record CppOptions(
+    Edition edition,
+    boolean privateAccess,
+    List<String> instantiate,
+    Optional<Supplier<EntryWriter>> legacy) {
   private static final String EDITION = "entryEdition";
 
   private static final String PRIVATE_ACCESS = "privateAccess";
@@ -46,6 +52,10 @@ public record CppOptions(Edition edition, boolean privateAccess, List<String> in
     }
   }
 
+  public CppOptions(Edition edition, boolean privateAccess, List<String> instantiate) {
+    this(edition, privateAccess, instantiate, Optional.empty());
+  }
+
   /** Reads the options of a file from what {@link #settings} has returned. */
   public static CppOptions stored(Path file, Map<String, String> settings) {
     if (!Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
@@ -67,7 +77,11 @@ public record CppOptions(Edition edition, boolean privateAccess, List<String> in
   }
 
   public CppOptions with(Edition other) {
-    return new CppOptions(other, privateAccess, instantiate);
+    return new CppOptions(other, privateAccess, instantiate, legacy);
+  }
+
+  public CppOptions with(Supplier<EntryWriter> writers) {
+    return new CppOptions(edition, privateAccess, instantiate, Optional.of(writers));
   }
 
   public boolean has(Edition.Feature feature) {

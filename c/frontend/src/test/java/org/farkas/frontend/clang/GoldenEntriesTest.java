@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
+import org.farkas.certificate.legacy.LegacyEntries;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppOptions;
 import org.farkas.source.Edition;
@@ -47,7 +48,7 @@ class GoldenEntriesTest {
             List.of(),
             List.of("-std=c++20", "-isystem", folder.toString()),
             MarkRequest.NONE,
-            EntryRequest.DIRECT.with(options),
+            EntryRequest.DIRECT.with(options.with(new LegacyEntries())),
             Files.createDirectory(folder.resolve("scratch")));
 
     List<String> lines = new ArrayList<>();

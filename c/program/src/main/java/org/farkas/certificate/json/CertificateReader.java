@@ -29,6 +29,7 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.ExplorationTree;
+import org.farkas.certificate.legacy.LegacyEntries;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.Decision;
@@ -38,6 +39,7 @@ import org.farkas.source.AnyState;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppOptions;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Language;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
@@ -146,11 +148,18 @@ public final class CertificateReader {
         volatileReads(node),
         flag(node, "foundWithZ3"),
         node.path("probed").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+        cpp(Path.of(string(node, "file")), node.path("cpp")));
+  }
+
+  private static CppOptions cpp(Path file, JsonNode node) {
+    CppOptions options =
         CppOptions.stored(
-            Path.of(string(node, "file")),
-            node.path("cpp")
-                .propertyStream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText()))));
+            file,
+            node.propertyStream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText())));
+    return node.has("thunks") || !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)
+        ? options
+        : options.with(new LegacyEntries());
   }
 
   private static Decision.Kind mark(JsonNode name) {

@@ -15,7 +15,6 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.frontend.clang.cpp.text.EntryText;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
@@ -24,6 +23,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.EntryWriter;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives each target of a module one verdict, from the results of all its functions. */
@@ -251,7 +251,7 @@ final class ModuleVerdicts {
 
   /** An entry faults where it reads an invalid result, so the fault belongs to its function. */
   private Finding atUnit(Finding finding) {
-    if (!finding.where().file().startsWith(EntryText.MARKER)) {
+    if (!finding.where().file().startsWith(EntryWriter.MARKER)) {
       return finding;
     }
     SourceSpan unit =

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,8 +37,7 @@ import org.farkas.frontend.clang.cpp.stubs.OutsideEffects;
 import org.farkas.frontend.clang.cpp.stubs.StubContext;
 import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.frontend.clang.cpp.stubs.StubText;
-import org.farkas.frontend.clang.cpp.text.EntryText;
-import org.farkas.frontend.clang.cpp.text.SharedFunctions;
+import org.farkas.frontend.clang.cpp.text.FileHarness;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.flow.FlowGraphReader;
@@ -56,6 +56,7 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.DataModel;
 import org.farkas.source.EntryRequest;
+import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
 import org.farkas.source.Language;
@@ -76,7 +77,8 @@ public final class CppSource {
   private static final Pattern ERROR = Pattern.compile("(?m)^(?=.*: (fatal )?error: )");
 
   private static final Pattern GENERATED =
-      Pattern.compile("(?m)^(%s|%s)([^/:]+)/?(\\d*):".formatted(EntryText.MARKER, StubText.MARKER));
+      Pattern.compile(
+          "(?m)^(%s|%s)([^/:]+)/?(\\d*):".formatted(EntryWriter.MARKER, StubText.MARKER));
 
   private final CppUnits units;
   private final DoubleSet doubles;
@@ -95,8 +97,10 @@ public final class CppSource {
   private final DataModel dataModel;
   private final boolean effectiveTypes;
 
-  /** Those of the last {@link #text}. */
-  private SharedFunctions shared = new SharedFunctions();
+  private final Optional<Supplier<EntryWriter>> legacy;
+
+  /** That of the last {@link #text}. */
+  private EntryWriter writer = new FileHarness(false);
 
   /** Reads a preprocessed text; the result does not need the tree any more. */
   public CppSource(
@@ -108,6 +112,7 @@ public final class CppSource {
       ClangFlags flags,
       EntryRequest entries,
       LinkedSymbols linked) {
+    legacy = entries.cpp().legacy();
     CppDeclarations declarations = new CppDeclarations(unit);
     dataModel =
         flags.dataModel(
@@ -225,8 +230,8 @@ public final class CppSource {
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
-    shared = new SharedFunctions();
-    return instrumented.text() + entries("", shared, false);
+    writer = legacy.map(Supplier::get).orElseGet(() -> new FileHarness(false));
+    return instrumented.text() + appended(writer, entries(writer));
   }
 
   /** The text with all mutants, to which the {@link #entriesForMutants} must be added. */
@@ -239,31 +244,38 @@ public final class CppSource {
    * for the case that the first does not compile; it shows no private members.
    */
   public List<String> entriesForMutants() {
+    FileHarness harness = new FileHarness(true);
+    String entries = entries(harness);
     return Stream.of(state, Map.<String, List<CppEntry.DataMember>>of())
         .distinct()
-        .map(members -> entries(ObjectState.keepers(members), new SharedFunctions(), true))
+        .map(members -> appended(harness, ObjectState.keepers(members) + entries))
         .toList();
   }
 
-  private String entries(String helpers, SharedFunctions calls, boolean forMutants) {
-    StringBuilder added =
-        new StringBuilder(UnhashedText.REST + "# 1 \"farkas-runtime\"\n")
-            .append(Resources.text(CppSource.class, "runtime.cpp"));
-    added.append(CppRuntime.libraryModels());
-    added
-        .append(Resources.text(CppSource.class, "entries.cpp"))
-        .append(doubles.text())
-        .append(helpers)
-        .append("\n" + CallHistory.DEFINITION + "\n");
+  private String entries(EntryWriter harness) {
+    StringBuilder text = new StringBuilder("\n" + CallHistory.DEFINITION + "\n");
     for (FunctionInfo function : units.functions()) {
       function
           .cpp()
           .flatMap(CppFunction::entry)
-          .ifPresent(entry -> added.append(EntryText.of(function, entry, calls, forMutants)));
+          .ifPresent(entry -> text.append(harness.write(function, entry)));
     }
-    added.append("\n").append(CppRuntime.streamChecks());
-    return new String(
-        added.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    return text.toString();
+  }
+
+  private String appended(EntryWriter harness, String entries) {
+    String added =
+        UnhashedText.REST
+            + "# 1 \"farkas-runtime\"\n"
+            + Resources.text(CppSource.class, "runtime.cpp")
+            + CppRuntime.libraryModels()
+            + Resources.text(CppSource.class, "entries.cpp")
+            + harness.prelude()
+            + doubles.text()
+            + entries
+            + "\n"
+            + CppRuntime.streamChecks();
+    return new String(added.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
   /** The stubs, fakes and variables that stand for the rest of the program. */
@@ -307,8 +319,8 @@ public final class CppSource {
         DebugLog.log("%s does not compile: %s", place.group(2), errors.get(i));
         refused.add(place.group(2));
       } else {
-        for (SharedFunctions.Place use :
-            shared.blamedFor(new SharedFunctions.Place(place.group(2), place.group(3)))) {
+        for (EntryWriter.Place use :
+            writer.blamedFor(new EntryWriter.Place(place.group(2), place.group(3)))) {
           DebugLog.log("%s/%s does not compile: %s", use.entry(), use.call(), errors.get(i));
           dropped |= units.dropEntry(use.entry(), use.call(), errors.get(i));
         }

@@ -6,14 +6,6 @@
   }
 #define FARKAS_REAL(function) { function(); }
 
-/* Destroys an object that only some paths build. */
-template <class T> struct __farkas_guard {
-  T *built;
-  ~__farkas_guard() {
-    if (built) built->~T();
-  }
-};
-
 /* The member of type T, or of the type that T refers to, at an offset in an object. */
 template <class T> struct __farkas_referred { typedef T type; };
 template <class T> struct __farkas_referred<T &> { typedef T type; };

@@ -27,7 +27,7 @@ import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
-import org.farkas.frontend.clang.cpp.text.EntryText;
+import org.farkas.frontend.clang.cpp.text.FileHarness;
 import org.farkas.source.CppEntry.DataMember;
 import org.jspecify.annotations.NullMarked;
 
@@ -134,7 +134,7 @@ public final class ObjectState {
   }
 
   /**
-   * The overloads of {@link EntryText#KEEP}, for the text with all mutants.
+   * The overloads of {@link FileHarness#KEEP}, for the text with all mutants.
    *
    * @param members by the name of a class
    */
@@ -156,7 +156,7 @@ public final class ObjectState {
     }
     members.forEach(
         (name, own) -> {
-          out.append("static void %s(const ::%s *object) {".formatted(EntryText.KEEP, name));
+          out.append("static void %s(const ::%s *object) {".formatted(FileHarness.KEEP, name));
           own.forEach(it -> out.append(" __farkas_keep%d(*object);".formatted(all.indexOf(it))));
           out.append(" }\n");
         });

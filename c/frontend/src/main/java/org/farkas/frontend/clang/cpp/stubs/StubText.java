@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
-import org.farkas.frontend.clang.cpp.text.EntryText;
+import org.farkas.frontend.clang.cpp.text.FileHarness;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppDoubles;
@@ -56,22 +56,23 @@ public final class StubText {
     out.append(
         "%s %s(%s) noexcept __asm__(\"%s\");\n"
             .formatted(
-                EntryText.abi(type.result()),
+                FileHarness.abi(type.result()),
                 name,
-                type.parameters().stream().map(EntryText::abi).collect(Collectors.joining(", ")),
+                type.parameters().stream().map(FileHarness::abi).collect(Collectors.joining(", ")),
                 stub.symbol()));
     StringBuilder body = new StringBuilder();
     if (stub.incomplete()) {
       // A function without source or model ends the path, and may call back and throw.
       out.append(
           "void %s_real() __asm__(%s);\n"
-              .formatted(name, EntryText.quoted(CppStub.REAL + stub.signature())));
+              .formatted(name, FileHarness.quoted(CppStub.REAL + stub.signature())));
       body.append(
-          "if (__farkas_beyond() == %d) FARKAS_REAL(%s_real)\n".formatted(EntryText.BEYOND, name));
+          "if (__farkas_beyond() == %d) FARKAS_REAL(%s_real)\n"
+              .formatted(FileHarness.BEYOND, name));
     }
     String arguments =
         stub.passed().stream()
-            .map(each -> "(%s)%s".formatted(EntryText.abi(each.type()), each.expression()))
+            .map(each -> "(%s)%s".formatted(FileHarness.abi(each.type()), each.expression()))
             .collect(Collectors.joining(", "));
     String call = "((%s)%s(%s))".formatted(stub.resultType(), name, arguments);
     if (!stub.exceptions().isEmpty()) {

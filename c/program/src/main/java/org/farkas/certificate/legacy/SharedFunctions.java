@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.certificate.legacy;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,8 +10,12 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
+import org.farkas.base.Resources;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.EntryWriter;
+import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * hash of its text, so an entry does not depend on the others.
  */
 @NullMarked
-public final class SharedFunctions {
+final class SharedFunctions implements EntryWriter {
   /** In a body, it stands for the function's name. */
   static final String OWN_NAME = "__farkas_own_name";
 
@@ -49,13 +53,6 @@ public final class SharedFunctions {
   private final StringBuilder pending = new StringBuilder();
 
   /**
-   * What a line marker names.
-   *
-   * @param call the id of the call that an error there would cost; empty for the whole entry
-   */
-  public record Place(String entry, String call) {}
-
-  /**
    * Statements of an entry.
    *
    * @param places what its line markers stand for; they name their index in this list
@@ -63,7 +60,17 @@ public final class SharedFunctions {
    */
   record Body(String resultType, String text, List<Place> places, String base) {}
 
-  /** The places in entries that an error under a line marker is about. */
+  @Override
+  public String prelude() {
+    return Resources.text(SharedFunctions.class, "guards.cpp");
+  }
+
+  @Override
+  public String write(FunctionInfo function, CppEntry entry) {
+    return EntryText.of(function, entry, this);
+  }
+
+  @Override
   public List<Place> blamedFor(Place marker) {
     List<List<Place>> all = users.get(marker.entry());
     if (all == null) {
@@ -117,11 +124,12 @@ public final class SharedFunctions {
                       parameters.add(type + " " + own);
                       arguments.add(variable);
                     }));
-    String rest = parameters + " {\n# 1 \"" + EntryText.MARKER + OWN_NAME + "/0\"\n" + text + "}\n";
+    String rest =
+        parameters + " {\n# 1 \"" + EntryWriter.MARKER + OWN_NAME + "/0\"\n" + text + "}\n";
     String hash = new ContentHash().add(body.resultType()).add(rest).toString();
     String name = "__farkas_shared_" + hash.substring(0, 16);
     if (!users.containsKey(name)) {
-      pending.append("# 1 \"" + EntryText.MARKER + name + "\"\n");
+      pending.append("# 1 \"" + EntryWriter.MARKER + name + "\"\n");
       pending.append(body.base().isEmpty() ? "" : UNCHECKED);
       pending.append("static " + body.resultType() + " " + name);
       pending.append(rest.replace(OWN_NAME, name).replace(UNIT_LINE, unitLine));

@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.certificate.legacy;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
+import org.farkas.source.EntryWriter;
+import org.farkas.source.EntryWriter.Place;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -38,7 +40,7 @@ final class EntryLines {
   /** Present while the lines go into a shared function. */
   private Optional<Part> part = Optional.empty();
 
-  private record Part(int base, List<SharedFunctions.Place> places) {}
+  private record Part(int base, List<Place> places) {}
 
   EntryLines(FunctionInfo function, CppEntry entry, SharedFunctions shared) {
     this.function = function;
@@ -75,7 +77,7 @@ final class EntryLines {
       name = SharedFunctions.OWN_NAME + "/" + part.get().places().size();
       part.get().places().add(place());
     }
-    line("# 1 \"" + EntryText.MARKER + name + "\"");
+    line("# 1 \"" + EntryWriter.MARKER + name + "\"");
   }
 
   /** Writes something under a marker of its own. */
@@ -112,7 +114,7 @@ final class EntryLines {
     }
     StringBuilder outerText = out;
     Optional<Part> outerPart = part;
-    List<SharedFunctions.Place> places = new ArrayList<>(List.of(place()));
+    List<Place> places = new ArrayList<>(List.of(place()));
     out = new StringBuilder();
     part = Optional.of(new Part(base, places));
     writer.run();
@@ -139,7 +141,7 @@ final class EntryLines {
         unitLine);
   }
 
-  private SharedFunctions.Place place() {
-    return new SharedFunctions.Place(function.name(), current);
+  private Place place() {
+    return new Place(function.name(), current);
   }
 }

@@ -1,11 +1,11 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.certificate.legacy;
 
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.parameter;
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.pointer;
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.slot;
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.text;
-import static org.farkas.frontend.clang.cpp.text.EntryVariables.holder;
-import static org.farkas.frontend.clang.cpp.text.EntryVariables.pointerTo;
+import static org.farkas.certificate.legacy.EntryExpressions.parameter;
+import static org.farkas.certificate.legacy.EntryExpressions.pointer;
+import static org.farkas.certificate.legacy.EntryExpressions.slot;
+import static org.farkas.certificate.legacy.EntryExpressions.text;
+import static org.farkas.certificate.legacy.EntryVariables.holder;
+import static org.farkas.certificate.legacy.EntryVariables.pointerTo;
 
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.ContentHash;
-import org.farkas.ir.MutantSwitch;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
@@ -33,43 +32,31 @@ import org.jspecify.annotations.NullMarked;
  * an emitted test does.
  */
 @NullMarked
-public final class EntryText {
-  /** The function that copies the members of an object; it takes any pointer. */
-  public static final String KEEP = "__farkas_keep_state";
-
-  /** Line markers give each entry and call a file of its own, so that an error names them. */
-  public static final String MARKER = "farkas-entry/";
+final class EntryText {
 
   /** The value of a selector that stands for all that the entry cannot build. */
   public static final int BEYOND = 201;
 
   private final FunctionInfo function;
   private final CppEntry entry;
-  private final boolean forMutants;
+
   private final CType.Record outcome;
   private final EntryLines lines;
 
   /** The current elements of rows; the loops of a history declare them. */
   private final Set<String> elements = new HashSet<>();
 
-  private EntryText(
-      FunctionInfo function, CppEntry entry, SharedFunctions shared, boolean forMutants) {
+  private EntryText(FunctionInfo function, CppEntry entry, SharedFunctions shared) {
     this.lines = new EntryLines(function, entry, shared);
-    this.forMutants = forMutants;
+
     this.function = function;
     this.entry = entry;
     this.outcome = (CType.Record) function.type().result();
   }
 
-  /**
-   * The entry, after the shared functions that no earlier entry has defined.
-   *
-   * @param forMutants whether it tells the set-up from the unit, and keeps the private members of
-   *     objects
-   */
-  public static String of(
-      FunctionInfo function, CppEntry entry, SharedFunctions shared, boolean forMutants) {
-    return new EntryText(function, entry, shared, forMutants).write();
+  /** The entry, after the shared functions that no earlier entry has defined. */
+  public static String of(FunctionInfo function, CppEntry entry, SharedFunctions shared) {
+    return new EntryText(function, entry, shared).write();
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of Farkas
@@ -98,7 +85,7 @@ public final class EntryText {
     line("%s __farkas_out = {}; __farkas_cxx_start();", outcome.spelling());
     line("#ifdef __cpp_exceptions\ntry\n#endif\n{");
     entry.unit().inOrder().forEach(each -> new EntryVariables(entry, lines).declare(each, ""));
-    phase(MutantSwitch.SET_UP);
+
     buildArguments(entry.unit());
     unit();
     line("}\n#ifdef __cpp_exceptions");
@@ -127,8 +114,8 @@ public final class EntryText {
   private void unit() {
     CppCall unit = entry.unit();
     line("__farkas_out.step = %d;", unit.id());
-    phase(MutantSwitch.UNIT);
-    if (entry.result().isEmpty() && !(forMutants && entry.effects().returnsValue())) {
+
+    if (entry.result().isEmpty()) {
       line("(void)%s;", text(unit));
     } else if (!entry.result().isEmpty()
         && entry.result().getFirst().path().equals(CppEntry.View.WHOLE)) {
@@ -136,35 +123,14 @@ public final class EntryText {
     } else {
       line("auto &&__farkas_result = %s;", text(unit));
       keep(entry.result(), "__farkas_result");
-      keepState("__builtin_addressof(__farkas_result)");
     }
-    phase(MutantSwitch.SET_UP);
-    for (CppArgument argument : unit.arguments()) {
-      if (argument instanceof Instance object
-          && object.passing().owner().isEmpty()
-          && object.passing().use() != CppArgument.Use.MOVED) {
-        keepState(pointer(object.id()));
-      }
-    }
+
     for (Instance each : entry.instances()) {
       if (!each.views().isEmpty()) {
         line("if (%s) {", pointer(each.id()));
         keep(each.views(), "(*%s)".formatted(pointer(each.id())));
         line("}");
       }
-    }
-  }
-
-  /** A constructor or destructor runs among the other statements. */
-  private void phase(int phase) {
-    if (forMutants && entry.unit().form() != CppCall.Form.VALUE) {
-      line("%s(%d);", MutantSwitch.FUNCTION, phase);
-    }
-  }
-
-  private void keepState(String pointer) {
-    if (forMutants) {
-      line("if (%s) %s(%1$s);", pointer, EntryText.KEEP);
     }
   }
 

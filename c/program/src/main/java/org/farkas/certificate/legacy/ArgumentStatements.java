@@ -1,6 +1,6 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.certificate.legacy;
 
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.parameter;
+import static org.farkas.certificate.legacy.EntryExpressions.parameter;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

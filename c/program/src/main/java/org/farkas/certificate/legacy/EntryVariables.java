@@ -1,8 +1,8 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.certificate.legacy;
 
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.pointer;
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.slot;
-import static org.farkas.frontend.clang.cpp.text.EntryExpressions.text;
+import static org.farkas.certificate.legacy.EntryExpressions.pointer;
+import static org.farkas.certificate.legacy.EntryExpressions.slot;
+import static org.farkas.certificate.legacy.EntryExpressions.text;
 
 import java.util.List;
 import java.util.Optional;
