@@ -23,6 +23,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TargetLayouts;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.ast.TranslationUnit.MacroUse;
@@ -173,7 +174,10 @@ final class SourceReader {
         file,
         preprocessed,
         (text, unit, original) ->
-            new CppSource(unit, original, text, macros, onRequest, flags, entries, linked));
+            QueryCache.during(
+                () ->
+                    new CppSource(
+                        unit, original, text, macros, onRequest, flags, entries, linked)));
   }
 
   /** Makes something of a preprocessed text, its tree, and the way back to the original. */

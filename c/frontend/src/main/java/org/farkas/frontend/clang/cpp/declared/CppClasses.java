@@ -48,6 +48,7 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.jspecify.annotations.NullMarked;
 
 /** The members, bases and derived classes of a file's classes. */
@@ -56,6 +57,8 @@ public final class CppClasses {
   final PlainTypes types;
   private final List<AstNode> defined;
   private final boolean casts;
+  private final QueryCache<Boolean> users = new QueryCache<>();
+  private final QueryCache<Boolean> closed = new QueryCache<>();
   private final Map<String, List<AstNode>> members = new HashMap<>();
   private final Map<String, List<AstNode>> visible = new HashMap<>();
   private final Map<String, List<AstNode>> derived = new HashMap<>();
@@ -81,7 +84,7 @@ public final class CppClasses {
 
   /** Whether it is a complete class of the user's that code at file scope can name. */
   public boolean isUsers(CXType type) {
-    return types.isUsers(type);
+    return users.of(type, () -> types.isUsers(type));
   }
 
   public static boolean isAbstract(CXType type) {
@@ -255,6 +258,10 @@ public final class CppClasses {
    * interface stands for all its implementations.
    */
   public boolean isClosed(CXType type) {
+    return closed.of(type, () -> allowsNoOverride(type));
+  }
+
+  private boolean allowsNoOverride(CXType type) {
     if (!own(type, CXCursor_CXXFinalAttr).isEmpty()) {
       return true;
     }

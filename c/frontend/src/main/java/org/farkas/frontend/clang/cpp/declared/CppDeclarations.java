@@ -51,6 +51,7 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CppOptions;
 import org.farkas.source.Edition.Feature;
@@ -59,6 +60,8 @@ import org.jspecify.annotations.NullMarked;
 /** The functions and variables that the user's text declares, in all namespaces and classes. */
 @NullMarked
 public final class CppDeclarations {
+  private static final QueryCache<Boolean> OVERLOADED = new QueryCache<>();
+
   private static final int LONGEST_NAME = 80;
 
   private final List<AstNode> definitions = new ArrayList<>();
@@ -209,6 +212,12 @@ public final class CppDeclarations {
 
   /** Whether a call needs arguments of exactly the parameters' types. */
   public boolean overloaded(CXCursor function) {
+    return instances.isEmpty()
+        ? hasRivals(function)
+        : OVERLOADED.of(function, () -> hasRivals(function));
+  }
+
+  private boolean hasRivals(CXCursor function) {
     Collection<AstNode> namesakes =
         overloads.getOrDefault(CppNames.qualified(function), Map.of()).values();
     if (instances.isEmpty()) {

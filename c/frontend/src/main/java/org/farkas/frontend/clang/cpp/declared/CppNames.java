@@ -22,11 +22,15 @@ import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.jspecify.annotations.NullMarked;
 
 /** Names of declarations and types, as code at file scope can spell them. */
 @NullMarked
 public final class CppNames {
+  private static final QueryCache<String> NAMES = new QueryCache<>();
+  private static final QueryCache<String> UNQUALIFIED = new QueryCache<>();
+
   private CppNames() {}
 
   /** The name with its namespaces and classes. */
@@ -78,6 +82,10 @@ public final class CppNames {
   }
 
   public static String of(CXType type) {
+    return NAMES.of(type, () -> spelled(type));
+  }
+
+  private static String spelled(CXType type) {
     CXType canonical = clang_getCanonicalType(type);
     String name =
         clang_getTypeSpelling(canonical).getString().replace("(anonymous namespace)::", "");
@@ -85,7 +93,7 @@ public final class CppNames {
   }
 
   public static String unqualified(CXType type) {
-    return of(clang_getUnqualifiedType(clang_getCanonicalType(type)));
+    return UNQUALIFIED.of(type, () -> of(clang_getUnqualifiedType(clang_getCanonicalType(type))));
   }
 
   /** A C identifier that resembles a qualified name. */

@@ -56,6 +56,7 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
 import org.farkas.source.CppOptions;
@@ -71,6 +72,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PlainTypes {
   public static final CType BOOL = new CType.Int("bool", 8, false, CType.IntKind.BOOL, 1);
+
+  private static final QueryCache<Boolean> ACCESSIBLE = new QueryCache<>();
 
   private final TranslationUnit unit;
   private final CTypeReader numbers;
@@ -150,6 +153,10 @@ public final class PlainTypes {
 
   /** Whether neither it nor a template argument is local, or a private or protected member. */
   public static boolean accessible(CXType type) {
+    return ACCESSIBLE.of(type, () -> hasPublicScopes(type));
+  }
+
+  private static boolean hasPublicScopes(CXType type) {
     for (CXCursor scope : Cursors.scopes(clang_getTypeDeclaration(clang_getCanonicalType(type)))) {
       int kind = scope.kind();
       boolean named =

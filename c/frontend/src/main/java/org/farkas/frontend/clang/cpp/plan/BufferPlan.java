@@ -17,6 +17,7 @@ import org.farkas.exec.library.BufferLengths;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.NullMarked;
 /** Plans the arguments that are an array together with a length or an end that fits it. */
 @NullMarked
 record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
+  private static final QueryCache<Boolean> SIZED = new QueryCache<>();
   private static final int BYTES = 64;
   private static final int NUMBERS = 16;
   private static final int STRUCTURES = 4;
@@ -183,6 +185,13 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
    * pointer and a length, or two pointers. That constructor may be a template.
    */
   Optional<CppCall> view(CXType type, String name, Place place) {
+    if (!SIZED.of(
+        type,
+        () ->
+            ForeignClassPlan.members(arguments, type).stream()
+                .anyMatch(it -> it.spelling().matches("size|length|end")))) {
+      return Optional.empty();
+    }
     List<AstNode> members = ForeignClassPlan.members(arguments, type);
     for (AstNode each : members) {
       boolean template = each.kind() == CXCursor_FunctionTemplate;
@@ -230,14 +239,13 @@ record BufferPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments
             .filter(it -> it.kind() == CXCursor_CXXMethod && it.spelling().matches("data|begin"))
             .map(it -> CppTypes.result(it.cursor()))
             .toList();
-    boolean sized = members.stream().anyMatch(it -> it.spelling().matches("size|length|end"));
+
     Stream<CXType> fields =
         members.stream()
             .filter(it -> it.kind() == CXCursor_FieldDecl)
             .map(it -> CppTypes.of(it.cursor()));
     return Stream.of(Stream.of(start), shown.stream(), fields)
         .flatMap(each -> each)
-        .filter(_ -> sized)
         .filter(each -> !CppNames.of(each).matches(".*-parameter-[1-9].*"))
         .flatMap(each -> pointee(view, each).stream())
         .findFirst();

@@ -21,6 +21,7 @@ import java.util.Optional;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.QueryCache;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ConstructionPlan {
+  private static final QueryCache<List<String>> HOOKS = new QueryCache<>();
   private static final int MOST_CONSTRUCTORS = 4;
 
   /** So many functions outside a class are tried as sources of its objects. */
@@ -124,7 +126,9 @@ final class ConstructionPlan {
       return false;
     }
     List<String> hooks =
-        new MethodRoles(classes).hooks(type).stream().map(AstNode::spelling).toList();
+        HOOKS.of(
+            type,
+            () -> new MethodRoles(classes).hooks(type).stream().map(AstNode::spelling).toList());
     return hooks.stream().anyMatch(place.uses().callees()::contains)
         && !hooks.contains(arguments.unit)
         && canDerive();
