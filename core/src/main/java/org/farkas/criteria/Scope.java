@@ -34,6 +34,7 @@ public enum Scope {
         result.add(name);
       }
     }
+    source.function(root).flatMap(SourceFunction::host).ifPresent(result::add);
     return result;
   }
 

@@ -40,4 +40,11 @@ public interface SourceFunction {
 
   /** Whether it belongs to the platform and not to the user's code. */
   boolean fromSystemHeader();
+
+  /**
+   * For the caller of a registered C++ lambda, the function that has the lambda and its targets.
+   */
+  default Optional<String> host() {
+    return Optional.empty();
+  }
 }

@@ -21,6 +21,9 @@ public record CppCall(
     boolean overloaded,
     String receiver) {
 
+  /** The type of the first argument of a {@link Form#CALLBACK} that a free function registers. */
+  public static final String NO_OBJECT = "farkas_no_object";
+
   /** How a call that constructs an instance returns the object. */
   public enum Yield {
     OBJECT,
@@ -51,6 +54,11 @@ public record CppCall(
     BRACES(Yield.OBJECT, false),
     /** A generated function that reaches a member of its first argument which is not public. */
     HIDDEN(Yield.OBJECT, true),
+    /**
+     * A generated function that calls what the first argument has registered with a stub. It gets
+     * only the other arguments.
+     */
+    CALLBACK(Yield.OBJECT, true),
     /** The value of the only argument. */
     VALUE(Yield.OBJECT, false);
 
@@ -96,6 +104,7 @@ public record CppCall(
           member(values) + parenthesised(values.subList(1, values.size()));
       case ASSIGNMENT, UNION_ASSIGNMENT -> member(values) + " = " + values.getLast();
       case CONSTRUCTOR, BRACES -> callee + initialiser(values);
+      case CALLBACK -> callee + parenthesised(values.subList(1, values.size()));
       case VALUE -> values.getFirst();
     };
   }

@@ -26,6 +26,9 @@ public record CppDoubles(
   /** Among the needs of a stub, it stands for the virtual table of its class. */
   public static final String VIRTUAL = "virtual table";
 
+  /** Among the needs of a stub, it stands for the functions that keep callbacks. */
+  public static final String CALLBACKS = "kept callbacks";
+
   /** The name of the declaration that every program gets. */
   public static final String ALWAYS = "";
 

@@ -14,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
  * @param entry empty if tests cannot call it
  * @param obstacle why not; empty if they can
  * @param instance present for an instance of a template
+ * @param host for the caller of a registered lambda, the function that has the lambda and its
+ *     targets
  */
 @NullMarked
 public record CppFunction(
@@ -23,7 +25,8 @@ public record CppFunction(
     boolean helper,
     Optional<CppEntry> entry,
     String obstacle,
-    Optional<Instance> instance) {
+    Optional<Instance> instance,
+    Optional<String> host) {
   /**
    * An instance of a template has an entry and no decisions. These belong to the template's own
    * function, which has no entry.
@@ -40,9 +43,14 @@ public record CppFunction(
     public static final String LOCAL = "local ";
   }
 
+  /** Whether tests call it as the program does: through a stub that has received it. */
+  public boolean isCalledBack() {
+    return entry.filter(each -> each.unit().form() == CppCall.Form.CALLBACK).isPresent();
+  }
+
   public CppFunction with(CppEntry other) {
     return new CppFunction(
-        qualifiedName, signature, symbol, false, Optional.of(other), "", instance);
+        qualifiedName, signature, symbol, false, Optional.of(other), "", instance, host);
   }
 
   /** The same function without an entry. */
@@ -54,6 +62,7 @@ public record CppFunction(
         helper || instance.isPresent(),
         Optional.empty(),
         reason,
-        instance);
+        instance,
+        host);
   }
 }

@@ -70,7 +70,9 @@ public enum Edition {
     /** A verdict's assumptions omit the functions that no call of its unit can reach. */
     NARROW_ASSUMPTIONS(SECOND),
     /** A class may have a function type among its template arguments. */
-    SIGNATURE_TEMPLATES(THIRD);
+    SIGNATURE_TEMPLATES(THIRD),
+    /** Tests call the callbacks that stubs have received. */
+    RECEIVED_CALLBACKS(THIRD);
 
     private final Edition since;
 

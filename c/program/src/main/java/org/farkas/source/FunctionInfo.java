@@ -81,6 +81,11 @@ public record FunctionInfo(
     return cpp.flatMap(CppFunction::instance).map(CppFunction.Instance::template);
   }
 
+  @Override
+  public Optional<String> host() {
+    return cpp.flatMap(CppFunction::host);
+  }
+
   /** False for a C++ function without an entry. */
   public boolean callable() {
     return cpp.filter(each -> each.entry().isEmpty()).isEmpty();

@@ -22,6 +22,7 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppCall;
+import org.farkas.source.CppDoubles;
 import org.farkas.source.CppFunction;
 import org.farkas.source.HiddenAccess;
 import org.farkas.source.constants.ValueSlot;
@@ -217,6 +218,9 @@ final class CppExpressions {
   }
 
   void declare(Instance object, Recipe recipe, CppCall call) {
+    if (object.type().equals(CppCall.NO_OBJECT)) {
+      return;
+    }
     Name name = new Name(objects.fresh(object.name()));
     String owner = object.passing().owner();
     Text type = new Text(recipe.type());
@@ -284,6 +288,9 @@ final class CppExpressions {
   }
 
   static Expression expression(CppCall call, List<Expression> values) {
+    if (call.form() == CppCall.Form.CALLBACK) {
+      return new Call(new Text(call.callee()), values.subList(1, values.size()));
+    }
     return call.hasReceiver() && call.form() != CppCall.Form.HIDDEN && !assigns(call)
         ? new Call(target(call, values), values.subList(1, values.size()))
         : filled(call::text, values);
@@ -316,6 +323,10 @@ final class CppExpressions {
 
   Expression value(CppCall call, int index) {
     boolean receiver = index == 0 && call.hasReceiver();
+    if (receiver && call.form() == CppCall.Form.CALLBACK) {
+      doubles.addAll(List.of(call.callee(), CppDoubles.CALLBACKS));
+      return new Text("");
+    }
     boolean exact = call.overloaded() || call.form() == CppCall.Form.VALUE;
     return expression(call.arguments().get(index), exact && !receiver, slot(call, index));
   }

@@ -340,7 +340,11 @@ public record CppSuite(
     out.append(ConsoleText.definitions(tests));
     out.append("\n#include <unistd.h>\n").append(frame.includes());
     renamed.forEach(name -> out.append("#undef ").append(name).append('\n'));
-    Stream.of(frame.helpers(), input, stubs.isEmpty() ? "" : resource("stubs.cpp"))
+    Stream.of(
+            frame.helpers(),
+            input,
+            stubs.isEmpty() ? "" : resource("stubs.cpp"),
+            used.contains(CppDoubles.CALLBACKS) ? resource("callbacks.cpp") : "")
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each.stripLeading()));
     out.append('\n').append(preface.source(parametersOfOpenMain()));

@@ -17,6 +17,7 @@ import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.plan.CppCheck;
 import org.farkas.source.CppCall;
+import org.farkas.source.CppDoubles;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.tree.Expression;
@@ -127,7 +128,11 @@ record SuiteStatements(CppScenario test) {
                     && test.checkedStubs.checks().apply(stub).comparesElements(test.recording)));
       }
     }
-    lines.addAll(plans.isEmpty() && stubs.isEmpty() ? List.of() : List.of(CppScenario.STUBS));
+    boolean keepsCallbacks = test.doubles().anyMatch(CppDoubles.CALLBACKS::equals);
+    lines.addAll(
+        plans.isEmpty() && stubs.isEmpty() && !keepsCallbacks
+            ? List.of()
+            : List.of(CppScenario.STUBS));
     lines.addAll(plans);
     // The destructors have run when the run's values are taken.
     lines.addAll(after.isEmpty() || alone ? scope : List.of(new Block(scope)));

@@ -35,6 +35,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.examples.RecordedInputs;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.recorded.RecordedCall;
@@ -64,7 +65,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   private final OpenModule module;
   private final String name;
 
-  /** The function that has its targets: itself, or its template. */
+  /** The function that has its targets: itself, its template or its host. */
   private final String owner;
 
   private final GenerateOptions options;
@@ -97,7 +98,8 @@ final class FunctionSearch implements SearchPasses.Unit {
       Predicate<Target> provedFromCallers) {
     this.module = module;
     this.name = name;
-    this.owner = module.engine.source().function(name).orElseThrow().template().orElse(name);
+    FunctionInfo function = module.engine.source().function(name).orElseThrow();
+    this.owner = function.template().or(function::host).orElse(name);
     this.options = module.options.of(name);
     this.time = time;
     this.provedFromCallers = provedFromCallers;

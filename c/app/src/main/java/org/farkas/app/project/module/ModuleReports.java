@@ -18,6 +18,7 @@ import org.farkas.report.Totals;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -93,6 +94,15 @@ final class ModuleReports {
     Set<Integer> direct =
         found.candidates().stream()
             .filter(test -> module.helpers.isHelper(test.inputs().kind().unit()))
+            .filter(
+                test ->
+                    module
+                        .engine
+                        .source()
+                        .function(test.inputs().kind().unit())
+                        .flatMap(FunctionInfo::cpp)
+                        .filter(CppFunction::isCalledBack)
+                        .isEmpty())
             .map(Candidate::number)
             .collect(Collectors.toSet());
     return (int)

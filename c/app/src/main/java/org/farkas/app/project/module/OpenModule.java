@@ -23,6 +23,7 @@ import org.farkas.model.Mutant;
 import org.farkas.report.TargetKeys;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Corpus;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.ExistingCoverage;
@@ -157,6 +158,12 @@ public final class OpenModule {
           .forEach(searched::add);
     }
     searched.add(function);
+    engine
+        .source()
+        .function(function)
+        .flatMap(FunctionInfo::host)
+        .filter(functions::contains)
+        .ifPresent(searched::add);
     return searched;
   }
 

@@ -28,6 +28,7 @@ import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.frontend.clang.cpp.declared.RegistrationFinder;
 import org.farkas.frontend.clang.cpp.declared.ThrownTypes;
 import org.farkas.frontend.clang.cpp.plan.CppFile;
 import org.farkas.frontend.clang.cpp.plan.IdleAssignments;
@@ -55,6 +56,7 @@ import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.DataModel;
+import org.farkas.source.Edition.Feature;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
@@ -125,11 +127,13 @@ public final class CppSource {
     Probes probes = new Probes(original, text, onRequest.kinds(), Optional.empty(), Set.of());
     MemberUses uses = new MemberUses();
     OutsideEffects seen = new OutsideEffects();
+    RegistrationFinder registrations = new RegistrationFinder(linked);
     finder.observe(
         node -> {
           thrown.look(node);
           uses.look(node);
           seen.look(node);
+          registrations.look(node);
           mutantFinder.look(node);
         });
     FlowGraphReader flow = FlowGraphReader.ofCpp(text, original, declarations.definitions());
@@ -166,7 +170,8 @@ public final class CppSource {
     StubPlan plan =
         new StubPlan(
             new StubContext(
-                types, classes, text, usedFields, thrown.caught(), seen, entries.cpp(), linked));
+                types, classes, text, usedFields, thrown.caught(), seen, entries.cpp(), linked),
+            entries.cpp().has(Feature.RECEIVED_CALLBACKS) ? registrations.all() : List.of());
     plan.declare(unit, declarations);
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());

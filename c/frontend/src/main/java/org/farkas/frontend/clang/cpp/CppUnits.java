@@ -8,6 +8,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
+import static org.bytedeco.llvm.global.clang.clang_equalCursors;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -33,6 +35,7 @@ import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.DeviceRegisters;
 import org.farkas.frontend.clang.cpp.declared.InstanceIdentity;
+import org.farkas.frontend.clang.cpp.declared.Registration;
 import org.farkas.frontend.clang.cpp.declared.TemplateArguments;
 import org.farkas.frontend.clang.cpp.declared.TemplateInstances;
 import org.farkas.frontend.clang.cpp.plan.AnyStatePlan;
@@ -103,13 +106,14 @@ final class CppUnits {
     own.stream()
         .filter(each -> !each.function().helper() && !each.function().fromSystemHeader())
         .filter(each -> wanted.test(each.function()))
-        .forEach(each -> plan(each, file, exceptions));
+        .forEach(each -> plan(each, Optional.empty(), file, exceptions));
+    file.stubs().received().all().forEach(it -> planCallback(it, own, file, exceptions, wanted));
     instances.removeIf(each -> !wanted.test(each.function()));
     instances.sort(Comparator.comparingInt(Unplanned::rank));
     instances.stream()
         .filter(each -> each.function().cpp().orElseThrow().obstacle().equals(TOO_MANY))
         .limit(MOST_PLANNED_INSTANCES)
-        .forEach(each -> plan(each, file, exceptions));
+        .forEach(each -> plan(each, Optional.empty(), file, exceptions));
     AnyStatePlan states = new AnyStatePlan(file);
     Stream.concat(own.stream().filter(each -> wanted.test(each.function())), instances.stream())
         .forEach(each -> states.of(each.function(), each.cursor()).ifPresent(anyStates::add));
@@ -203,6 +207,7 @@ final class CppUnits {
             !obstacle.isEmpty(),
             Optional.empty(),
             obstacle,
+            Optional.empty(),
             Optional.empty());
     boolean local =
         function.helper()
@@ -265,7 +270,8 @@ final class CppUnits {
                     instance.request(),
                     instance.made() || !instance.request().isEmpty()
                         ? InstanceIdentity.of(cursor)
-                        : "")));
+                        : "")),
+            Optional.empty());
     return new Unplanned(
         info(
             file.declarations().instanceName(cursor),
@@ -278,11 +284,59 @@ final class CppUnits {
         instance.request().isEmpty() ? choice.instances().indexOf(instance) : -1);
   }
 
-  private void plan(Unplanned unplanned, CppFile file, List<String> exceptions) {
+  /**
+   * A private handler gets an entry through its registration. A lambda gets a function for that,
+   * which has no targets of its own and stands at the place of its host.
+   */
+  private void planCallback(
+      Registration site,
+      List<Unplanned> own,
+      CppFile file,
+      List<String> exceptions,
+      Predicate<FunctionInfo> wanted) {
+    Optional<Unplanned> handler = site.handler().flatMap(it -> find(it, own));
+    if (handler.isPresent()) {
+      FunctionInfo function =
+          Objects.requireNonNull(functions.get(handler.get().function().name()));
+      if (function.helper() && wanted.test(function)) {
+        plan(handler.get(), Optional.of(site), file, exceptions);
+      }
+      return;
+    }
+    for (Unplanned host : find(site.host().cursor(), own).stream().toList()) {
+      String name = file.declarations().callbackName(host.function().name());
+      String shown =
+          host.function().qualifiedName()
+              + "::"
+              + name.substring(host.function().name().length() + 1);
+      CppFunction cpp =
+          new CppFunction(
+              shown,
+              shown,
+              CppDeclarations.symbol(site.host()),
+              true,
+              Optional.empty(),
+              "",
+              Optional.empty(),
+              Optional.of(host.function().name()));
+      FunctionInfo function = info(name, false, host.function().where(), cpp, NO_ENTRY, List.of());
+      if (wanted.test(function)) {
+        plan(new Unplanned(function, host.cursor(), 0), Optional.of(site), file, exceptions);
+        functions.computeIfPresent(name, (_, it) -> it.callable() ? it : null);
+      }
+    }
+  }
+
+  private static Optional<Unplanned> find(CXCursor function, List<Unplanned> all) {
+    return all.stream().filter(it -> clang_equalCursors(it.cursor(), function) != 0).findFirst();
+  }
+
+  private void plan(
+      Unplanned unplanned, Optional<Registration> callback, CppFile file, List<String> exceptions) {
     FunctionInfo function = unplanned.function();
     String name = function.name();
     try (PointerScope _ = new PointerScope()) {
-      EntryPlan plan = new EntryPlan(file, unplanned.cursor());
+      EntryPlan plan = new EntryPlan(file, unplanned.cursor(), callback);
       plan.plan(exceptions)
           .ifPresentOrElse(
               entry ->

@@ -248,6 +248,11 @@ public final class CppDeclarations {
         name.length() > LONGEST_NAME ? CppNames.identifier(CppNames.qualified(function)) : name, 1);
   }
 
+  /** The same for a callback that a function registers. */
+  public String callbackName(String host) {
+    return entryName(host + "_callback", 1);
+  }
+
   private String entryName(String stem, int namesakes) {
     boolean reserved = stem.isEmpty() || stem.equals("main") || isOfCLibrary(stem);
     String name = reserved || namesakes > 1 ? stem + "_1" : stem;

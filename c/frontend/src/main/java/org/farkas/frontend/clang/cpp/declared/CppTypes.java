@@ -175,6 +175,12 @@ public final class CppTypes {
     return name.matches(".*[(\\[].*") ? "__typeof__(%s) ".formatted(name) : spaced(name);
   }
 
+  /** The expression that passes a parameter of this type on to another function. */
+  public static String forwarded(CXType type, String parameter) {
+    boolean moved = type.kind() == CXType_Record || type.kind() == CXType_RValueReference;
+    return moved ? "static_cast<decltype(%1$s) &&>(%1$s)".formatted(parameter) : parameter;
+  }
+
   private static String spaced(String name) {
     return name.endsWith("*") || name.endsWith("&") ? name : name + " ";
   }

@@ -209,7 +209,7 @@ public final class TemplateInstances {
     }
   }
 
-  private static boolean branches(AstNode node) {
+  static boolean branches(AstNode node) {
     return switch (node.kind()) {
       case CXCursor_IfStmt,
           CXCursor_SwitchStmt,

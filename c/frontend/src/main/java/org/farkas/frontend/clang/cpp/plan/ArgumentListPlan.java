@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -22,6 +23,7 @@ import org.farkas.frontend.clang.cpp.declared.ContextPointers;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.Registration;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
@@ -76,6 +78,33 @@ record ArgumentListPlan(
             position(function, i)
                 .or(() -> signature.attempt(() -> context(function, i, place)))
                 .or(() -> arguments.of(types.get(i), parameterName(function, i), place)));
+  }
+
+  /** The arguments of a callback, without its user data. */
+  Optional<List<CppArgument>> ofCallback(Registration site, Place place) {
+    List<CXType> types = site.slot().parameters();
+    int data = site.slot().callbackData();
+    IntUnaryOperator declared = i -> data >= 0 && i >= data ? i + 1 : i;
+    return signature.attempt(
+        () ->
+            Optional.of(
+                    supported(
+                        types.size(),
+                        i ->
+                            site.handler()
+                                .filter(_ -> i + 1 != data)
+                                .flatMap(
+                                    it ->
+                                        buffers.pair(
+                                            CppTypes.owner(it), it, declared.applyAsInt(i), place)),
+                        i ->
+                            arguments.of(
+                                types.get(i),
+                                site.handler()
+                                    .map(it -> parameterName(it, declared.applyAsInt(i)))
+                                    .orElse("argument" + (i + 1)),
+                                place)))
+                .filter(all -> all.size() == types.size()));
   }
 
   /** An object for a {@code void *} that the function casts to its class. */

@@ -5,6 +5,7 @@ import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
@@ -123,6 +124,15 @@ public final class ArgumentPlan {
   CppCall call(CppCall.Form form, String callee, CXCursor function, List<CppArgument> arguments) {
     return new CppCall(
         signature.id(), form, callee, arguments, file.declarations().overloaded(function), "");
+  }
+
+  /** Makes a call one that prepares an object: tests compare its result if that is a number. */
+  CppCall preparing(CppCall call, CXType result) {
+    file.types().number(result).ifPresent(number -> signature.compare(call, number));
+    if (result.kind() == CXType_Void) {
+      signature.procedures().add(call.id());
+    }
+    return call;
   }
 
   public CppCall value(CppArgument argument) {

@@ -8,6 +8,7 @@ import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getResultType;
 
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.ClassSource;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
+import org.farkas.frontend.clang.cpp.declared.Registration;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
@@ -34,17 +36,30 @@ public final class EntryPlan {
 
   private final CppFile file;
   private final CXCursor function;
+  private final Optional<Registration> callback;
   private final EntrySignature signature;
   private final ArgumentPlan arguments;
   private final ArgumentPlan.Place unit;
   private String obstacle = "";
 
-  public EntryPlan(CppFile file, CXCursor function) {
+  /**
+   * Starts the plan.
+   *
+   * @param callback present if the unit is not called directly, but through this registration
+   */
+  public EntryPlan(CppFile file, CXCursor function, Optional<Registration> callback) {
+    this.callback = callback;
     this.file = file;
     this.function = function;
     this.signature = new EntrySignature(file.declarations().definitions().size());
-    this.arguments = new ArgumentPlan(file, signature, Cursors.name(function));
-    this.unit = ArgumentPlan.Place.ofUnit(file.uses().of(arguments.unit));
+    this.arguments =
+        new ArgumentPlan(
+            file, signature, callback.isPresent() ? "callback" : Cursors.name(function));
+    this.unit =
+        ArgumentPlan.Place.ofUnit(
+            callback
+                .map(it -> it.uses(file.uses()))
+                .orElseGet(() -> file.uses().of(arguments.unit)));
   }
 
   public EntrySignature signature() {
@@ -57,6 +72,8 @@ public final class EntryPlan {
   }
 
   public Optional<CppEntry> plan(List<String> exceptions) {
+    CXType result =
+        callback.map(it -> clang_getResultType(it.slot().type())).orElse(CppTypes.result(function));
     return call()
         .map(
             call ->
@@ -64,16 +81,25 @@ public final class EntryPlan {
                     call,
                     call.form() == CppCall.Form.VALUE
                         ? List.of()
-                        : new ResultViews(file, signature, "result").of(CppTypes.result(function)),
+                        : new ResultViews(file, signature, "result").of(result),
                     signature.earlier(),
                     exceptions,
                     Set.of(),
                     Set.copyOf(signature.idle()),
                     Set.copyOf(signature.procedures()),
-                    file.observers().effects(function)));
+                    file.observers()
+                        .effects(
+                            result,
+                            callback.isEmpty() && clang_CXXMethod_isConst(function) != 0,
+                            unit.uses())));
   }
 
   private Optional<CppCall> call() {
+    if (callback.isPresent()) {
+      return new CallbackPlan(file, signature, arguments)
+          .unit(callback.get(), unit)
+          .or(() -> refused("tests cannot register this callback, or build its arguments"));
+    }
     if (CppNames.of(CppTypes.result(function)).contains("(lambda")) {
       return refused("it returns a lambda, which only its callers run");
     }

@@ -5,7 +5,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
-import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CX_CXXPrivate;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
@@ -109,9 +108,9 @@ public record HiddenMembers(CppFile file, EntrySignature signature, ArgumentPlan
     List<String> passed = new ArrayList<>();
     for (CXType each : types) {
       String parameter = "a" + passed.size();
-      boolean moved = each.kind() == CXType_Record || each.kind() == CXType_RValueReference;
+
       declared.add(CppTypes.declarable(each) + parameter);
-      passed.add(moved ? "static_cast<decltype(%1$s) &&>(%1$s)".formatted(parameter) : parameter);
+      passed.add(CppTypes.forwarded(each, parameter));
     }
     String pointer =
         "%s(%s*member)(%s)%s"

@@ -4,8 +4,10 @@ import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isCopyAssignmentOperator;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isMoveAssignmentOperator;
+import static org.bytedeco.llvm.global.clang.clang_getResultType;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +28,7 @@ import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.MethodRoles;
+import org.farkas.frontend.clang.cpp.declared.Registration;
 import org.farkas.frontend.clang.cpp.plan.ArgumentPlan.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
@@ -40,6 +43,7 @@ import org.jspecify.annotations.NullMarked;
 final class HistoryPlan {
   private static final int MOST_METHODS = 12;
   private static final int MOST_CHOICES = 16;
+  private static final int MOST_CALLBACKS = 4;
   private static final int METHODS_OF_FIRST_EDITION = 8;
 
   private final CppFile file;
@@ -47,6 +51,8 @@ final class HistoryPlan {
   private final EntrySignature signature;
   private final ArgumentPlan arguments;
   private final CXType type;
+  private final CppArgument self;
+  private final CallbackPlan callbacks;
   private final PositionPlan positions;
   private final BiFunction<AstNode, List<CppArgument>, CppCall> preparing;
 
@@ -70,6 +76,8 @@ final class HistoryPlan {
     this.signature = signature;
     this.arguments = arguments;
     this.type = type;
+    this.self = self;
+    this.callbacks = new CallbackPlan(file, signature, arguments);
     this.positions = new PositionPlan(file, arguments, type, self);
     this.preparing = preparing;
   }
@@ -83,7 +91,18 @@ final class HistoryPlan {
     if (place.calls() == 0) {
       return List.of();
     }
-    List<AstNode> methods = mutators(place).stream().filter(it -> !called.contains(it)).toList();
+    List<Registration> sites = registrations(place);
+    Place reading = place;
+    for (Registration each : sites) {
+      reading = reading.usedBy(each.uses(file.uses()));
+    }
+    List<AstNode> methods =
+        Stream.concat(
+                sites.stream().flatMap(each -> callbacks.registrars(type, each).limit(1)),
+                mutators(reading).stream())
+            .distinct()
+            .filter(it -> !called.contains(it))
+            .toList();
     if (!file.has(Feature.CALL_HISTORIES)) {
       return IntStream.rangeClosed(1, methods.isEmpty() ? 0 : place.calls())
           .mapToObj(number -> single(methods, name + "_call" + number, place))
@@ -98,6 +117,9 @@ final class HistoryPlan {
         call.filter(this::hasFixedArguments).ifPresent(_ -> withFixedArguments.add(each));
       }
     }
+    for (Registration each : sites) {
+      callback(each, name, sites.indexOf(each) + 1, place).ifPresent(calls::add);
+    }
     for (AstNode each : withFixedArguments) {
       if (calls.size() < MOST_CHOICES && signature.hasRoom()) {
         repeatable(each, name, 2, place).ifPresent(calls::add);
@@ -111,6 +133,29 @@ final class HistoryPlan {
         signature.value(place.prefix() + name + "_calls", CallHistory.calls(calls, length));
     signature.value(place.prefix() + name + "_times", CallHistory.times(length));
     return List.of(new Step(selector, calls));
+  }
+
+  /** The callbacks that may change what the unit reads. A unit's own lambdas have other entries. */
+  private List<Registration> registrations(Place place) {
+    return callbacks.of(type).stream()
+        .filter(each -> place.depth() == 0 && !each.host().spelling().equals(arguments.unit))
+        .filter(
+            each -> !Collections.disjoint(each.uses(file.uses()).written(), place.uses().used()))
+        .limit(MOST_CALLBACKS)
+        .toList();
+  }
+
+  private Optional<CppCall> callback(Registration site, String name, int number, Place place) {
+    List<CXType> types = site.slot().parameters();
+    Place inner = place.within(name + "_callback" + number, 0).usedBy(site.uses(file.uses()));
+    Optional<List<CppArgument>> values =
+        types.stream().allMatch(each -> number(each).isPresent())
+            ? Optional.of(addRows(new TreeMap<>(), types, name, place))
+            : arguments.lists.ofCallback(site, inner);
+    return values.map(
+        it ->
+            arguments.preparing(
+                callbacks.call(site, self, it, inner), clang_getResultType(site.slot().type())));
   }
 
   private Step single(List<AstNode> methods, String name, Place place) {
@@ -169,6 +214,12 @@ final class HistoryPlan {
         values.put(i, value.get());
       }
     }
+    return Optional.of(addRows(values, types, name, place));
+  }
+
+  /** Takes the arguments that are still missing from rows. */
+  private List<CppArgument> addRows(
+      SortedMap<Integer, CppArgument> values, List<CXType> types, String name, Place place) {
     Map<String, Integer> counts = new HashMap<>();
     for (int i = 0; i < types.size(); i++) {
       if (!values.containsKey(i)) {
@@ -183,7 +234,7 @@ final class HistoryPlan {
         values.put(i, new CppArgument.Value(parameter, spelling));
       }
     }
-    return Optional.of(List.copyOf(values.values()));
+    return List.copyOf(values.values());
   }
 
   /** The type of a parameter that takes a number and does not change it. */

@@ -6,7 +6,6 @@ import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
@@ -25,7 +24,6 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
-import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
 import org.farkas.frontend.clang.cpp.declared.CppDeclarations;
 import org.farkas.frontend.clang.cpp.declared.CppNames;
@@ -112,14 +110,12 @@ public final class ObserverPlan {
   }
 
   /** What the tests of a function can observe. The file's observers grow until it is read. */
-  public CppEntry.Effects effects(CXCursor function) {
-    CXType result = CppTypes.result(function);
+  CppEntry.Effects effects(CXType result, boolean constant, MemberUses.Uses own) {
     add(CppTypes.target(result));
-    MemberUses.Uses own = uses.of(Cursors.name(function));
     return new CppEntry.Effects(
         result.kind() != CXType_Void,
         CppNames.of(result).replaceFirst(".*?(&*)$", "$1"),
-        clang_CXXMethod_isConst(function) != 0,
+        constant,
         own.assigned(),
         own.callees(),
         observers);

@@ -316,14 +316,8 @@ final class RecipePlan {
 
   private CppCall preparing(
       CXType type, CXCursor method, CppArgument self, List<CppArgument> values) {
-    CppCall call = method(type, method, self, values);
-    file.types()
-        .number(CppTypes.within(type, CppTypes.result(method)))
-        .ifPresent(result -> signature.compare(call, result));
-    if (CppTypes.result(method).kind() == CXType_Void) {
-      signature.procedures().add(call.id());
-    }
-    return call;
+    return arguments.preparing(
+        method(type, method, self, values), CppTypes.within(type, CppTypes.result(method)));
   }
 
   /** The call of a method. A fake's methods hide the overloads of its base class. */

@@ -1,13 +1,5 @@
 package org.farkas.frontend.clang.cpp.stubs;
 
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
-import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
-import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
-import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
-import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
@@ -36,6 +28,7 @@ import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MethodRoles;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
+import org.farkas.frontend.clang.cpp.declared.Registration;
 import org.farkas.source.CType;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppMock;
@@ -56,6 +49,7 @@ public final class StubPlan {
   private final StubContext file;
   private final PlainTypes types;
   private final CppClasses classes;
+  private final ReceivedCallbacks received;
   private final Map<String, Integer> mentions = new HashMap<>();
   private final Map<String, Set<String>> namesakes = new HashMap<>();
   private final Set<String> names = new HashSet<>();
@@ -73,7 +67,8 @@ public final class StubPlan {
    */
   public record Variant(CppStub stub, FunctionInfo ofC, Set<String> needs) {}
 
-  public StubPlan(StubContext file) {
+  public StubPlan(StubContext file, List<Registration> registrations) {
+    this.received = new ReceivedCallbacks(this, registrations);
     this.file = file;
     this.types = file.types();
     this.classes = file.classes();
@@ -85,6 +80,10 @@ public final class StubPlan {
 
   public StubContext context() {
     return file;
+  }
+
+  public ReceivedCallbacks received() {
+    return received;
   }
 
   /** By symbol, the variants of each stub. The first one that compiles is used. */
@@ -178,6 +177,7 @@ public final class StubPlan {
     }
     declarations.put(name, text.fake(name));
     text.mock(fresh((withHooks ? "MockStubbed" : "Mock") + stem))
+        .filter(_ -> methods.stream().noneMatch(received::concerns))
         .ifPresent(mock -> mocks.put(name, mock));
     return name;
   }
@@ -253,24 +253,26 @@ public final class StubPlan {
     List<CppStub.Passed> passed = new ArrayList<>();
     List<CppStub.Part> parts = new ArrayList<>();
     List<FunctionInfo.Parameter> parameters = new ArrayList<>();
+    RealEffects real = new RealEffects(file);
     boolean throwing = file.caught().isPresent() && !shape.isNoexcept();
     boolean incomplete =
         shape.isVariadic()
             || throwing
             || (file.seen().seesUnwinding() && !shape.isNoexcept() && !shape.isOfC())
-            || (owner.isEmpty() && changesObject(shape))
+            || (owner.isEmpty() && real.changesObject(shape))
             || shape.declaration().filter(MissingFunctions::isOfLibrary).isPresent();
     for (int i = 0; i < declared.size(); i++) {
       if (pass(shape, i, passed, parameters)) {
         parts.addAll(StubArguments.pointedTo(passed.getLast()));
       } else {
-        incomplete |= !isInert(declared.get(i));
+        incomplete |= !real.isInert(declared.get(i));
         parts.addAll(new StubArguments(types, classes).parts(declared.get(i), i));
       }
     }
     // What noexcept(…) evaluates to is unknown, so the stub must not throw.
     boolean throwsCaught =
         throwing && shape.conditionalExceptions().filter(it -> !it.contains("(false)")).isEmpty();
+    ReceivedCallbacks.Prologue prologue = received.prologue(shape);
     Map<CppStub, Variant> variants = new LinkedHashMap<>();
     for (StubResults.Outcome outcome : outcomes) {
       CppStub stub =
@@ -286,14 +288,15 @@ public final class StubPlan {
               passed,
               parts,
               outcome.spelling(),
-              outcome.ending(),
+              prologue.statements() + outcome.ending(),
               throwsCaught ? file.caught().orElseThrow() : List.of(),
-              incomplete || !outcome.complete() || guessesMembers(shape));
+              incomplete || !outcome.complete() || real.guessesMembers(shape));
       CType.Function type =
           new CType.Function(
               outcome.type(), passed.stream().map(CppStub.Passed::type).toList(), false, true);
       Set<String> needs = new HashSet<>(completed);
       needs.addAll(outcome.needs());
+      needs.addAll(prologue.needs());
       shape
           .declaration()
           .filter(each -> owner.isEmpty() && clang_CXXMethod_isVirtual(each.cursor()) != 0)
@@ -302,36 +305,6 @@ public final class StubPlan {
           stub, new Variant(stub, StubText.ofC(stub.symbol(), type, parameters), needs));
     }
     return List.copyOf(variants.values());
-  }
-
-  /**
-   * Whether the file could notice what a constructor gives to bases and members without naming
-   * them: through their constructors, or through a defaulted comparison.
-   */
-  private boolean guessesMembers(StubShape shape) {
-    if (!shape.is(CXCursor_Constructor) || !file.options().has(Feature.OBJECT_STUBS)) {
-      return false;
-    }
-    return classes
-        .inHierarchy(
-            shape.owner().orElseThrow(),
-            CXCursor_FieldDecl,
-            CXCursor_CXXBaseSpecifier,
-            CXCursor_CXXMethod,
-            CXCursor_FriendDecl)
-        .anyMatch(each -> hasConstructors(each) || isDefaultedComparison(each));
-  }
-
-  private boolean hasConstructors(AstNode part) {
-    CXType type = CppTypes.referred(part.canonicalType());
-    return classes.isUsers(type) && !classes.constructors(type).isEmpty();
-  }
-
-  private static boolean isDefaultedComparison(AstNode member) {
-    return member.kind() == CXCursor_FriendDecl
-        ? member.children().stream().anyMatch(it -> it.spelling().matches("operator(==|<=>)"))
-        : member.spelling().matches("operator(==|<=>)")
-            && clang_CXXMethod_isDefaulted(member.cursor()) != 0;
   }
 
   static boolean isResult(CType type) {
@@ -368,26 +341,5 @@ public final class StubPlan {
     passed.add(new CppStub.Passed(index, written, own));
     named.add(new FunctionInfo.Parameter(shape.parameterName(index), declared));
     return true;
-  }
-
-  /** Whether a real function could neither change the program nor call it through an argument. */
-  private boolean isInert(CXType type) {
-    CXType target = CppTypes.target(type);
-    boolean readOnly = type.kind() == CXType_Record || CTypeReader.constant(target);
-    return PlainTypes.isHandle(target)
-        || (readOnly
-            && (CppTypes.text(target).isPresent()
-                || types.read(target).filter(each -> !each.containsPointer()).isPresent()));
-  }
-
-  /** Whether the real method could change its object visibly, or call its virtual methods. */
-  private boolean changesObject(StubShape shape) {
-    return shape
-        .receiver()
-        .filter(
-            owner ->
-                classes.showsState(owner, file.usedFields())
-                    || (classes.isPolymorphic(owner) && !shape.is(CXCursor_Destructor)))
-        .isPresent();
   }
 }

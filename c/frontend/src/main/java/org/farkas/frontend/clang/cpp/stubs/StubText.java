@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.cpp.stubs;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Resources;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.cpp.text.FileHarness;
 import org.farkas.source.CType;
@@ -22,6 +23,9 @@ public final class StubText {
 
   public static String of(CppDoubles doubles, List<StubPlan.Variant> stubs) {
     StringBuilder out = new StringBuilder(choice("__farkas_beyond", CppStub.BEYOND));
+    if (stubs.stream().anyMatch(each -> each.needs().contains(CppDoubles.CALLBACKS))) {
+      out.append(Resources.text(StubText.class, "callbacks.cpp"));
+    }
     Stream.of(doubles.declarations(), doubles.variables())
         .forEach(all -> all.forEach((name, text) -> out.append(marker(name)).append(text)));
     for (StubPlan.Variant each : stubs) {
