@@ -138,9 +138,11 @@ record CRunOptions(
     String callees = settings.get(Options.CALLEES);
     return switch (callees) {
       case "stub", "stubs" -> Callees.STUB;
+      case "values" -> Callees.VALUES;
       case "auto" -> Callees.AUTO;
       case "real" -> Callees.REAL;
-      default -> throw bad("--callees must be stub, auto or real, not '" + callees + "'", "");
+      default ->
+          throw bad("--callees must be values, stub, auto or real, not '" + callees + "'", "");
     };
   }
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * @param variables the definitions of the variables that the file only declares, by symbol
  * @param needs the declarations that a stub or variable names, by its symbol
  * @param mocks by the names of the fakes that they can replace
+ * @param included the files whose real code follows the tested file
  */
 @NullMarked
 public record CppDoubles(
@@ -22,7 +23,8 @@ public record CppDoubles(
     List<CppStub> stubs,
     Map<String, String> variables,
     Map<String, Set<String>> needs,
-    Map<String, CppMock> mocks) {
+    Map<String, CppMock> mocks,
+    List<IncludedSource> included) {
   /** Among the needs of a stub, it stands for the virtual table of its class. */
   public static final String VIRTUAL = "virtual table";
 
@@ -33,13 +35,14 @@ public record CppDoubles(
   public static final String ALWAYS = "";
 
   public static final CppDoubles NONE =
-      new CppDoubles(Map.of(), List.of(), Map.of(), Map.of(), Map.of());
+      new CppDoubles(Map.of(), List.of(), Map.of(), Map.of(), Map.of(), List.of());
 
   /** The same with only some stubs and variables. */
   public CppDoubles retaining(Predicate<CppStub> stub, Predicate<String> variable) {
     Map<String, String> kept = new LinkedHashMap<>(variables);
     kept.keySet().removeIf(variable.negate());
-    return new CppDoubles(declarations, stubs.stream().filter(stub).toList(), kept, needs, mocks);
+    return new CppDoubles(
+        declarations, stubs.stream().filter(stub).toList(), kept, needs, mocks, included);
   }
 
   /**

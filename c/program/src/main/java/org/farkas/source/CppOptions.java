@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param edition the rules by which the entries are planned
  * @param privateAccess whether tests may set private members and call private methods
  * @param instantiate further instances of templates, such as {@code Ring<int, 4>}, or their aliases
+ * @param included the files of the value classes that run for real
  * @param legacy writes the entries in place of the harness, for a certificate that is older than it
  */
 @NullMarked
@@ -26,11 +28,13 @@ public record CppOptions(
     Edition edition,
     boolean privateAccess,
     List<String> instantiate,
+    List<IncludedSource> included,
     Optional<Supplier<EntryWriter>> legacy) {
   private static final String EDITION = "entryEdition";
 
   private static final String PRIVATE_ACCESS = "privateAccess";
   private static final String INSTANTIATE = "instantiate";
+  private static final String INCLUDED = "included";
 
   /** These texts are compiled, also when they come from a certificate that someone else wrote. */
   private static final Pattern INSTANCE =
@@ -41,6 +45,7 @@ public record CppOptions(
 
   public CppOptions {
     instantiate = List.copyOf(instantiate);
+    included = List.copyOf(included);
     for (String each : instantiate) {
       if (!INSTANCE.matcher(each).matches()) {
         throw DiagnosticException.user(
@@ -53,7 +58,7 @@ public record CppOptions(
   }
 
   public CppOptions(Edition edition, boolean privateAccess, List<String> instantiate) {
-    this(edition, privateAccess, instantiate, Optional.empty());
+    this(edition, privateAccess, instantiate, List.of(), Optional.empty());
   }
 
   /** Reads the options of a file from what {@link #settings} has returned. */
@@ -73,15 +78,21 @@ public record CppOptions(
     return new CppOptions(
         edition.get(),
         settings.containsKey(PRIVATE_ACCESS),
-        settings.getOrDefault(INSTANTIATE, "").lines().toList());
+        settings.getOrDefault(INSTANTIATE, "").lines().toList(),
+        settings.getOrDefault(INCLUDED, "").lines().map(IncludedSource::stored).toList(),
+        Optional.empty());
   }
 
   public CppOptions with(Edition other) {
-    return new CppOptions(other, privateAccess, instantiate, legacy);
+    return new CppOptions(other, privateAccess, instantiate, included, legacy);
+  }
+
+  public CppOptions including(List<IncludedSource> files) {
+    return new CppOptions(edition, privateAccess, instantiate, files, legacy);
   }
 
   public CppOptions with(Supplier<EntryWriter> writers) {
-    return new CppOptions(edition, privateAccess, instantiate, Optional.of(writers));
+    return new CppOptions(edition, privateAccess, instantiate, included, Optional.of(writers));
   }
 
   public boolean has(Edition.Feature feature) {
@@ -95,6 +106,10 @@ public record CppOptions(
       return settings;
     }
     settings.put(EDITION, edition.number());
+    if (!included.isEmpty()) {
+      settings.put(
+          INCLUDED, included.stream().map(IncludedSource::line).collect(Collectors.joining("\n")));
+    }
     if (privateAccess) {
       settings.put(PRIVATE_ACCESS, "true");
     }

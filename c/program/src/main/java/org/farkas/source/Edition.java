@@ -72,7 +72,9 @@ public enum Edition {
     /** A class may have a function type among its template arguments. */
     SIGNATURE_TEMPLATES(THIRD),
     /** Tests call the callbacks that stubs have received. */
-    RECEIVED_CALLBACKS(THIRD);
+    RECEIVED_CALLBACKS(THIRD),
+    /** By default, the files of value classes are {@linkplain IncludedSource included}. */
+    VALUE_CLASSES(THIRD);
 
     private final Edition since;
 

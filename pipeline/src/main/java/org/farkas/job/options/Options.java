@@ -133,10 +133,11 @@ public final class Options {
           .help("Give CMake an argument, such as -DWITH_TLS=OFF (repeatable).");
 
   public static final Option<String> CALLEES =
-      text("callees", "stub|auto|real", RUN, PROJECT, C, new Default("stub"))
+      text("callees", "values|stub|auto|real", RUN, PROJECT, C, new Default("values"))
           .help(
-              "Stub the functions of other files (default), or run them.",
-              "With auto, only constructors, accessors and small helpers run. With real, all do.");
+              "Stub the functions of other files, or run them.",
+              "With values (default), only the value classes of C++ run. With auto, only"
+                  + " constructors, accessors and small helpers run. With real, all do.");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT)
           .help(

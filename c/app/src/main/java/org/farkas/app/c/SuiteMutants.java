@@ -36,6 +36,7 @@ import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.MutantTrial;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.Remark;
+import org.farkas.source.IncludedSource;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -178,15 +179,24 @@ final class SuiteMutants {
     // The text is preprocessed, so it holds the headers of -include already.
     String forced = cpp ? "" : "(#include \".*\"\n)*";
     Matcher include =
-        Pattern.compile("(?m)^" + forced + "#include \"(.*/)?" + source + "\"$").matcher(suite);
+        Pattern.compile("(?m)^" + forced + "#include \"(?<path>(.*/)?" + source + ")\"$")
+            .matcher(suite);
     if (!include.find()) {
       throw unsupported("it does not include the source");
     }
+    // It also holds the files of value classes, which follow the source.
+    int end =
+        suite.lastIndexOf('#', include.start("path"))
+            + IncludedSource.directives(include.group("path"), program.doubles().included())
+                .length();
     Files.writeString(
         work.resolve("farkas_mutated.h"), text.forSuites(), StandardCharsets.ISO_8859_1);
     Files.writeString(work.resolve(SharedRuntimeStyle.HEADER), SharedRuntimeStyle.header());
     return Files.writeString(
-        work.resolve(name), include.replaceFirst("#include \"farkas_mutated.h\""));
+        work.resolve(name),
+        suite.substring(0, include.start())
+            + "#include \"farkas_mutated.h\"\n"
+            + suite.substring(end));
   }
 
   private static DiagnosticException unsupported(String message) {

@@ -112,7 +112,17 @@ public final class CppDelivery {
         program
             .source()
             .constants()
-            .without(CppSuite.OWN_MACRO.asMatchPredicate().or(words.undefined()::contains));
+            .without(
+                CppSuite.OWN_MACRO
+                    .asMatchPredicate()
+                    .or(words.undefined()::contains)
+                    .or(
+                        name ->
+                            doubles.included().stream()
+                                .anyMatch(
+                                    it ->
+                                        it.undefined().contains(name)
+                                            || it.renamed().contains(name))));
     this.tests =
         new TestStates(
             order.tests().stream()

@@ -329,7 +329,7 @@ public final class CProject implements Project, AutoCloseable {
   public Optional<String> advice() {
     List<String> stubs =
         modules.stream().flatMap(each -> each.obstructingStubs().stream()).distinct().toList();
-    return stubs.isEmpty() || options.onlyMeasures() || linked.callees() != Callees.STUB
+    return stubs.isEmpty() || options.onlyMeasures() || linked.callees().links()
         ? Optional.empty()
         : Optional.of(
             "Try --callees auto: uncovered code calls stubs that it would replace (%s)."

@@ -1,6 +1,7 @@
 package org.farkas.app.project;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.campaign.TaskPlace;
@@ -22,6 +24,7 @@ import org.farkas.app.project.callees.ModuleSymbols;
 import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.callees.SharedCode;
 import org.farkas.app.project.callees.StubbedCallees;
+import org.farkas.app.project.callees.ValueClasses;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
@@ -29,6 +32,7 @@ import org.farkas.app.project.summaries.SourceSummaries;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
+import org.farkas.frontend.clang.JoinedSource;
 import org.farkas.frontend.clang.PlainBitcode;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
@@ -37,6 +41,7 @@ import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.build.NativeBuild;
+import org.farkas.source.Edition;
 import org.farkas.source.Language;
 import org.farkas.source.Preparations;
 import org.jspecify.annotations.NullMarked;
@@ -46,6 +51,7 @@ import org.jspecify.annotations.NullMarked;
 final class LinkedFiles implements AutoCloseable {
   private final ProjectCode code;
   private final Policy policy;
+  private final ValueClasses values;
   private final UserInterface user;
 
   /**
@@ -78,14 +84,14 @@ final class LinkedFiles implements AutoCloseable {
 
   private LinkedFiles(ProjectCode code, Policy policy, UserInterface user) {
     this.code = code;
+    this.values = new ValueClasses(code);
     this.policy = policy;
     this.user = user;
   }
 
   static LinkedFiles of(
       ProjectLayout layout, ProjectCode code, Callees callees, UserInterface user) {
-    boolean links =
-        callees != Callees.STUB || MathRanges.functions().stream().anyMatch(code::hasFunction);
+    boolean links = callees.links() || MathRanges.functions().stream().anyMatch(code::hasFunction);
     String wrappers = layout.relative(layout.resolve(ProjectLayout.WRAPPERS)).toString();
     return new LinkedFiles(code, new Policy(callees, links, wrappers), user);
   }
@@ -121,6 +127,11 @@ final class LinkedFiles implements AutoCloseable {
     try {
       return openLinked(program, options);
     } catch (DiagnosticException e) {
+      if (!program.link().included().isEmpty()) {
+        Opened opened = openLinked(alone, options);
+        noteStubs(alone, e.diagnostic().message());
+        return opened;
+      }
       if (policy.callees() != Callees.AUTO || program.link().files().isEmpty()) {
         throw e;
       }
@@ -130,6 +141,31 @@ final class LinkedFiles implements AutoCloseable {
               .formatted(alone.file(), e.diagnostic().message()));
       return opened;
     }
+  }
+
+  /** For a caller that cannot open a module twice: without value classes that do not compile. */
+  ReadTask checked(ReadTask program, ModuleOptions options) {
+    if (program.link().included().isEmpty()) {
+      return program;
+    }
+    SourceRequest request = program.request(code.root(), options);
+    try (ScratchFolder scratch = ScratchFolder.create();
+        JoinedSource joined =
+            JoinedSource.of(request.file(), program.link().included(), scratch.path())) {
+      PlainBitcode.of(joined.main(), request.clangFlags(), scratch.path());
+      return program;
+    } catch (DiagnosticException e) {
+      noteStubs(program, e.diagnostic().message());
+      return program.with(LinkWrappers.NONE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void noteStubs(ReadTask module, String reason) {
+    user.note(
+        "%s: value classes stay stubs, because its suite cannot include their files (%s); try --callees auto"
+            .formatted(module.file(), reason));
   }
 
   /** Opens a module whose files are chosen already. */
@@ -174,7 +210,13 @@ final class LinkedFiles implements AutoCloseable {
   /** Chooses a module's files, and writes their wrappers. */
   ReadTask link(ReadTask alone, ModuleOptions options) {
     boolean cpp = Language.of(Path.of(alone.file())) == Language.CPP;
-    if (!policy.links() || (cpp && policy.callees() == Callees.STUB)) {
+    if (cpp
+        && policy.callees() == Callees.VALUES
+        && alone.edition().has(Edition.Feature.VALUE_CLASSES)) {
+      return alone.with(
+          values.of(alone.source(), ownFiles(alone), reason -> noteStubs(alone, reason)));
+    }
+    if (!policy.links() || (cpp && !policy.callees().links())) {
       return alone;
     }
     Path folder = code.root().resolve(policy.wrappers()).normalize();

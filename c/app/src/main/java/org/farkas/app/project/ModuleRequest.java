@@ -22,6 +22,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.NotModelled;
 import org.farkas.source.Edition;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,11 +36,17 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
   SourceRequest fromHere() {
     Path here = ProjectFiles.real(Path.of(""));
     UnaryOperator<Path> typed = file -> here.relativize(project.layout.root().resolve(file));
-    ReadTask program = project.linked.link(program(), options);
+    ReadTask program = project.linked.checked(project.linked.link(program(), options), options);
+    EntryRequest entries = options.general().source().entries();
     return options
         .general()
         .source()
-        .withFiles(typed.apply(source.file()), program.linked().stream().map(typed).toList())
+        .withEntries(entries.with(entries.cpp().including(program.link().included())))
+        .withFiles(
+            program.link().included().isEmpty()
+                ? typed.apply(source.file())
+                : project.layout.root().resolve(source.file()),
+            program.linked().stream().map(typed).toList())
         .withFlags(FlagPaths.rebased(program.flags(), project.layout.root(), here));
   }
 

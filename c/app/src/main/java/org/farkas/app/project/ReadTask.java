@@ -108,7 +108,7 @@ public record ReadTask(
             .entries()
             .ofModule()
             .with(asked.entries().preparations().keeping(storedEntries))
-            .with(asked.entries().cpp().with(edition)),
+            .with(asked.entries().cpp().with(edition).including(link.included())),
         asked.wrap(),
         asked.allowUncontained());
   }

@@ -100,7 +100,7 @@ final class CppCompanions {
     return usersFiles;
   }
 
-  LinkedSymbols symbols() {
+  LinkedSymbols symbols(Set<Path> included) {
     Set<String> defined = new HashSet<>();
     Set<String> needed = new HashSet<>();
     for (Compiled each : files.values()) {
@@ -108,7 +108,7 @@ final class CppCompanions {
       defined.addAll(each.symbols().variables());
       needed.addAll(each.symbols().needed());
     }
-    return new LinkedSymbols(defined, needed, words);
+    return new LinkedSymbols(defined, needed, words, included);
   }
 
   /** The bitcode of each file. */

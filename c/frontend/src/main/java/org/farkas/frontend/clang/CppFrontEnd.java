@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -62,12 +63,26 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
       EntryRequest entries,
       boolean optimistic)
       throws IOException {
-    Path file = files.getFirst();
+    try (JoinedSource joined =
+        JoinedSource.of(files.getFirst(), entries.cpp().included(), scratch)) {
+      return load(joined, files, given, marks, entries, optimistic);
+    }
+  }
+
+  private Program load(
+      JoinedSource joined,
+      List<Path> files,
+      ClangFlags given,
+      MarkRequest marks,
+      EntryRequest entries,
+      boolean optimistic)
+      throws IOException {
+    Path file = joined.tested();
     requireSupported(marks, entries);
     CppModules.refuse(file);
     CheckedSources sources =
         CheckedSources.of(
-            List.of(file),
+            List.of(joined.main()),
             driver,
             entries.cpp().has(Feature.SYSTEM_LIBRARIES)
                 ? InstalledLibraries.asSystem(given, file)
@@ -86,7 +101,10 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
     }
     CppSource source =
         SourceReader.ofUnit(tools, driver, sources, marks, true, entries)
-            .readCpp(file, scratch.resolve(stem + ".preprocessed.cpp"), others.symbols());
+            .readCpp(
+                joined.main(),
+                scratch.resolve(stem + ".preprocessed.cpp"),
+                others.symbols(joined.included()));
     refuseOnlyLambdas(file, source);
     ClangFrontEnd.requireFunctions(file, source.model(file));
     Path instrumented = scratch.resolve(stem + ".instrumented.cpp");
@@ -137,8 +155,12 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
                       : "this is a bug in Farkas; please report it"));
       module = BitcodeOutline.read(bitcode, source.columns());
     }
+    Set<String> otherFiles = new HashSet<>(others.usersFiles());
+    if (!joined.included().isEmpty()) {
+      sources.userFiles().forEach(each -> otherFiles.add(each.toString()));
+    }
     return new Program(
-        settled(DroppedCode.withoutOmittedTargets(model, module), module, others.usersFiles()),
+        settled(DroppedCode.withoutOmittedTargets(model, module), module, otherFiles),
         file,
         instrumented,
         others.all(),

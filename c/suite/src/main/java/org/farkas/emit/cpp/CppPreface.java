@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Shell;
 import org.farkas.emit.request.Workarounds;
+import org.farkas.source.IncludedSource;
 
 /** The parts of a {@link CppSuite} that say how to build it, and that include the source. */
 record CppPreface(CppSuite.Subject subject, CppSuite.Build build, Workarounds workarounds) {
@@ -41,12 +42,12 @@ record CppPreface(CppSuite.Subject subject, CppSuite.Build build, Workarounds wo
   }
 
   /** Includes the source, and undoes what its macros would do to the tests. */
-  String source(Optional<String> parametersOfOpenMain) {
+  String source(Optional<String> parametersOfOpenMain, List<IncludedSource> others) {
     List<String> shared =
         subject.macros().stream().filter(CppSuite.OWN_MACRO.asMatchPredicate()).sorted().toList();
     StringBuilder out = new StringBuilder();
     shared.forEach(name -> out.append("#pragma push_macro(\"%s\")\n#undef %1$s\n".formatted(name)));
-    String include = "#include \"%s\"\n".formatted(subject.include());
+    String include = IncludedSource.directives(subject.include(), others);
     out.append(
         parametersOfOpenMain
             .map(parameters -> declarationsOfMain(parameters) + include)

@@ -347,7 +347,7 @@ public record CppSuite(
             used.contains(CppDoubles.CALLBACKS) ? resource("callbacks.cpp") : "")
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each.stripLeading()));
-    out.append('\n').append(preface.source(parametersOfOpenMain()));
+    out.append('\n').append(preface.source(parametersOfOpenMain(), doubles.included()));
     int endOfSource = out.length();
     out.append(CppPreface.silencing(build.quiet()));
     doubles.declarations().entrySet().stream()

@@ -28,6 +28,7 @@ final class CalleeFile {
   final long textBytes;
 
   private final PlainBitcode bitcode;
+  private final Map<Set<String>, BitcodeReach> reaches = new ConcurrentHashMap<>();
   private final Map<String, Function> functions = new ConcurrentHashMap<>();
   private final Map<String, Global> globals = new ConcurrentHashMap<>();
 
@@ -42,7 +43,7 @@ final class CalleeFile {
   }
 
   BitcodeReach reach(Set<String> roots) {
-    return BitcodeReach.of(bitcode.bitcode(), roots);
+    return reaches.computeIfAbsent(Set.copyOf(roots), it -> BitcodeReach.of(bitcode.bitcode(), it));
   }
 
   /** The absolute paths of the file and its headers. */

@@ -7,8 +7,15 @@ import org.jspecify.annotations.NullMarked;
 public enum Callees {
   /** None. */
   STUB,
+  /** The default: only the value classes of C++; see {@link ValueClasses}. */
+  VALUES,
   /** Constructors, accessors and small helpers; see {@link AutoChoice}. */
   AUTO,
   /** All. */
-  REAL
+  REAL;
+
+  /** Whether it links files that are compiled separately. */
+  public boolean links() {
+    return this == AUTO || this == REAL;
+  }
 }

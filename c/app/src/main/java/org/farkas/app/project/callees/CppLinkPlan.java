@@ -85,9 +85,12 @@ public final class CppLinkPlan {
   }
 
   private boolean isSought(String symbol) {
-    return !own.contains(symbol)
-        && !RUNTIME.matcher(symbol).matches()
-        && Linker.nativeLinker().defaultLookup().find(symbol).isEmpty();
+    return !own.contains(symbol) && !isOfLibrary(symbol);
+  }
+
+  static boolean isOfLibrary(String symbol) {
+    return RUNTIME.matcher(symbol).matches()
+        || Linker.nativeLinker().defaultLookup().find(symbol).isPresent();
   }
 
   private boolean isLinked(String symbol) {
@@ -151,7 +154,7 @@ public final class CppLinkPlan {
             .allMatch(CppLinkPlan::isPure);
   }
 
-  private static boolean isPure(String library) {
+  static boolean isPure(String library) {
     return RUNTIME.matcher(library).matches()
         ? !ENVIRONMENT.matcher(library).matches()
         : AutoChoice.isPure(library);

@@ -5,10 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.farkas.base.DebugLog;
 import org.farkas.base.text.CLexer;
-import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,14 +25,29 @@ record Declaration(List<String> head, boolean braces) {
    * The declarations of a file; none if it cannot be read. As a module, the file reports that
    * error.
    */
-  static List<Declaration> in(Path file) {
+  static List<Declaration> in(Path file, boolean cpp) {
     try {
-      return in(
-          Files.readString(file, StandardCharsets.ISO_8859_1), Language.of(file) == Language.CPP);
+      return in(Files.readString(file, StandardCharsets.ISO_8859_1), cpp);
     } catch (IOException e) {
       DebugLog.failure("indexing " + file, e);
       return List.of();
     }
+  }
+
+  /** The unqualified name that a C++ declaration introduces. */
+  Optional<String> name() {
+    boolean type =
+        !head.contains("(")
+            && !Collections.disjoint(head, Set.of("class", "struct", "union", "enum"));
+    int end =
+        (int)
+            head.stream()
+                .takeWhile(
+                    it -> !Set.of("(", "=", "[", "final").contains(it) && !(type && it.equals(":")))
+                .count();
+    return end < 2 || head.get(end - 2).equals(":") || head.contains("operator")
+        ? Optional.empty()
+        : Optional.of(head.get(end - 1)).filter(it -> it.matches("\\w+"));
   }
 
   private static List<Declaration> in(String text, boolean cpp) {

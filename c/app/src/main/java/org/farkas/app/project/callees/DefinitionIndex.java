@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
@@ -41,10 +42,12 @@ final class DefinitionIndex {
   private record Key(Use use, String name) {}
 
   private final Map<Key, SequencedSet<ModuleSource>> definers = new HashMap<>();
+  private final Map<Path, List<Declaration>> declarations = new ConcurrentHashMap<>();
 
   DefinitionIndex(Path root, List<ModuleSource> files) {
     for (ModuleSource file : files) {
-      Declaration.in(root.resolve(file.file())).forEach(each -> add(each, file));
+      Declaration.in(root.resolve(file.file()), Language.of(file.file()) == Language.CPP)
+          .forEach(each -> add(each, file));
     }
   }
 
@@ -97,14 +100,29 @@ final class DefinitionIndex {
         .toList();
   }
 
-  /** The files of both languages that may define a symbol, the likeliest first. */
-  Stream<ModuleSource> candidatesForCpp(String symbol) {
+  /** What a C++ file or header declares at file scope. It is read on demand. */
+  List<Declaration> declaredIn(Path file) {
+    return declarations.computeIfAbsent(file, _ -> Declaration.in(file, true));
+  }
+
+  /** The C++ files that may define a member of a class; any member for the empty name. */
+  List<ModuleSource> withMember(String owner, String name) {
+    return in(Use.CPP, owner + "::" + name).toList();
+  }
+
+  /** The scopes of a symbol, and then its name. A destructor has that of its class. */
+  static List<String> names(String symbol) {
     String name =
         Demangler.readable(symbol)
             .replaceFirst("^[\\w -]+ (for|to) ", "")
             .replaceFirst("\\boperator\\b.*", OPERATOR)
             .replaceAll("\\[abi:\\w+]|~|[(<].*", "");
-    List<String> parts = List.of(name.split("::", -1));
+    return List.of(name.split("::", -1));
+  }
+
+  /** The files of both languages that may define a symbol, the likeliest first. */
+  Stream<ModuleSource> candidatesForCpp(String symbol) {
+    List<String> parts = names(symbol);
     String last = parts.getLast();
     Stream<String> keys =
         symbol.matches("_ZT[VIST].*")

@@ -63,7 +63,7 @@ public final class LinkPlan {
         callees == Callees.REAL ? CalleeGraph.Limits.FAR : CalleeGraph.Limits.NEAR;
     CalleeGraph graph = new CalleeGraph(code, ownFiles, module.defined(), limits);
     Set<String> linked = mathematical(graph, module);
-    if (callees != Callees.STUB) {
+    if (callees.links()) {
       List<String> first = module.declared().stream().filter(setups::contains).toList();
       graph.add(first);
       graph.add(module.needed());

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.source.IncludedSource;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,13 +20,19 @@ import org.jspecify.annotations.NullMarked;
  * @param files from the root; the project's own where no wrapper is needed
  * @param flags the header folders that these files need besides the module's
  * @param texts of the wrappers, by their paths from the root; nobody has written them yet
+ * @param included the files that need no compilation of their own
  */
 @NullMarked
-public record LinkWrappers(List<String> files, List<String> flags, Map<String, String> texts) {
-  public static final LinkWrappers NONE = new LinkWrappers(List.of(), List.of(), Map.of());
+public record LinkWrappers(
+    List<String> files,
+    List<String> flags,
+    Map<String, String> texts,
+    List<IncludedSource> included) {
+  public static final LinkWrappers NONE =
+      new LinkWrappers(List.of(), List.of(), Map.of(), List.of());
 
-  private static final String FOLDERS = "-I|-isystem|-iquote";
-  private static final String MACROS = "-D|-U";
+  static final String FOLDERS = "-I|-isystem|-iquote";
+  static final String MACROS = "-D|-U";
 
   /** Both paths are absolute; {@code folder} is where the wrappers will be. */
   public static LinkWrappers of(
@@ -53,15 +60,17 @@ public record LinkWrappers(List<String> files, List<String> flags, Map<String, S
                     folder.relativize(root.resolve(other.file()))));
       }
     }
-    List<String> own = module.joinedFlags(FOLDERS);
     return new LinkWrappers(
-        files,
-        parts.stream()
-            .flatMap(each -> each.source().joinedFlags(FOLDERS).stream())
-            .filter(flag -> !own.contains(flag))
-            .distinct()
-            .toList(),
-        texts);
+        files, furtherFolders(parts.stream().map(LinkPlan.Part::source), module), texts, List.of());
+  }
+
+  static List<String> furtherFolders(Stream<ModuleSource> others, ModuleSource module) {
+    List<String> own = module.joinedFlags(FOLDERS);
+    return others
+        .flatMap(each -> each.joinedFlags(FOLDERS).stream())
+        .filter(flag -> !own.contains(flag))
+        .distinct()
+        .toList();
   }
 
   private static String macros(ModuleSource other, ModuleSource module) {
@@ -72,7 +81,7 @@ public record LinkWrappers(List<String> files, List<String> flags, Map<String, S
     }
     StringBuilder text = new StringBuilder();
     Stream.concat(ofModule.stream(), own.stream())
-        .map(flag -> flag.substring(2).replaceFirst("(?s)[=(].*", ""))
+        .map(LinkWrappers::macro)
         .distinct()
         .forEach(name -> text.append("#undef ").append(name).append('\n'));
     for (String flag : own) {
@@ -85,6 +94,10 @@ public record LinkWrappers(List<String> files, List<String> flags, Map<String, S
           .append('\n');
     }
     return text.toString();
+  }
+
+  static String macro(String flag) {
+    return flag.substring(2).replaceFirst("(?s)[=(].*", "");
   }
 
   /** Writes wrappers; see {@link #texts}. */

@@ -29,7 +29,8 @@ public final class ProjectCode implements AutoCloseable {
   private final Path root;
   private final List<ModuleSource> files;
   private final int cores;
-  private final Map<Path, FutureTask<Optional<CalleeFile>>> compiled = new ConcurrentHashMap<>();
+  private final Map<ModuleSource, FutureTask<Optional<CalleeFile>>> compiled =
+      new ConcurrentHashMap<>();
   private final Supplier<DefinitionIndex> indexer;
   private @Nullable DefinitionIndex index;
 
@@ -74,8 +75,7 @@ public final class ProjectCode implements AutoCloseable {
 
   /** Compiles files in parallel, so that {@link #compiled} need not wait. */
   void compile(Collection<ModuleSource> some) {
-    List<ModuleSource> missing =
-        some.stream().filter(each -> !compiled.containsKey(each.file())).toList();
+    List<ModuleSource> missing = some.stream().filter(each -> !compiled.containsKey(each)).toList();
     if (missing.size() > 1 && cores > 1) {
       try (ExecutorService pool = Executors.newFixedThreadPool(cores)) {
         missing.forEach(each -> pool.execute(() -> compiled(each)));
@@ -85,7 +85,7 @@ public final class ProjectCode implements AutoCloseable {
 
   Optional<CalleeFile> compiled(ModuleSource file) {
     FutureTask<Optional<CalleeFile>> task =
-        compiled.computeIfAbsent(file.file(), _ -> new FutureTask<>(() -> compile(file)));
+        compiled.computeIfAbsent(file, _ -> new FutureTask<>(() -> compile(file)));
     task.run();
     try {
       return task.get();

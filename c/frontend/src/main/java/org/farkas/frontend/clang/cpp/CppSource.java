@@ -20,6 +20,7 @@ import org.farkas.base.Resources;
 import org.farkas.cfg.edges.FlowGraphs;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.Syntax;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.constants.ConstantFinder;
 import org.farkas.frontend.clang.cpp.declared.CppClasses;
@@ -42,6 +43,7 @@ import org.farkas.frontend.clang.cpp.text.FileHarness;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.flow.FlowGraphReader;
+import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.lowering.CppRuntime;
@@ -128,21 +130,24 @@ public final class CppSource {
     MemberUses uses = new MemberUses();
     OutsideEffects seen = new OutsideEffects();
     RegistrationFinder registrations = new RegistrationFinder(linked);
-    finder.observe(
+    Consumer<AstNode> effects =
         node -> {
           thrown.look(node);
           uses.look(node);
           seen.look(node);
-          registrations.look(node);
-          mutantFinder.look(node);
-        });
+        };
+    finder.observe(effects.andThen(registrations::look).andThen(mutantFinder::look));
     FlowGraphReader flow = FlowGraphReader.ofCpp(text, original, declarations.definitions());
     Map<String, AstNode> named = new LinkedHashMap<>();
     for (AstNode node : declarations.definitions()) {
-      String name = declarations.entryName(node);
-      named.put(name, node);
       uses.enter(node);
       seen.enter(node);
+      if (linked.isIncluded(node)) {
+        CppSyntax.code(node).stream().flatMap(Syntax::descendants).forEach(effects);
+        continue;
+      }
+      String name = declarations.entryName(node);
+      named.put(name, node);
       finder.function(name, node);
       probes.mutants(node, mutantFinder.function(name, node), flags, true);
       flow.add(name, node);

@@ -86,6 +86,10 @@ final class CppVariables {
         !Cursors.isDefined(cursor)
             && file.stubs().isMentioned(node)
             && Linker.nativeLinker().defaultLookup().find(node.spelling()).isEmpty();
+    if (clang_getCursorLinkage(cursor) != CXLinkage_External
+        && file.stubs().context().linked().isIncluded(node)) {
+      return; // the tested file cannot change it
+    }
     boolean settable = CppNames.isPublic(cursor) && !CTypeReader.constant(type);
     Optional<CType> plain = file.types().read(type);
     if (settable && (foreign || clang_isCursorDefinition(cursor) != 0)) {

@@ -14,6 +14,7 @@ import org.farkas.source.CppDoubles;
 import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.IncludedSource;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,9 +25,11 @@ final class DoubleSet {
   private final Map<String, List<StubPlan.Variant>> stubs;
   private final Map<String, String> declarations;
   private final Map<String, CppMock> mocks;
+  private final List<IncludedSource> included;
 
   /** Completes the plan of a file, after its entries have asked for their fakes. */
   DoubleSet(CppFile file, OriginalText original) {
+    included = file.options().included();
     variables = new CppVariables(file, original);
     stubs = new LinkedHashMap<>(file.stubs().variants());
     declarations = new LinkedHashMap<>(file.stubs().declarations());
@@ -62,7 +65,8 @@ final class DoubleSet {
         chosen().stream().map(StubPlan.Variant::stub).toList(),
         variables.storage(),
         needs,
-        mocks);
+        mocks,
+        included);
   }
 
   /** Their definitions for the instrumented text. */

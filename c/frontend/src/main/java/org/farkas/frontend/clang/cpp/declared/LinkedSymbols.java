@@ -6,11 +6,13 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_getCXXManglings;
 import static org.bytedeco.llvm.global.clang.clang_disposeStringSet;
 import static org.bytedeco.llvm.global.clang.clang_getCString;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXStringSet;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.OriginalText;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,13 +21,33 @@ import org.jspecify.annotations.NullMarked;
  * @param defined gets no stub and no storage
  * @param needed what they use and do not define; it gets a stub even if the file does not call it
  * @param words the identifiers in their text, without that of system headers
+ * @param included the absolute paths of the files that are part of its translation unit
  */
 @NullMarked
-public record LinkedSymbols(Set<String> defined, Set<String> needed, Set<String> words) {
-  public static final LinkedSymbols NONE = new LinkedSymbols(Set.of(), Set.of(), Set.of());
+public record LinkedSymbols(
+    Set<String> defined, Set<String> needed, Set<String> words, Set<Path> included) {
 
   public boolean isEmpty() {
-    return equals(NONE);
+    return defined.isEmpty() && needed.isEmpty() && words.isEmpty();
+  }
+
+  /**
+   * Whether a declaration belongs to an included file, whose own suite tests it. So does a private
+   * method in the header of that file's name.
+   */
+  public boolean isIncluded(AstNode declaration) {
+    if (included.isEmpty()) {
+      return false;
+    }
+    Path file = Path.of(OriginalText.presumed(declaration.location()).file()).normalize();
+    return included.contains(file)
+        || (!CppNames.isPublic(declaration.cursor())
+            && !CppDeclarations.templated(declaration)
+            && included.stream().anyMatch(each -> stem(each).equals(stem(file))));
+  }
+
+  private static String stem(Path file) {
+    return String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
   }
 
   public boolean defines(AstNode declaration) {
