@@ -72,7 +72,7 @@ class OneOwnerTest {
             "a reader of paths",
             "PathNotation(\\.|::)read",
             "PathNotation.read(path)",
-            List.of("CppRecording")),
+            List.of("RecordedRun")),
         Arguments.of(
             "a test for the first edition of C++ entries",
             "Edition\\.FIRST|firstEdition\\(",

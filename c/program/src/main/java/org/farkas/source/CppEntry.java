@@ -94,21 +94,26 @@ public record CppEntry(
   /**
    * What the unit produces.
    *
-   * @param reference the {@code &} or {@code &&} of its result's type; or empty
+   * @param resultType in C++
    * @param constant whether it is a {@code const} method
    * @param written the names of the data members that it may change
    * @param callees the simple names of the functions that it may call, also through others
    */
   public record Effects(
       boolean returnsValue,
-      String reference,
+      String resultType,
       boolean constant,
       Set<String> written,
       Set<String> callees,
-      Observers observers) {}
+      Observers observers) {
+    /** The {@code &} or {@code &&} of its result's type; or empty. */
+    public String reference() {
+      return resultType.endsWith("&&") ? "&&" : resultType.endsWith("&") ? "&" : "";
+    }
+  }
 
   /**
-   * What the tests of a file can look at. A recording run of the suite finds the values.
+   * What the tests of a file can look at. A recording of each test finds the values.
    *
    * @param members by the name of a class
    * @param state by the name of a class

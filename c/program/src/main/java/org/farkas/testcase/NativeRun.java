@@ -38,7 +38,8 @@ public record NativeRun(
           "the length of an array is not positive",
           "a bool or enumeration has an invalid value",
           "a library function gets a null pointer",
-          "an integer operation overflows");
+          "an integer operation overflows",
+          "a built-in function gets an invalid argument");
 
   /** A run in which no check of UBSan failed. */
   public NativeRun(
@@ -54,7 +55,11 @@ public record NativeRun(
 
   /** What the first check of UBSan that failed says. The unit may have overwritten its number. */
   public Optional<String> undefinedBehaviour() {
-    return Optional.of(UNDEFINED.get(Math.floorMod(firstUndefined, UNDEFINED.size())))
-        .filter(_ -> undefinedOperations > 0);
+    return Optional.of(undefinedBehaviour(firstUndefined)).filter(_ -> undefinedOperations > 0);
+  }
+
+  /** What a check has found, by the run-time's number for it. */
+  public static String undefinedBehaviour(int check) {
+    return UNDEFINED.get(Math.floorMod(check, UNDEFINED.size()));
   }
 }

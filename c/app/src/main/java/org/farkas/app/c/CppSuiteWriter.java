@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.CppDelivery;
+import org.farkas.app.delivery.CppRecordings;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.base.DebugLog;
@@ -27,14 +28,19 @@ import org.jspecify.annotations.NullMarked;
 final class CppSuiteWriter implements SuiteWriter {
   private static final long MAX_OBSERVED_INSTRUCTIONS = 2_000_000;
 
+  /** Every {@code std::shared_ptr} reads this variable of the C library. */
+  private static final Set<String> NEVER_WRITTEN = Set.of("__libc_single_threaded");
+
   private final ClangEngine engine;
   private final CppTrial.Builds builds;
+  private final CppRecordings recordings;
 
   /** Most tests are part of several drafts. */
   private final Map<InputVector, Observation> observed = new ConcurrentHashMap<>();
 
   CppSuiteWriter(ClangEngine engine, Path scratch) {
     this.engine = engine;
+    this.recordings = new CppRecordings(engine::runner);
     this.builds = new CppTrial.Builds(scratch);
   }
 
@@ -57,7 +63,8 @@ final class CppSuiteWriter implements SuiteWriter {
   private CppDelivery delivery(SuiteOrder order, GenerateOptions options) {
     Set<String> stateful =
         order.functions().stream()
-            .filter(each -> !engine.unit(each, options.shapes()).variables().isEmpty())
+            .filter(
+                each -> !NEVER_WRITTEN.containsAll(engine.unit(each, options.shapes()).variables()))
             .collect(Collectors.toSet());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
     CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.assertsAllCalls());
@@ -66,6 +73,7 @@ final class CppSuiteWriter implements SuiteWriter {
         order,
         form,
         inputs -> observed.computeIfAbsent(inputs, this::observe),
+        recordings,
         builds);
   }
 

@@ -1,6 +1,7 @@
 package org.farkas.app.delivery;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
 import org.farkas.emit.cpp.StubVariables;
+import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
@@ -86,6 +88,7 @@ public final class CppDelivery {
       SuiteOrder order,
       Form form,
       Function<InputVector, Observation> observer,
+      CppRecordings recordings,
       CppTrial.Builds builds) {
     this.program = program;
     this.order = order;
@@ -98,7 +101,7 @@ public final class CppDelivery {
     this.enumerations = words.enumerations();
 
     this.trial = new CppTrial(program.toolchain(), order.folder(), order.cppBuild(program), builds);
-    this.recordings = new CppRecordings(trial);
+    this.recordings = recordings;
 
     this.planner =
         new TestPlanner(
@@ -132,7 +135,7 @@ public final class CppDelivery {
 
   /** The tests that cannot be written, or in which the recording finds undefined behaviour. */
   public Delivered draft() {
-    recorded(prepared().keySet(), Set.of(), false);
+    writableTests();
     return new Delivered(List.of(), tests.remarks(order.plan()), Optional.empty());
   }
 
@@ -170,19 +173,33 @@ public final class CppDelivery {
                 .with(program.toolchain()));
   }
 
-  /** Leaves out the tests that cannot be written; returns the others with what they need. */
+  /**
+   * Leaves out the tests that cannot be written, or whose recording has undefined behaviour.
+   * Returns the others with what they need.
+   */
   private Map<String, Set<String>> writableTests() {
     Map<String, Set<String>> needs = new LinkedHashMap<>();
+    List<CppTestBody> writable = new ArrayList<>();
     for (EmissionTest test : tests.matching(_ -> true)) {
-      String name = SuiteParts.test(test);
       try {
-        CppTestBody body = body(test);
+        CppTestBody body = body(test, CppRecording.NONE);
         body.obstacle()
             .ifPresentOrElse(
-                reason -> tests.leaveOut(name, reason), () -> needs.put(name, body.needs()));
+                reason -> tests.leaveOut(SuiteParts.test(test), reason), () -> writable.add(body));
       } catch (RuntimeException e) {
-        tests.leaveOut(name, Attempt.unwritable(e));
+        tests.leaveOut(SuiteParts.test(test), Attempt.unwritable(e));
       }
+    }
+    recordings.record(writable);
+    for (CppTestBody body : writable) {
+      String name = SuiteParts.test(body.test());
+      recordings
+          .of(body.test())
+          .undefinedBehaviour()
+          .ifPresentOrElse(
+              what ->
+                  tests.leaveOut(name, "it has undefined behaviour that UBSan reports: " + what),
+              () -> needs.put(name, body.needs()));
     }
     return needs;
   }
@@ -196,9 +213,7 @@ public final class CppDelivery {
    * does the plain program tell which tests fail, or take its place.
    */
   private RepairRound round(Set<String> chosen, Set<String> omitted) {
-    if (recorded(chosen, omitted, false)) {
-      return RepairRound.again();
-    }
+
     CppSuite suite = suite(chosen, omitted, false);
     if (!triesGoogleTest()) {
       return plainRound(suite, chosen, omitted);
@@ -206,12 +221,10 @@ public final class CppDelivery {
     CppProgram framed = suite.googleTest(mocks);
     CppTrial.Result framework = trial.of(compiler(), framed);
     if (framework.passed()) {
-      return new RepairRound(
-          List.of(() -> recorded(chosen, omitted, true)),
-          () ->
-              passed(
-                  framework.incomplete() ? suite(chosen, omitted, true).googleTest(mocks) : framed,
-                  framework));
+      return RepairRound.last(
+          passed(
+              framework.incomplete() ? suite(chosen, omitted, true).googleTest(mocks) : framed,
+              framework));
     }
     if (quiet.addAll(framework.warnings())) {
       return RepairRound.again();
@@ -234,8 +247,7 @@ public final class CppDelivery {
     CppTrial.Result result = trial.of(compiler(), plain);
     if (result.problem().isEmpty()) {
       return new RepairRound(
-          List.of(
-              () -> recorded(chosen, omitted, true), () -> weakens(tests.among(chosen), result)),
+          List.of(() -> weakens(tests.among(chosen), result)),
           () -> passed(result.incomplete() ? suite(chosen, omitted, true).plain() : plain, result));
     }
     return new RepairRound(
@@ -257,29 +269,6 @@ public final class CppDelivery {
       mocks = false;
     }
     return drops;
-  }
-
-  /**
-   * Records the tests if that is due, and leaves out those with undefined behaviour. Returns
-   * whether the suite may have changed.
-   *
-   * @param builds whether the suite has just been built
-   */
-  private boolean recorded(Set<String> chosen, Set<String> omitted, boolean builds) {
-    List<EmissionTest> all = tests.among(chosen);
-    while (recordings.isDue(all, builds)) {
-      if (recordings.record(suite(chosen, omitted, false), all)) {
-        for (EmissionTest test : all) {
-          recordings
-              .of(test)
-              .undefinedBehaviour()
-              .map(what -> "it has undefined behaviour that UBSan reports: " + what)
-              .ifPresent(reason -> tests.leaveOut(SuiteParts.test(test), reason));
-        }
-        return true;
-      }
-    }
-    return false;
   }
 
   private boolean weakens(List<EmissionTest> numbered, CppTrial.Result result) {
@@ -358,10 +347,10 @@ public final class CppDelivery {
         doubles,
         variables,
         new Workarounds(omitted, hidden),
-        tests.among(chosen).stream().map(this::body).toList());
+        tests.among(chosen).stream().map(each -> body(each, recordings.of(each))).toList());
   }
 
-  private CppTestBody body(EmissionTest test) {
+  private CppTestBody body(EmissionTest test, CppRecording recording) {
     CppTestBody.Context context =
         new CppTestBody.Context(
             program.source(),
@@ -370,7 +359,7 @@ public final class CppDelivery {
             new CppValues(constants, enumerations),
             planner,
             form.allCalls());
-    return new CppTestBody(test, context, recordings.of(test));
+    return new CppTestBody(test, context, recording);
   }
 
   private static List<String> linkFlags(boolean incomplete) {

@@ -1,75 +1,59 @@
 package org.farkas.app.delivery;
 
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.farkas.base.DebugLog;
-import org.farkas.emit.cpp.CppProgram;
-import org.farkas.emit.cpp.CppSuite;
+import org.farkas.emit.cpp.CppTestBody;
+import org.farkas.emit.cpp.TestRecorder;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.request.EmissionTest;
-import org.farkas.replay.trial.CppTrial;
+import org.farkas.replay.run.NativeReplay;
+import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The recordings of one suite's tests. A recording is a build of the tests that prints what they
- * can observe, and that notices leaks and undefined behaviour.
+ * The recordings of one file's tests. They show what the tests can observe, and notice leaks and
+ * undefined behaviour. Most tests are part of several drafts, and are recorded once.
  */
 @NullMarked
-final class CppRecordings {
-  private static final int MOST_FAILED_BUILDS = 3;
+public final class CppRecordings {
+  private final Supplier<NativeReplay> runners;
+  private final Map<InputVector, CppRecording> known = new ConcurrentHashMap<>();
 
-  private final CppTrial trial;
-  private final Map<String, CppRecording> byId = new HashMap<>();
-  private final Set<String> refused = new HashSet<>();
-  private int failedBuilds;
-  private boolean waiting;
-
-  CppRecordings(CppTrial trial) {
-    this.trial = trial;
+  public CppRecordings(Supplier<NativeReplay> runners) {
+    this.runners = runners;
   }
 
   CppRecording of(EmissionTest test) {
-    return byId.getOrDefault(test.id(), CppRecording.NONE);
+    return known.getOrDefault(test.inputs(), CppRecording.NONE);
   }
 
-  /**
-   * Whether a recording should be built now.
-   *
-   * @param builds whether the suite is known to build; a failure that may be the suite's waits for
-   *     that
-   */
-  boolean isDue(List<EmissionTest> tests, boolean builds) {
-    return failedBuilds < MOST_FAILED_BUILDS
-        && (builds || !waiting)
-        && !tests.stream().map(EmissionTest::id).allMatch(byId::containsKey);
+  /** Records those of some tests that are new. */
+  void record(List<CppTestBody> tests) {
+    List<CppTestBody> due =
+        tests.stream().filter(each -> !known.containsKey(each.test().inputs())).toList();
+    if (due.isEmpty()) {
+      return;
+    }
+    try (NativeReplay runner = runners.get()) {
+      TestRecorder recorder = new TestRecorder(runner.recorder());
+      due.forEach(each -> known.put(each.test().inputs(), record(each, recorder)));
+    }
+    DebugLog.log(
+        "recorded %d tests, %d of them to their end",
+        due.size(), due.stream().filter(each -> of(each.test()).complete()).count());
   }
 
-  /**
-   * Records these tests of a suite; returns whether that has built. Observers that do not compile
-   * are left out the next time.
-   */
-  boolean record(CppSuite suite, List<EmissionTest> tests) {
-    CppProgram recorder = suite.recorder(refused, failedBuilds < MOST_FAILED_BUILDS - 1);
-    CppTrial.Recording run = trial.recording(recorder);
-    if (run.problem().isPresent()) {
-      DebugLog.log("the recording does not build: %s", run.problem().get().reason());
-      Set<String> blamed = recorder.file().partsAt(run.problem().get().lines()).keySet();
-      Set<String> observers = new HashSet<>(blamed);
-      observers.removeAll(suite.plain().file().parts().keySet());
-      // The notes on an error in an observer also name the tests that use it.
-      waiting = observers.isEmpty();
-      refused.addAll(waiting ? blamed : observers);
-      failedBuilds++;
-      return false;
+  /** A getter may write anywhere, also into the log. */
+  private static CppRecording record(CppTestBody test, TestRecorder recorder) {
+    try {
+      return recorder.record(test);
+    } catch (RuntimeException e) {
+      DebugLog.failure("a test cannot be recorded", e);
+      return CppRecording.NONE;
     }
-    Map<Integer, CppRecording> parsed = CppRecording.parse(run.output());
-    for (int i = 0; i < tests.size(); i++) {
-      byId.putIfAbsent(tests.get(i).id(), parsed.getOrDefault(i + 1, CppRecording.NONE));
-    }
-    return true;
   }
 
   /** Takes the recorded values from a test that fails with them; returns whether it had any. */
@@ -77,7 +61,7 @@ final class CppRecordings {
     CppRecording recording = of(test);
     if (recording.complete()) {
       DebugLog.log("test %s loses its recorded checks: %s", test.id(), reason);
-      byId.put(test.id(), recording.withoutValues());
+      known.put(test.inputs(), recording.withoutValues());
     }
     return recording.complete();
   }

@@ -94,7 +94,7 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
   }
 
   /**
-   * Suites check the arguments of so many calls of each stub. That of C++ is also in recorder.cpp.
+   * Suites check the arguments of so many calls of each stub. That of C++ is also in observer.h.
    */
   public static int checkedCalls(Language language) {
     return switch (language) {

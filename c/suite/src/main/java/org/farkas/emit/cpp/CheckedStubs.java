@@ -30,7 +30,7 @@ record CheckedStubs(
   }
 
   private Optional<Integer> calls(CppStub stub) {
-    return plans.made(stub) == 0 ? Optional.of(0) : recording.calls(plans.name(stub));
+    return plans.made(stub) == 0 ? Optional.of(0) : recording.calls(stub.symbol());
   }
 
   /** The symbols of the commands that the unit calls. */
@@ -102,6 +102,6 @@ record CheckedStubs(
 
   /** Whether the set-up calls a stub. */
   boolean isCalledBefore(CppStub stub) {
-    return plans.made(stub) > 0 && recording.earlierCalls(plans.name(stub)) > 0;
+    return plans.made(stub) > 0 && recording.earlierCalls(stub.symbol()) > 0;
   }
 }

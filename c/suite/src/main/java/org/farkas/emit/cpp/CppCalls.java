@@ -54,7 +54,18 @@ final class CppCalls {
   private final Set<String> unset = new HashSet<>();
 
   /** By the index of its line, each single call whose number the entry does not return. */
-  final Map<Integer, Expression> unchecked = new HashMap<>();
+  final Map<Integer, Unchecked> unchecked = new HashMap<>();
+
+  /** A call in a history, with its {@link CppEntry#STEP}. */
+  record Unchecked(Expression value, int call, int step) {
+    /** That of its result in a recording. */
+    String name() {
+      return "earlier_" + step;
+    }
+  }
+
+  /** The id of the last call that has constructed an object. */
+  int lastConstruction;
 
   /** The call that throws. Nothing follows it. */
   Optional<Expression> throwing = Optional.empty();
@@ -177,6 +188,7 @@ final class CppCalls {
       return;
     }
     expressions.declare(object, recipe, construction);
+    lastConstruction = construction.id();
     for (CppCall call : preparation) {
       if (!ended() && !throwsIn(call, expressions.expression(call))) {
         lines.add(
@@ -226,7 +238,10 @@ final class CppCalls {
       for (int round = 0; round < times; round++) {
         Expression value = expression(history, made, Integer.toString(round));
         if (entry.earlier().containsKey(made.call().id())) {
-          unchecked.put(lines.size(), value);
+          int id = made.call().id();
+          int place =
+              (made.position() << CallHistory.POSITION_SHIFT) | (round << CallHistory.ROUND_SHIFT);
+          unchecked.put(lines.size(), new Unchecked(value, id, id | place));
         }
         lines.add(new Evaluation(value, discards));
       }

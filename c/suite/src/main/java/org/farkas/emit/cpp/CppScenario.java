@@ -35,7 +35,7 @@ import org.farkas.source.tree.Statement.Evaluation;
 
 /**
  * The parts of a test whose unit returns or throws: set-up, call and checks. {@link
- * RecordingStatements} and {@link SuiteStatements} put them in order.
+ * SuiteStatements} puts them in order.
  */
 final class CppScenario {
   static final Statement END_OF_SET_UP = Statement.line("farkas_end_set_up();");
@@ -49,7 +49,7 @@ final class CppScenario {
   final CppObjects objects;
   final CppRecording recording;
   final RecordedChecks recorded;
-  private final ViewChecks views;
+  final ViewChecks views;
   final CppCalls calls;
   final CppPlans plans;
   final CheckedStubs checkedStubs;
@@ -185,7 +185,7 @@ final class CppScenario {
     List<Statement> lines = new ArrayList<>(calls.lines);
     calls.unchecked.forEach(
         (line, call) ->
-            observed.apply("earlier_" + line, call).ifPresent(it -> lines.set(line, it)));
+            observed.apply(call.name(), call.value()).ifPresent(it -> lines.set(line, it)));
     lines.addAll(lines.size() - (constructs ? 1 : 0), beforeUnit);
     return lines;
   }

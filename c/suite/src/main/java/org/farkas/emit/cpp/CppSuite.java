@@ -112,7 +112,7 @@ public record CppSuite(
     }
     out.append("  return failed == 0 ? 0 : 1;\n}\n");
     String helpers = resource("plain.cpp") + helpersOf(bodies.text());
-    return program(new Frame(List.of(), WAIT, helpers, ""), bodies.doubles(), out, parts);
+    return program(new Frame(List.of(), WAIT, helpers), bodies.doubles(), out, parts);
   }
 
   private String startOfMain() {
@@ -154,7 +154,7 @@ public record CppSuite(
       bodies.mocks().forEach(each -> out.append('\n').append(each.declaration()));
     }
     out.append(bodies.text());
-    return program(new Frame(libraries, includes, helpers, ""), bodies.doubles(), out, parts);
+    return program(new Frame(libraries, includes, helpers), bodies.doubles(), out, parts);
   }
 
   /** A fake that stubs build stays one, because tests do not have its objects. */
@@ -164,45 +164,6 @@ public record CppSuite(
             doubles.stubs().stream().map(CppStub::symbol), doubles.variables().keySet().stream())
         .forEach(each -> mocks.keySet().removeAll(doubles.needs().getOrDefault(each, Set.of())));
     return mocks;
-  }
-
-  /**
-   * The program that makes the {@code CppRecording recordings} of the tests.
-   *
-   * @param refused its parts that have not compiled
-   * @param withClasses whether it looks into the classes of the source
-   */
-  public CppProgram recorder(Set<String> refused, boolean withClasses) {
-    Map<String, String> parts = new HashMap<>();
-    String helpers =
-        resource("plain.cpp")
-            + resource("fill.cpp")
-            + resource("private.cpp")
-            + resource("registers.cpp")
-            + resource("recorder.cpp");
-    Set<String> used = new HashSet<>();
-    tests.forEach(each -> used.addAll(each.doubles()));
-    StringBuilder out = new StringBuilder();
-    if (withClasses) {
-      out.append(RecorderText.members(observers(), refused, parts));
-    }
-    out.append(
-        "#pragma clang attribute push(__attribute__((uninitialized)), apply_to ="
-            + " variable(is_local))\n");
-    StringBuilder runs = new StringBuilder();
-    for (int i = 0; i < tests.size(); i++) {
-      CppTestBody test = tests.get(i);
-      if (!refused.contains(SuiteParts.test(test.test()))) {
-        String body = Printer.EXACT.body(new RecordingStatements(test.scenario()).lines());
-        add(SuiteParts.test(test.test()), function(test, body), out, parts);
-        runs.append("  farkas_recorder::record(%d, %s);\n".formatted(i + 1, name(test)));
-      }
-    }
-    out.append("#pragma clang attribute pop\n").append(startOfMain());
-    out.append(runs).append("  _exit(0);\n}\n");
-    String beforeStubs =
-        "#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n";
-    return program(new Frame(List.of(), WAIT, helpers, beforeStubs), used, out, parts);
   }
 
   /**
@@ -316,8 +277,7 @@ public record CppSuite(
    *
    * @param helpers precede the source, so that its macros cannot change them
    */
-  private record Frame(
-      List<String> libraries, String includes, String helpers, String beforeStubs) {}
+  private record Frame(List<String> libraries, String includes, String helpers) {}
 
   private CppProgram program(
       Frame frame, Set<String> named, StringBuilder end, Map<String, String> parts) {
@@ -354,7 +314,7 @@ public record CppSuite(
         .filter(each -> used.contains(each.getKey()))
         .forEach(each -> add(SuiteParts.fake(each.getKey()), each.getValue(), out, parts));
     doubles.variables().forEach((name, text) -> add(SuiteParts.variable(name), text, out, parts));
-    out.append(frame.beforeStubs());
+
     for (CppStub it : stubs) {
       add(SuiteParts.stub(it.symbol()), CppPlans.definition(it, variables.of(it)), out, parts);
     }

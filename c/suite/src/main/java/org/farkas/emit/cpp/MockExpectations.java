@@ -60,7 +60,7 @@ record MockExpectations(List<Statement> early, List<Statement> beforeUnit, boole
 
     Optional<MockExpectations> checked(CppScenario test, CppStub stub, List<Expression> actions) {
       StubChecks checks = test.checkedStubs.checks().apply(stub);
-      String name = test.plans.name(stub);
+      String name = stub.symbol();
       int first = test.recording.earlierCalls(name);
       int end = actions.isEmpty() ? 0 : first + test.recording.calls(name).orElse(-1 - first);
       if (end < 0 || end > actions.size() || !checks.readsOnlyTerminatedTexts()) {

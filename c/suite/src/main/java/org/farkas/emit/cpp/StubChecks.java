@@ -1,18 +1,20 @@
 package org.farkas.emit.cpp;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.emit.cpp.ExpectedArgument.Kind;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
+import org.farkas.emit.cpp.values.RecordedArgument;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.source.CType;
 import org.farkas.source.CppStub;
+import org.farkas.source.Language;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
@@ -31,7 +33,7 @@ record StubChecks(
   private static final int MOST_QUERIES = 4;
   private static final int MOST_ELEMENTS = 32;
   private static final int MOST_READ_CALLS = 16;
-  private static final long UNINITIALISED = 0xaaaa_aaaa_aaaa_aaaaL;
+  private static final int MOST_CHARACTERS = 400;
 
   /** The statements that make the stub record what its pointers point to. */
   List<String> reads() {
@@ -146,61 +148,78 @@ record StubChecks(
 
   /** For each of the first calls, what each recorded part is expected to be. */
   List<List<ExpectedArgument>> arguments(CppRecording recording) {
-    List<List<Optional<CppRecording.Argument>>> calls = recording.arguments(name);
     List<CppStub.Part> parts = stub.recorded();
-    int earlier = recording.earlierCalls(name);
-    return IntStream.range(0, calls.size())
+    int earlier = recording.earlierCalls(stub.symbol());
+    int calls =
+        Math.min(
+            recording.calls(stub.symbol()).orElse(0), AssertedCalls.checkedCalls(Language.CPP));
+    return IntStream.range(earlier, earlier + calls)
         .mapToObj(
             call ->
                 IntStream.range(0, parts.size())
                     .mapToObj(
                         i ->
-                            calls
-                                .get(call)
-                                .get(i)
-                                .flatMap(it -> expected(it, parts.get(i), earlier + call))
+                            recording
+                                .argument(stub.symbol(), call, i, it -> compared(it, i, call))
+                                .flatMap(it -> expected(it, parts.get(i), call))
                                 .orElse(ExpectedArgument.ANY))
                     .toList())
         .toList();
   }
 
-  private Optional<ExpectedArgument> expected(
-      CppRecording.Argument argument, CppStub.Part part, int call) {
-    if (part.number().isPresent()) {
-      return number(argument, part, part.number().get())
-          .map(it -> new ExpectedArgument(Kind.NUMBER, it));
+  /** Of a buffer, the stub keeps what it {@link #reads}. */
+  private RecordedArgument compared(RecordedArgument argument, int part, int call) {
+    for (int i = 0;
+        argument.kind() == RecordedArgument.Kind.BUFFER && i < stub.passed().size();
+        i++) {
+      if (stub.recordedIndex(i) == part
+          && stub.passed().get(i).type() instanceof CType.Pointer pointer) {
+        List<ObservedCall> calls = test.callsOf(stub.symbol());
+        return argument.elements(
+            pointer.pointee(),
+            call < Math.min(calls.size(), MOST_READ_CALLS) ? readable(calls.get(call), i) : 0);
+      }
     }
-    String text = argument.text();
-    if (text.startsWith("\"")) {
-      byte[] characters =
-          text.substring(1, text.length() - 1).getBytes(StandardCharsets.ISO_8859_1);
-      return Optional.of(CppValues.text(characters))
-          .filter(it -> it.length() < 400 && !it.contains("\\252"))
-          .map(it -> new ExpectedArgument(Kind.TEXT, it));
-    }
-    if (text.startsWith("address")) {
-      return address(part, call).map(it -> new ExpectedArgument(Kind.ADDRESS, it));
-    }
-    if (text.length() >= 400 || text.equals("{}") || text.contains("" + Long.MIN_VALUE)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new ExpectedArgument(text.equals("nullptr") ? Kind.NULL : Kind.ELEMENTS, text));
+    return argument;
   }
 
-  private Optional<String> number(CppRecording.Argument argument, CppStub.Part part, CType type) {
+  private Optional<ExpectedArgument> expected(
+      RecordedArgument argument, CppStub.Part part, int call) {
+    return switch (argument.kind()) {
+      case INTEGER, REAL ->
+          part.number()
+              .flatMap(type -> number(argument, part, type))
+              .map(it -> new ExpectedArgument(Kind.NUMBER, it));
+      case CHARACTERS -> ifShort(Kind.TEXT, CppValues.text(argument.bytes()));
+      case INTEGERS ->
+          Optional.of(argument.numbers())
+              .filter(all -> !all.isEmpty() && !all.contains(Long.MIN_VALUE))
+              .flatMap(
+                  all ->
+                      ifShort(
+                          Kind.ELEMENTS,
+                          all.stream()
+                              .map(String::valueOf)
+                              .collect(Collectors.joining(", ", "{", "}"))));
+      case NULL -> Optional.of(new ExpectedArgument(Kind.NULL, "nullptr"));
+      case BUFFER, ADDRESS -> address(part, call).map(it -> new ExpectedArgument(Kind.ADDRESS, it));
+    };
+  }
+
+  private static Optional<ExpectedArgument> ifShort(Kind kind, String code) {
+    return Optional.of(new ExpectedArgument(kind, code))
+        .filter(_ -> code.length() < MOST_CHARACTERS);
+  }
+
+  private Optional<String> number(RecordedArgument argument, CppStub.Part part, CType type) {
     int width = (int) type.sizeBytes() * Byte.SIZE;
-    long bits;
-    if (argument.real()) {
-      double real =
-          Double.longBitsToDouble(Long.reverseBytes(HexFormat.fromHexDigitsToLong(argument.hex())));
+    long bits = argument.numbers().getFirst();
+    if (argument.kind() == RecordedArgument.Kind.REAL) {
+      double real = Double.longBitsToDouble(bits);
       if (Double.isNaN(real)) {
         return Optional.empty();
       }
-      bits =
-          width == Float.SIZE ? Float.floatToIntBits((float) real) : Double.doubleToLongBits(real);
-    } else {
-      bits = Long.parseLong(argument.text());
+      bits = width == Float.SIZE ? Float.floatToIntBits((float) real) : bits;
     }
     ObjectValue value = ObjectValue.zero(type.sizeBytes()).withBits(0, width, bits);
     ValueSlot slot =
@@ -208,8 +227,7 @@ record StubChecks(
             ? ValueSlot.argument(stub.qualifiedName(), part.position())
             : ValueSlot.NONE;
     return Optional.of(
-            values.literal(new CppValues.Leaf(CppValues.UNNAMED, type, 0, width, slot), value))
-        .filter(_ -> value.bits(0, width) != UNINITIALISED >>> (Long.SIZE - width));
+        values.literal(new CppValues.Leaf(CppValues.UNNAMED, type, 0, width, slot), value));
   }
 
   /** A pointer into one of the test's objects. */

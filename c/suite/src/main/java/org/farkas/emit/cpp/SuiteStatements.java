@@ -15,6 +15,7 @@ import org.farkas.emit.cpp.values.CheckStatements;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
+import org.farkas.emit.cpp.values.RecordedRun;
 import org.farkas.plan.CppCheck;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppDoubles;
@@ -32,7 +33,7 @@ import org.farkas.testcase.PrivateInputs;
 /** A test as it stands in a suite. */
 record SuiteStatements(CppScenario test) {
   private static final String RESULT = CppObjects.RESULT;
-  private static final String MESSAGE = "what()";
+  private static final String MESSAGE = RecordedRun.MESSAGE;
 
   /** Messages of the standard library, and those with a path or an address. */
   private static final Pattern UNSTABLE_MESSAGE =
@@ -163,7 +164,7 @@ record SuiteStatements(CppScenario test) {
   private List<CppCheck> resultChecks() {
     List<CppCheck> identity =
         test.receiver()
-            .map(name -> test.recorded.of("&%s == &%s".formatted(RESULT, name), List.of()))
+            .map(name -> test.recorded.of(RecordedRun.identity(name), List.of()))
             .orElse(List.of());
     return identity.isEmpty() ? test.recorded.of(RESULT, test.resultViews) : identity;
   }

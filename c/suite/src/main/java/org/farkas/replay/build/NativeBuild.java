@@ -137,6 +137,8 @@ public final class NativeBuild {
       if (replaySource.source().language().has(Trait.CLASS_LIBRARY)) {
         flags.addAll(List.of("-DFARKAS_CPP", "-D_GNU_SOURCE"));
       }
+    } else if (replaySource.source().language().has(Trait.CLASS_LIBRARY)) {
+      flags.addAll(List.of("-DFARKAS_OBSERVE", "-funwind-tables"));
     }
     return flags;
   }

@@ -54,6 +54,8 @@ public final class ReplayRuntime {
           "sanitizer.h",
           "interceptors.h",
           "objects.h",
+          "recording.h",
+          "observer.h",
           "stubs.h",
           "streams.h",
           "server.h");

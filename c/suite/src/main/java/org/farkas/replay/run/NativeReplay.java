@@ -16,6 +16,7 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.SanitizedRun;
 import org.farkas.testcase.fuzz.Fuzzer;
+import org.farkas.testcase.observed.Recorder;
 
 /**
  * Runs input vectors on a native program through its fork server. If the server is lost (it was
@@ -135,7 +136,12 @@ public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
         read(answer, inputs, addresses), program, inputs.layout().function(), addresses);
   }
 
-  private MessageReader exchange(byte[] message, long timeoutMillis) {
+  /** Makes the recordings of C++ tests, until this runner is closed. */
+  public Recorder recorder() {
+    return new NativeRecorder(this, program, symbols);
+  }
+
+  MessageReader exchange(byte[] message, long timeoutMillis) {
     try {
       return server.exchange(message, timeoutMillis);
     } catch (DiagnosticException _) {

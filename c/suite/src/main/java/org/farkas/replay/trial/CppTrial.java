@@ -22,7 +22,6 @@ import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.driver.BuildToolchain;
-import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.SuiteCompiler.Compiled;
 import org.farkas.replay.trial.SuiteCompiler.Variant;
@@ -72,7 +71,7 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
     private final Path scratch;
     private final Map<String, Built> known = new ConcurrentHashMap<>();
     private final Map<String, Compiled> compiled = new ConcurrentHashMap<>();
-    private final Map<String, Optional<Path>> precompiled = new ConcurrentHashMap<>();
+
     private final Map<String, SortedSet<String>> hidden = new ConcurrentHashMap<>();
 
     public Builds(Path scratch) {
@@ -138,22 +137,6 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
     return new Result(ran.failedTests(), ran.problem(), new TreeSet<>(), built.incomplete());
   }
 
-  /**
-   * What a program with recorder.cpp prints.
-   *
-   * @param problem why it does not build
-   */
-  public record Recording(String output, Optional<TrialFailure> problem) {}
-
-  /** Builds and runs a program with recorder.cpp. */
-  public Recording recording(CppProgram tests) {
-    Built built = run(clang().toString(), tests, Variant.RECORDER);
-    String output = built.last().output();
-    return built.ran()
-        ? new Recording(output, Optional.empty())
-        : new Recording("", Optional.of(TrialFailure.ofBuild(clang().toString(), output)));
-  }
-
   /** The run of a program, or the step of its build that has failed. */
   private record Built(ToolRun last, boolean ran, boolean incomplete) {}
 
@@ -199,12 +182,7 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
       }
       String object = silenced(quiet, tests).orElse(null);
       if (object == null) {
-        List<String> more = new ArrayList<>();
-        String text =
-            compiler.variant() == Variant.RECORDER
-                ? precompile(tests, compiler.command(), more)
-                : tests.file().content();
-        Compiled own = compiler.compile(text, more);
+        Compiled own = compiler.compile(tests.file().content(), List.of());
         if (own.run().succeeded()) {
           builds.compiled.put(quiet, own);
         }
@@ -232,32 +210,6 @@ public record CppTrial(BuildToolchain toolchain, Path folder, SuiteBuild build, 
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(builds.scratch, e);
     }
-  }
-
-  /**
-   * Precompiles the source and its headers, because a recording is repeated for each new test. Adds
-   * the flags for that to {@code flags}, and returns the text with empty lines in place of that
-   * part.
-   */
-  private String precompile(CppProgram tests, List<String> command, List<String> flags)
-      throws IOException {
-    String head = tests.head();
-    String key = new ContentHash().add(folder.toString()).add(command).add(head).toString();
-    Optional<Path> header = builds.precompiled.get(key);
-    if (header == null) {
-      Path work = Files.createTempDirectory(builds.scratch, "head");
-      Path output = work.resolve("head.pch");
-      List<String> own = new ArrayList<>(command);
-      own.addAll(
-          List.of("-fpch-instantiate-templates", "-x", "c++-header", "-", "-o", output.toString()));
-      Path input = Files.writeString(work.resolve("head.h"), head);
-      ToolRun run =
-          ToolRun.run(own, folder, input, work.resolve("output.txt"), NativeBuild.TIMEOUT_MILLIS);
-      header = Optional.of(output).filter(_ -> run.succeeded());
-      builds.precompiled.put(key, header);
-    }
-    header.ifPresent(each -> flags.addAll(ClangDriver.including(each)));
-    return (header.isEmpty() ? head : head.replaceAll("[^\\n]+", "")) + tests.rest();
   }
 
   private static Result refused(String compiler, String output) {

@@ -40,31 +40,11 @@ public record SuiteCompiler(
   /** A test that took less than a second before has no use for the minute that users get. */
   static final String SECONDS = "-DFARKAS_SECONDS=10";
 
-  /** UBSan's checks call handlers of recorder.cpp, so no run-time library is needed. */
-  private static final List<String> RECORDER_FLAGS =
-      List.of(
-          "-w",
-          "-D_GLIBCXX_ASSERTIONS",
-          "-ftrivial-auto-var-init=pattern",
-          "-fsanitize-minimal-runtime",
-          "-fsanitize=null,alignment,array-bounds,shift,bool,enum,signed-integer-overflow,"
-              + "integer-divide-by-zero,pointer-overflow,nonnull-attribute,vla-bound,builtin");
-
-  private static final List<String> RECORDER_LINK_FLAGS =
-      Stream.of(
-              ("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj time clock clock_gettime"
-                      + " gettimeofday _ZNSt6chrono3_V212system_clock3nowEv"
-                      + " _ZNSt6chrono3_V212steady_clock3nowEv")
-                  .split(" ", -1))
-          .map(name -> "-Wl,--wrap=" + name)
-          .toList();
-
   /** What the program is built for. */
   public enum Variant {
     PLAIN,
     FRAMEWORK,
-    /** Prints what C++ tests can observe, and checks them with UBSan. */
-    RECORDER,
+
     MUTANTS
   }
 
@@ -105,9 +85,7 @@ public record SuiteCompiler(
     command.addAll(build.flagsOf(part));
     if (container.isPresent()) {
       command.add("-fno-pie");
-      if (variant == Variant.RECORDER) {
-        command.addAll(RECORDER_FLAGS);
-      } else if (variant == Variant.MUTANTS || !build.cpp()) {
+      if (variant == Variant.MUTANTS || !build.cpp()) {
         command.add(SECONDS);
       }
     }
@@ -211,9 +189,7 @@ public record SuiteCompiler(
     List<String> all = new ArrayList<>();
     all.add(ReplayRuntime.object(entry, toolchain.clang(), build.widthFlags(), scratch).toString());
     Stream.of(objects, build.libraries(), libraries).forEach(all::addAll);
-    if (variant == Variant.RECORDER) {
-      all.addAll(RECORDER_LINK_FLAGS);
-    }
+
     if (build.cpp()) {
       all.add("-lstdc++");
     }

@@ -82,6 +82,7 @@ static void farkas_put_state(void) {
 }
 
 static __attribute__((noreturn)) void farkas_finish(enum farkas_end end, int code) {
+  farkas_abandon_observer();
   if (farkas_timed) {
     long off[4] = {0, 0, 0, 0};
     farkas_call3(__NR_setitimer, 1 /* ITIMER_VIRTUAL */, off, 0);
@@ -112,6 +113,7 @@ void __farkas_exit(int code) {
    The upper half of the counter has the first failure, as an index in NativeRun.UNDEFINED. */
 #define farkas_count_failures_of(check, index) \
   void __ubsan_handle_##check##_minimal(void) { \
+    farkas_record_undefined(index); \
     if (farkas_recorder.shared->undefined == 0) \
       farkas_recorder.shared->undefined = (uint64_t)(index) << 32; \
     farkas_recorder.shared->undefined++; \
@@ -271,6 +273,10 @@ static int farkas_in_arena(const void *block) {
 #define farkas_allocate(size)
 #endif
 
+#ifdef FARKAS_OBSERVE
+#include "observer.h"
+#endif
+
 /* Every start file's reference to main comes here (--wrap=main); only children get so far. */
 int __wrap_main(void) {
   farkas_protect();
@@ -278,6 +284,11 @@ int __wrap_main(void) {
   farkas_parse_rest();
   farkas_forget_calls();
   farkas_clear_stack();
+#ifdef FARKAS_OBSERVE
+  if (farkas_recording != 0) {
+    farkas_record();
+  }
+#endif
 #ifdef FARKAS_SEARCH
   for (uint64_t i = 0; i < farkas_environment_count; i++) {
     farkas_cursor += 2 + farkas_padded(farkas_cursor[1]) / 8;

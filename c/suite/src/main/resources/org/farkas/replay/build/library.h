@@ -73,18 +73,18 @@ static uint64_t farkas_arena_object_size(const void *block) {
 
 FARKAS_WRAP void *__wrap_malloc(size_t size) {
   farkas_allocate(size);
-  return farkas_allocation_fails() ? 0 : __real_malloc(size);
+  return farkas_allocation_fails() ? 0 : farkas_track(__real_malloc(size), size, 0);
 }
 
 FARKAS_WRAP void *__wrap_calloc(size_t count, size_t size) {
   farkas_allocate(count * size);
-  return farkas_allocation_fails() ? 0 : __real_calloc(count, size);
+  return farkas_allocation_fails() ? 0 : farkas_track(__real_calloc(count, size), count * size, SIZE_MAX);
 }
 
 /* The inputs of a C++ test are variables, which must not be freed. */
 static void farkas_release(void *block) {
 #ifndef FARKAS_SANITIZE
-  if (farkas_in_arena(block)) {
+  if (farkas_in_arena(block) || farkas_quarantines(block)) {
     return;
   }
 #endif
@@ -102,7 +102,7 @@ FARKAS_WRAP void *__wrap_realloc(void *block, size_t size) {
     return 0;
   }
   if (!farkas_in_arena(block)) {
-    return __real_realloc(block, size);
+    return farkas_track_moved(block, __real_realloc(block, size), size);
   }
   uint64_t old_size = farkas_arena_object_size(block);
   void *fresh = __real_malloc(size);

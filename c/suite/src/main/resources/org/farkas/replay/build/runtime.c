@@ -26,6 +26,17 @@
 
 #include "container.h"
 
+#ifdef FARKAS_OBSERVE
+#include "recording.h"
+#else
+#define farkas_parse_recording()
+#define farkas_abandon_observer()
+#define farkas_record_undefined(index)
+#define farkas_track(start, size, written) (start)
+#define farkas_track_moved(old, start, size) (start)
+#define farkas_quarantines(start) 0
+#endif
+
 #include "child.h"
 
 #include "library.h"

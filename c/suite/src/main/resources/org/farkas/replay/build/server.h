@@ -243,6 +243,7 @@ static uint64_t farkas_parse_head(uint64_t *result_capacity) {
 #ifdef FARKAS_SANITIZE
   farkas_vary(farkas_next());
 #endif
+  farkas_parse_recording();
   uint64_t timeout = farkas_next();
   farkas_wrapper = (void (*)(void **))farkas_next();
   *result_capacity = farkas_next();

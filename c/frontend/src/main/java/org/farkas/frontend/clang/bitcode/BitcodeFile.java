@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,7 @@ import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.source.observers.ObserverText;
 
 /**
  * A bitcode file (or LLVM's textual form of one, named {@code *.ll}) in memory, in a context of its
@@ -188,6 +190,28 @@ public final class BitcodeFile implements AutoCloseable {
   public void write(Path output) {
     if (LLVM.LLVMWriteBitcodeToFile(module, output.toString()) != 0) {
       throw FullDisk.failure(output.resolveSibling(""), FullDisk.SCRATCH_ADVICE);
+    }
+  }
+
+  /** Removes the {@linkplain ObserverText observers} and their calls. What they call stays. */
+  public void dropObservers() {
+    for (LLVMValueRef function : Llvm.functions(module)) {
+      if (Llvm.name(function).contains(ObserverText.SYMBOL)) {
+        for (LLVMValueRef user : new LinkedHashSet<>(Llvm.users(function))) {
+          if (Llvm.exists(LLVM.LLVMIsACallInst(user))) {
+            replaceByZero(user);
+            LLVM.LLVMInstructionEraseFromParent(user);
+          }
+        }
+        replaceByZero(function);
+        LLVM.LLVMDeleteFunction(function);
+      }
+    }
+  }
+
+  private static void replaceByZero(LLVMValueRef value) {
+    if (Llvm.isUsed(value)) {
+      LLVM.LLVMReplaceAllUsesWith(value, LLVM.LLVMConstNull(LLVM.LLVMTypeOf(value)));
     }
   }
 

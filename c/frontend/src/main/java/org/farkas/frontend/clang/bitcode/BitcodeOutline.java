@@ -50,6 +50,7 @@ public final class BitcodeOutline {
   public static Module read(Path bitcode, Columns columns) {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(bitcode)) {
+      file.dropObservers();
       return new BitcodeOutline(ModuleContext.of(file, "", columns)).module(file);
     }
   }

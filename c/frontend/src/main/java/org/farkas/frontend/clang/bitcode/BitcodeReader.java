@@ -156,6 +156,7 @@ public final class BitcodeReader {
       new NativeChecks(file).remove(name -> !name.equals(NativeChecks.NULL_ARGUMENT));
       if (path.toString().endsWith(BitcodeFile.CPP_SUFFIX)) {
         file.dropUnused(name -> name.contains(CppRuntime.NATIVE));
+        file.dropObservers();
         CppLowering.apply(file.module());
       }
       CompilerKnowledge.resolve(file.module(), types);

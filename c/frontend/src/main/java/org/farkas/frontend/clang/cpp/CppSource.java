@@ -71,6 +71,8 @@ import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
 import org.farkas.source.WeakDefinitions;
 import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.observers.ObserverText;
+import org.farkas.source.observers.RefusedObservers;
 import org.farkas.source.stubs.StubSummaries;
 import org.jspecify.annotations.NullMarked;
 
@@ -82,11 +84,13 @@ public final class CppSource {
 
   private static final Pattern GENERATED =
       Pattern.compile(
-          "(?m)^(%s|%s)([^/:]+)/?(\\d*):".formatted(EntryWriter.MARKER, StubText.MARKER));
+          "(?m)^(%s|%s|%s)([^/:]+)/?(\\d*):"
+              .formatted(EntryWriter.MARKER, StubText.MARKER, ObserverText.MARKER));
 
   private final CppUnits units;
   private final DoubleSet doubles;
-  private final Map<String, List<CppEntry.DataMember>> state;
+  private final CppEntry.Observers observed;
+  private final RefusedObservers refusedObservers = new RefusedObservers();
   private final DecisionFinder finder;
   private final Instrumenter.Instrumented instrumented;
   private final List<Mutant> mutants;
@@ -104,7 +108,7 @@ public final class CppSource {
   private final Optional<Supplier<EntryWriter>> legacy;
 
   /** That of the last {@link #text}. */
-  private EntryWriter writer = new FileHarness(false);
+  private EntryWriter writer = new FileHarness(false, Optional.empty());
 
   /** Reads a preprocessed text; the result does not need the tree any more. */
   public CppSource(
@@ -180,7 +184,7 @@ public final class CppSource {
     plan.declare(unit, declarations);
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
-    state = observers.state();
+    observed = observers.all();
     CppFile file =
         new CppFile(
             declarations,
@@ -240,8 +244,15 @@ public final class CppSource {
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
-    writer = legacy.map(Supplier::get).orElseGet(() -> new FileHarness(false));
-    return instrumented.text() + appended(writer, entries(writer));
+    Optional<ObserverText> observers =
+        Optional.of(new ObserverText(refusedObservers))
+            .filter(_ -> legacy.isEmpty() && !refusedObservers.hasAll());
+    writer = legacy.map(Supplier::get).orElseGet(() -> new FileHarness(false, observers));
+    String entries = entries(writer);
+    List<FunctionInfo> all =
+        Stream.concat(units.functions().stream(), doubles.functions().stream()).toList();
+    String thunks = observers.map(it -> it.definitions(observed, all, doubles.inputs())).orElse("");
+    return instrumented.text() + appended(writer, doubles.text(observers) + thunks + entries);
   }
 
   /** The text with all mutants, to which the {@link #entriesForMutants} must be added. */
@@ -254,11 +265,15 @@ public final class CppSource {
    * for the case that the first does not compile; it shows no private members.
    */
   public List<String> entriesForMutants() {
-    FileHarness harness = new FileHarness(true);
+    FileHarness harness = new FileHarness(true, Optional.empty());
     String entries = entries(harness);
-    return Stream.of(state, Map.<String, List<CppEntry.DataMember>>of())
+    return Stream.of(observed.state(), Map.<String, List<CppEntry.DataMember>>of())
         .distinct()
-        .map(members -> appended(harness, ObjectState.keepers(members) + entries))
+        .map(
+            members ->
+                appended(
+                    harness,
+                    doubles.text(Optional.empty()) + ObjectState.keepers(members) + entries))
         .toList();
   }
 
@@ -281,7 +296,6 @@ public final class CppSource {
             + CppRuntime.libraryModels()
             + Resources.text(CppSource.class, "entries.cpp")
             + harness.prelude()
-            + doubles.text()
             + entries
             + "\n"
             + CppRuntime.streamChecks();
@@ -308,34 +322,34 @@ public final class CppSource {
   }
 
   /**
-   * Leaves out the entries, calls and stubs that the compiler's messages are about. Returns whether
-   * there are any.
+   * Leaves out the entries, calls, stubs and observers that the compiler's messages are about.
+   * Returns whether there are any.
    */
   public boolean dropRefused(String messages) {
     boolean dropped = false;
-    List<Matcher> places = new ArrayList<>();
-    List<String> errors = new ArrayList<>();
+    Set<String> stubs = new HashSet<>();
+    Set<String> observers = new HashSet<>();
     for (String error : ERROR.splitAsStream(messages).toList()) {
       Matcher place = GENERATED.matcher(error);
+      String reason = error.lines().findFirst().orElse("").replaceFirst(".*?error: ", "");
       if (place.find()) {
-        places.add(place);
-        errors.add(error.lines().findFirst().orElse("").replaceFirst(".*?error: ", ""));
-      }
-    }
-    Set<String> refused = new HashSet<>();
-    for (int i = 0; i < places.size(); i++) {
-      Matcher place = places.get(i);
-      if (place.group(1).equals(StubText.MARKER)) {
-        DebugLog.log("%s does not compile: %s", place.group(2), errors.get(i));
-        refused.add(place.group(2));
-      } else {
-        for (EntryWriter.Place use :
-            writer.blamedFor(new EntryWriter.Place(place.group(2), place.group(3)))) {
-          DebugLog.log("%s/%s does not compile: %s", use.entry(), use.call(), errors.get(i));
-          dropped |= units.dropEntry(use.entry(), use.call(), errors.get(i));
+        DebugLog.log("%s does not compile: %s", place.group(1) + place.group(2), reason);
+        switch (place.group(1)) {
+          case StubText.MARKER -> stubs.add(place.group(2));
+          case ObserverText.MARKER -> observers.add(place.group(2));
+          default -> {
+            for (EntryWriter.Place use :
+                writer.blamedFor(new EntryWriter.Place(place.group(2), place.group(3)))) {
+              dropped |= units.dropEntry(use.entry(), use.call(), reason);
+            }
+          }
         }
+      } else if (error.contains(ObserverText.TEMPLATES + ":")) {
+        DebugLog.log("the observers do not compile: %s", error);
+        observers.add(ObserverText.TEMPLATES);
       }
     }
-    return doubles.drop(refused) || dropped;
+    dropped |= refusedObservers.add(observers);
+    return doubles.drop(stubs) || dropped;
   }
 }

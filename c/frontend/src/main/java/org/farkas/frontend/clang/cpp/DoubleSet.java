@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.cpp.plan.CppFile;
@@ -16,6 +17,7 @@ import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.IncludedSource;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /** The stubs, fakes and variables of a file, without those that the compiler has refused. */
@@ -70,8 +72,8 @@ final class DoubleSet {
   }
 
   /** Their definitions for the instrumented text. */
-  String text() {
-    return StubText.of(doubles(), chosen());
+  String text(Optional<ObserverText> observers) {
+    return StubText.of(doubles(), chosen(), observers);
   }
 
   /**

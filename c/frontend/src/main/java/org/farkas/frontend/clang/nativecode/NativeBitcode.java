@@ -76,7 +76,7 @@ public record NativeBitcode(Purpose purpose, Language language) {
 
   private void adapt(BitcodeFile file, boolean tested) {
     try (Hooks hooks = new Hooks(file)) {
-      if (purpose != Purpose.SANITIZERS) {
+      if (purpose != Purpose.SANITIZERS && !records()) {
         LLVM.LLVMStripModuleDebugInfo(file.module());
       }
       for (LLVMValueRef each : file.symbols()) {
@@ -86,6 +86,9 @@ public record NativeBitcode(Purpose purpose, Language language) {
         }
       }
       if (tested && language.has(Language.Trait.CLASS_LIBRARY)) {
+        if (!records()) {
+          file.dropObservers();
+        }
         file.symbols().forEach(each -> bindRuntime(each, hooks));
         file.dropUnused(name -> name.startsWith(CppRuntime.MODEL));
       }
@@ -93,7 +96,8 @@ public record NativeBitcode(Purpose purpose, Language language) {
       checks.remove(name -> !keeps(name));
       Consumer<LLVMValueRef> instrumentation =
           switch (purpose) {
-            case TRACES -> _ -> {};
+            case TRACES ->
+                records() ? new SanitizerChecks(hooks, checks)::addForRecordings : _ -> {};
             case SEARCHES -> new OperandRecording(hooks, checks, tested)::addTo;
             case SANITIZERS -> new SanitizerChecks(hooks, checks)::addTo;
           };
@@ -103,8 +107,15 @@ public record NativeBitcode(Purpose purpose, Language language) {
       checks.all().forEach(each -> callHandler(each, hooks));
       if (purpose == Purpose.SANITIZERS) {
         file.run("strip-nonlinetable-debuginfo");
+      } else if (records()) {
+        LLVM.LLVMStripModuleDebugInfo(file.module());
       }
     }
+  }
+
+  /** Whether the program also makes the recordings of tests. */
+  private boolean records() {
+    return purpose == Purpose.TRACES && language.has(Language.Trait.CLASS_LIBRARY);
   }
 
   private boolean keeps(String check) {
@@ -112,7 +123,8 @@ public record NativeBitcode(Purpose purpose, Language language) {
         || switch (check) {
           case SHIFT, "out_of_bounds", "load_invalid_value" -> true;
           case NativeChecks.NULL_ARGUMENT -> language.has(Language.Trait.CLASS_LIBRARY);
-          case NativeChecks.SHIFT_EXPONENT -> purpose == Purpose.SEARCHES;
+          case NativeChecks.SHIFT_EXPONENT -> purpose == Purpose.SEARCHES || records();
+          case "invalid_builtin" -> records();
           case "type_mismatch", "pointer_overflow", "vla_bound_not_positive" ->
               purpose == Purpose.TRACES;
           default -> false;
@@ -125,7 +137,9 @@ public record NativeBitcode(Purpose purpose, Language language) {
     hooks.before(check.report());
     hooks.call(
         NativeChecks.HANDLER
-            + (check.name().equals(NativeChecks.SHIFT_EXPONENT) ? SHIFT : check.name())
+            + (check.name().equals(NativeChecks.SHIFT_EXPONENT) && !records()
+                ? SHIFT
+                : check.name())
             + (purpose == Purpose.SANITIZERS ? "" : NativeChecks.MINIMAL));
     LLVM.LLVMBuildBr(hooks.builder, LLVM.LLVMGetSuccessor(check.branch(), 0));
     LLVM.LLVMInstructionEraseFromParent(check.report());

@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.nativecode;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.bytedeco.javacpp.IntPointer;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record SanitizerChecks(Hooks hooks, NativeChecks checks) {
   private static final int FUNCTION = -1;
+
+  /** Clang's variables for parameters and exceptions. */
+  private static final Pattern WRITTEN_FIRST = Pattern.compile(".*\\.(addr|slot)\\d*");
 
   void addTo(LLVMValueRef function) {
     LLVM.LLVMAddAttributeAtIndex(
@@ -36,11 +40,30 @@ record SanitizerChecks(Hooks hooks, NativeChecks checks) {
     }
   }
 
+  /**
+   * Adds only those checks, and fills the local variables. The hooks are in {@code recording.h}.
+   */
+  void addForRecordings(LLVMValueRef function) {
+    for (LLVMValueRef each :
+        isUsers(function) ? Llvm.instructions(function) : List.<LLVMValueRef>of()) {
+      if (LLVM.LLVMGetInstructionOpcode(each) == LLVM.LLVMAlloca) {
+        if (!WRITTEN_FIRST.matcher(Llvm.name(each)).matches()
+            && LLVM.LLVMGetOperand(each, 0).equals(hooks.integer(Integer.SIZE, 1))) {
+          hooks.after(each);
+          hooks.call("__farkas_paint_local", each, hooks.bytesOf(each));
+        }
+      } else if (!checks.contain(each)) {
+        hooks.checkOverflow(each, "__farkas_check_overflow");
+        add(each);
+      }
+    }
+  }
+
   /** Checks of pointers in the library and in generated code would double the time to compile. */
   private static boolean isUsers(LLVMValueRef function) {
     try (IntPointer length = new IntPointer(1).put(0)) {
       String file = Llvm.text(LLVM.LLVMGetDebugLocFilename(function, length), length.get());
-      return !file.contains("include/c++/")
+      return  !file.contains("include/c++/")
           && !Llvm.name(function).contains("__farkas_")
           && !file.matches("farkas-[^.]*");
     }

@@ -16,18 +16,25 @@
 #endif
 
 extern "C" {
+void __farkas_observe_new(int array) noexcept;
 void *__farkas_cxx__Znwm(__SIZE_TYPE__ size) {
+  __farkas_observe_new(0);
   void *block = __builtin_malloc(size);
   if (!block) {
     FARKAS_THROW(std::bad_alloc());
   }
   return block;
 }
-void *__farkas_cxx__Znam(__SIZE_TYPE__ size) { return __farkas_cxx__Znwm(size); }
+void *__farkas_cxx__Znam(__SIZE_TYPE__ size) {
+  __farkas_observe_new(1);
+  return __farkas_cxx__Znwm(size);
+}
 void *__farkas_cxx__ZnwmRKSt9nothrow_t(__SIZE_TYPE__ size, void *) {
+  __farkas_observe_new(0);
   return __builtin_malloc(size);
 }
 void *__farkas_cxx__ZnamRKSt9nothrow_t(__SIZE_TYPE__ size, void *) {
+  __farkas_observe_new(1);
   return __builtin_malloc(size);
 }
 void __farkas_cxx__ZdlPv(void *block) { __builtin_free(block); }

@@ -1,23 +1,20 @@
 package org.farkas.emit.cpp.values;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.farkas.source.tree.Expression;
+import org.farkas.testcase.observed.Recorder.Pass;
 
-/** What recorder.cpp has printed about one test. Only what its runs agree on is reliable. */
+/** What the observers have seen of one test. Only what its runs agree on is reliable. */
 public final class CppRecording {
   /** A test of which nothing is known. */
-  public static final CppRecording NONE = new CppRecording();
-
-  private static final String MARK = "@farkas";
-  private static final int FIELDS = 6;
+  public static final CppRecording NONE = new CppRecording(Map.of(), false, false);
 
   /** A value; the kind of an enumeration is a text that names its type. */
   public record Value(Expression path, String kind, String hex) {
@@ -26,77 +23,26 @@ public final class CppRecording {
     }
   }
 
-  /** An argument of a stub: a floating-point number, or the text that stubs.cpp makes of it. */
-  public record Argument(boolean real, String hex) {
-    public String text() {
-      return new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
-    }
-  }
+  private final RecordedRun first;
+  private final RecordedRun second;
+  private final RecordedRun before;
+  private final RecordedRun releasing;
+  private final boolean countsSetUp;
+  private final boolean countsDestructors;
 
-  /** One process. */
-  private static final class Run {
-    final Map<String, Map<Expression, Value>> values = new HashMap<>();
-    final Map<String, Integer> calls = new HashMap<>();
-    final Map<String, Integer> earlier = new HashMap<>();
-    final Map<String, List<List<Argument>>> arguments = new HashMap<>();
-    final Map<String, String> releases = new LinkedHashMap<>();
-    Map<Expression, Value> root = new HashMap<>();
-    Optional<String> undefined = Optional.empty();
-    int leaks = -1;
-
-    boolean ended() {
-      return leaks >= 0;
-    }
-
-    Map<Expression, Value> of(String name) {
-      return values.getOrDefault(name, Map.of());
-    }
-
-    void add(String kind, String path, String value) {
-      switch (kind) {
-        case "root" -> root = values.computeIfAbsent(path, _ -> new LinkedHashMap<>());
-        case "undefined" -> undefined = Optional.of(value);
-        case "end" -> leaks = Integer.parseInt(value);
-        case "release" -> releases.put(path, value.replace("@", path));
-        case "calls" -> calls.put(path, Integer.valueOf(value));
-        case "earlier" -> earlier.put(path, Integer.valueOf(value));
-        case "arguments" ->
-            arguments
-                .computeIfAbsent(path, _ -> new ArrayList<>())
-                .add(
-                    List.of(value.split(" ", -1)).stream()
-                        .filter(each -> !each.isEmpty())
-                        .map(each -> new Argument(each.startsWith("r"), each.substring(1)))
-                        .toList());
-        default -> {
-          Expression part = PathNotation.read(path);
-          root.put(part, new Value(part, kind, value));
-        }
-      }
-    }
-  }
-
-  private final Run first = new Run();
-  private final Run second = new Run();
-  private final Run before = new Run();
-  private final Run releasing = new Run();
-
-  private CppRecording() {}
-
-  /** Reads the output of a recorder; the keys are the numbers of the tests, from 1. */
-  public static Map<Integer, CppRecording> parse(String output) {
-    Map<Integer, CppRecording> tests = new HashMap<>();
-    for (String line : output.lines().toList()) {
-      String[] fields = line.split("\t", -1);
-      if (fields.length == FIELDS && line.matches(MARK + "\t\\d{1,6}\t[0-3]\t.*")) {
-        CppRecording test =
-            tests.computeIfAbsent(Integer.valueOf(fields[1]), _ -> new CppRecording());
-        List.of(test.first, test.second, test.before, test.releasing)
-            .get(Integer.parseInt(fields[2]))
-            .add(fields[3], fields[4], fields[5]);
-      }
-    }
-    return tests;
+  /**
+   * Joins the runs of a test.
+   *
+   * @param countsSetUp whether its checks of stubs include the calls before the unit
+   * @param countsDestructors whether they follow the end of its objects
+   */
+  public CppRecording(Map<Pass, RecordedRun> runs, boolean countsSetUp, boolean countsDestructors) {
+    this.first = runs.getOrDefault(Pass.FIRST, new RecordedRun());
+    this.second = runs.getOrDefault(Pass.SECOND, new RecordedRun());
+    this.before = runs.getOrDefault(Pass.BEFORE, new RecordedRun());
+    this.releasing = runs.getOrDefault(Pass.RELEASING, new RecordedRun());
+    this.countsSetUp = countsSetUp;
+    this.countsDestructors = countsDestructors;
   }
 
   /** The undefined behaviour that the test performs, if any. */
@@ -111,10 +57,8 @@ public final class CppRecording {
 
   /** The same without the values and arguments: what is left does not depend on the compiler. */
   public CppRecording withoutValues() {
-    CppRecording rest = new CppRecording();
+    CppRecording rest = new CppRecording(Map.of(Pass.RELEASING, releasing), false, false);
     rest.first.leaks = leaks();
-    rest.releasing.leaks = leaks();
-    rest.releasing.releases.putAll(releases());
     return rest;
   }
 
@@ -131,36 +75,49 @@ public final class CppRecording {
     return !value.equals(before.of(root).get(value.path()));
   }
 
-  /** How often a stub was called after the set-up. */
+  /** How often the stub with a symbol was called after the set-up. */
   public Optional<Integer> calls(String stub) {
-    return Optional.ofNullable(first.calls.get(stub))
-        .filter(count -> complete() && count.equals(second.calls.get(stub)));
+    return Optional.of(allCalls(first, stub))
+        .filter(count -> complete() && count == allCalls(second, stub))
+        .map(count -> count - earlierCalls(stub));
+  }
+
+  private int allCalls(RecordedRun run, String stub) {
+    return (countsDestructors ? run.callsAtEnd : run.callsAfter).getOrDefault(stub, 0);
   }
 
   /** How often the set-up has called it. */
   public int earlierCalls(String stub) {
-    return first.earlier.getOrDefault(stub, 0);
+    return countsSetUp ? 0 : first.callsBefore.getOrDefault(stub, 0);
   }
 
-  /** The arguments of the first calls after the set-up; empty where the runs differ. */
-  public List<List<Optional<Argument>>> arguments(String stub) {
-    List<List<Argument>> one = first.arguments.getOrDefault(stub, List.of());
-    List<List<Argument>> other = second.arguments.getOrDefault(stub, List.of());
-    return IntStream.range(0, calls(stub).isPresent() ? one.size() : 0)
-        .mapToObj(
-            call ->
-                IntStream.range(0, one.get(call).size())
-                    .mapToObj(
-                        i ->
-                            Optional.of(one.get(call).get(i))
-                                .filter(other.get(call).get(i)::equals))
-                    .toList())
-        .toList();
+  /**
+   * An argument of a call; empty if the runs differ.
+   *
+   * @param call counts from the start of the test
+   * @param compared gives the part of an argument that matters
+   */
+  public Optional<RecordedArgument> argument(
+      String stub, int call, int index, UnaryOperator<RecordedArgument> compared) {
+    Function<RecordedRun, Optional<RecordedArgument>> in =
+        run ->
+            run.arguments.getOrDefault(stub, Map.of()).getOrDefault(call, List.of()).stream()
+                .skip(index)
+                .findFirst()
+                .map(compared);
+    return in.apply(first).filter(it -> in.apply(second).equals(Optional.of(it)));
   }
 
   /** The statements that free what the test owns, by the paths of the pointers. */
   public Map<String, String> releases() {
-    return releasing.ended() ? releasing.releases : Map.of();
+    Map<String, String> statements = new LinkedHashMap<>();
+    if (releasing.ended()) {
+      releasing.released.stream()
+          .map(releasing.owned::get)
+          .filter(Objects::nonNull)
+          .forEach(each -> statements.put(each.path(), each.statement()));
+    }
+    return statements;
   }
 
   /** How many blocks remain allocated and unreachable after these statements. */

@@ -2,6 +2,7 @@ package org.farkas.emit.cpp.values;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.farkas.source.tree.Expression.Index;
 import org.farkas.source.tree.Expression.NotNull;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.observed.Recorder;
 import org.jspecify.annotations.NullMarked;
 
 /** The checks of a test's plain objects and variables after the run. */
@@ -31,7 +33,7 @@ public final class InputChanges {
 
   private final CppObjects objects;
   private final List<Part> parts = new ArrayList<>();
-  private final List<Expression> pointers = new ArrayList<>();
+  private final Map<Expression, Recorder.Output> pointers = new LinkedHashMap<>();
 
   public InputChanges(TestPlan plan, CppObjects objects) {
     this.objects = objects;
@@ -41,6 +43,7 @@ public final class InputChanges {
       if (after != null) {
         for (List<CppValues.Leaf> leaves : CppInitialisers.arrays(objects.leaves(object))) {
           add(
+              object.id(),
               leaves,
               plan.inputs().values().get(object.id()),
               after.value(),
@@ -51,6 +54,7 @@ public final class InputChanges {
   }
 
   private void add(
+      int object,
       List<CppValues.Leaf> leaves,
       ObjectValue before,
       ObjectValue after,
@@ -67,7 +71,7 @@ public final class InputChanges {
       if (leaf.type() instanceof CType.Pointer
           && !leaf.skipped(unknown)
           && objects.address(leaf, after).isEmpty()) {
-        pointers.add(leaf.place());
+        pointers.put(leaf.place(), new Recorder.Output(object, leaf.offsetBytes(), leaf.type()));
       } else if (compared.contains(leaf)) {
         Optional.of(objects.expectation(leaf, after, unknown))
             .filter(CppCheck::isKnown)
@@ -115,7 +119,12 @@ public final class InputChanges {
 
   /** The paths of the pointers to memory that the test has not declared. */
   public List<String> pointers() {
-    return pointers.stream().map(Expression::text).toList();
+    return pointers.keySet().stream().map(Expression::text).toList();
+  }
+
+  /** The same with their places. */
+  public Map<Expression, Recorder.Output> outputs() {
+    return pointers;
   }
 
   /** The {@link CppCheck#topicOf topics} of the parts that the run has changed. */
@@ -132,7 +141,7 @@ public final class InputChanges {
         checks.addAll(part.checks());
       }
     }
-    for (Expression pointer : pointers) {
+    for (Expression pointer : pointers.keySet()) {
       CppCheck set = new CppCheck(new NotNull(pointer), CppCheck.Kind.TRUE, "");
       checks.addAll(recording.of(pointer.text(), List.of(set)));
     }

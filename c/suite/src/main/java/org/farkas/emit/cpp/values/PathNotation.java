@@ -5,7 +5,7 @@ import org.farkas.base.text.CLexer;
 import org.farkas.source.tree.Expression;
 
 /**
- * Reads the notation in which recorder.cpp reports the parts of a value, such as {@code
+ * Reads the notation in which observer.h reports the parts of a value, such as {@code
  * (*result.at("a")).items[0]}.
  */
 final class PathNotation {

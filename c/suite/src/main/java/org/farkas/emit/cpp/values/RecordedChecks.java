@@ -28,8 +28,6 @@ import org.farkas.testcase.ObjectValue;
 /** Turns the values of a recording into checks. */
 public record RecordedChecks(
     CppRecording recording, CppEntry.Observers observers, CppValues values, ValueSlot ofResult) {
-  /** What clang puts into the local variables that a recording leaves uninitialised. */
-  private static final Pattern UNINITIALISED = Pattern.compile("(aa)+");
 
   private static final Pattern ENUMERATION = Pattern.compile(".*\\[T = (?:const |volatile )*(.*)]");
 
@@ -102,14 +100,13 @@ public record RecordedChecks(
     byte[] bytes = value.bytes();
     if (value.kind().equals("string") || value.kind().equals("text")) {
       Kind kind = value.kind().equals("text") ? Kind.STREQ : Kind.EQ;
-      return Optional.of(new CppCheck(path, kind, CppValues.string(bytes)))
-          .filter(it -> !it.expected().contains("\\252"));
+      return Optional.of(new CppCheck(path, kind, CppValues.string(bytes)));
     }
     if (value.kind().equals("address")) {
       String variable = new String(bytes, StandardCharsets.UTF_8);
       return Optional.of(new CppCheck(path, Kind.ADDRESS, "&" + variable));
     }
-    if (bytes.length > Long.BYTES || UNINITIALISED.matcher(value.hex()).matches()) {
+    if (bytes.length > Long.BYTES) {
       return Optional.empty();
     }
     ObjectValue object = new ObjectValue(bytes, new TreeMap<>());
@@ -126,7 +123,7 @@ public record RecordedChecks(
   /** Nothing tells whether the value comes from {@code sinf} or the like, which are inexact. */
   private Optional<CppCheck> approximate(CppValues.Leaf leaf, ObjectValue value) {
     double number = CppValues.number(leaf, value);
-    // NaN is also the pattern of uninitialised variables.
+
     return Double.isNaN(number)
         ? Optional.empty()
         : Optional.of(

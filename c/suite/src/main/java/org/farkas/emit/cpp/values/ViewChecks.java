@@ -77,7 +77,7 @@ public record ViewChecks(
     return returned.bits(field.offsetBits(), (int) field.type().sizeBytes() * Byte.SIZE);
   }
 
-  private CType.Field member(String name) {
+  public CType.Field member(String name) {
     return outcome.fields().stream()
         .filter(each -> each.name().equals(name))
         .findFirst()

@@ -34,7 +34,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.jspecify.annotations.NullMarked;
 
-/** Collects the {@link CppEntry.Observers} of a file. They are no part of the entries' text. */
+/** Collects the {@link CppEntry.Observers} of a file. */
 @NullMarked
 public final class ObserverPlan {
   private static final int MOST_DEPTH = 2;
@@ -94,8 +94,8 @@ public final class ObserverPlan {
             uses.discarded());
   }
 
-  public Map<String, List<CppEntry.DataMember>> state() {
-    return state;
+  public CppEntry.Observers all() {
+    return observers;
   }
 
   /** Whether it is a public variable of a class, which is no input. */
@@ -114,7 +114,7 @@ public final class ObserverPlan {
     add(CppTypes.target(result));
     return new CppEntry.Effects(
         result.kind() != CXType_Void,
-        CppNames.of(result).replaceFirst(".*?(&*)$", "$1"),
+        CppNames.of(result),
         constant,
         own.assigned(),
         own.callees(),

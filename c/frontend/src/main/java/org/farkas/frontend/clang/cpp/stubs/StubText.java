@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.cpp.stubs;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
@@ -11,6 +12,7 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the {@link CppDoubles} for the instrumented text. */
@@ -21,7 +23,8 @@ public final class StubText {
 
   private StubText() {}
 
-  public static String of(CppDoubles doubles, List<StubPlan.Variant> stubs) {
+  public static String of(
+      CppDoubles doubles, List<StubPlan.Variant> stubs, Optional<ObserverText> observers) {
     StringBuilder out = new StringBuilder(choice("__farkas_beyond", CppStub.BEYOND));
     if (stubs.stream().anyMatch(each -> each.needs().contains(CppDoubles.CALLBACKS))) {
       out.append(Resources.text(StubText.class, "callbacks.cpp"));
@@ -29,7 +32,8 @@ public final class StubText {
     Stream.of(doubles.declarations(), doubles.variables())
         .forEach(all -> all.forEach((name, text) -> out.append(marker(name)).append(text)));
     for (StubPlan.Variant each : stubs) {
-      out.append(marker(each.stub().symbol())).append(definition(each.stub(), each.ofC().type()));
+      out.append(marker(each.stub().symbol()))
+          .append(definition(each.stub(), each.ofC().type(), observers));
     }
     return out.toString();
   }
@@ -54,7 +58,8 @@ public final class StubText {
     return "# 1 \"%s%s\"\n".formatted(MARKER, name);
   }
 
-  private static String definition(CppStub stub, CType.Function type) {
+  private static String definition(
+      CppStub stub, CType.Function type, Optional<ObserverText> observers) {
     String name = "__farkas_stub_of_" + stub.name();
     StringBuilder out = new StringBuilder();
     out.append(
@@ -79,6 +84,10 @@ public final class StubText {
             .map(each -> "(%s)%s".formatted(FileHarness.abi(each.type()), each.expression()))
             .collect(Collectors.joining(", "));
     String call = "((%s)%s(%s))".formatted(stub.resultType(), name, arguments);
+    if (observers.isPresent()) {
+      body.append(observers.get().arguments(stub)).append(marker(stub.symbol()));
+      call = "(" + ObserverText.call(stub) + ", " + call + ")";
+    }
     if (!stub.exceptions().isEmpty()) {
       out.append(choice(name + "_throws", stub.throwing()));
       body.append("switch (%s_throws()) {".formatted(name));

@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.cpp.text;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.farkas.frontend.clang.cpp.text.Closure.Kind;
 import org.farkas.frontend.clang.cpp.text.Closure.Variable;
@@ -10,6 +11,7 @@ import org.farkas.source.CallHistory;
 import org.farkas.source.CppCall;
 import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -47,6 +49,11 @@ final class EntryFrame {
 
   void line(String text) {
     current.text.append(text).append('\n');
+  }
+
+  /** Writes a hook, if the text has observers. */
+  void observe(Function<ObserverText, String> hook) {
+    harness.observers.map(hook).ifPresent(this::line);
   }
 
   Closure scope() {

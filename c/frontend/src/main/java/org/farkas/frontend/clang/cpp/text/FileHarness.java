@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Resources;
@@ -12,6 +13,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,6 +34,9 @@ public final class FileHarness implements EntryWriter {
   /** Whether entries tell the set-up from the unit, and keep the private members of objects. */
   final boolean forMutants;
 
+  /** Empty for a text without observers. */
+  final Optional<ObserverText> observers;
+
   private final Map<Definition, String> names = new HashMap<>();
   private final Map<String, Set<Place>> users = new HashMap<>();
   private final StringBuilder pending = new StringBuilder();
@@ -43,18 +48,20 @@ public final class FileHarness implements EntryWriter {
    */
   record Definition(String kind, String start, String rest) {}
 
-  public FileHarness(boolean forMutants) {
+  public FileHarness(boolean forMutants, Optional<ObserverText> observers) {
+    this.observers = observers;
     this.forMutants = forMutants;
   }
 
   @Override
   public String prelude() {
-    return Resources.text(FileHarness.class, "harness.cpp");
+    return Resources.text(FileHarness.class, "harness.cpp")
+        + observers.map(ObserverText::templates).orElse("");
   }
 
   @Override
   public String write(FunctionInfo function, CppEntry entry) {
-    String own = new UnitEntry(function, entry, new EntryFrame(this, function)).text();
+    String own = new EntryFunction(function, entry, new EntryFrame(this, function)).text();
     String text = pending + own;
     pending.setLength(0);
     return text;

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppCall;
+import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the loops that follow the rows of a {@link CallHistory}. */
@@ -81,12 +82,14 @@ record HistoryLoops(SetUp setUp, EntryFrame frame, CallHistory history) {
                     "if (__farkas_given < 0 && __farkas_times > 1) "
                         + frame.input(row)
                         + " = __farkas_round;"));
-    setUp.begin("(" + frame.scope().id(call.id()) + ") | __farkas_place");
+    String step = "(" + frame.scope().id(call.id()) + ") | __farkas_place";
+    setUp.begin(step);
     Optional<String> result = setUp.resultOf(call);
     if (result.isEmpty()) {
       frame.line(setUp.preparation(call) + ";");
     } else { // tests check the last call that is not repeated
       frame.line("auto __farkas_value = " + setUp.preparation(call) + ";");
+      frame.observe(_ -> ObserverText.earlier(step, "__farkas_value"));
       frame.line(
           (once ? "" : "if (__farkas_times == 1) ")
               + frame.output(result.get())

@@ -37,7 +37,19 @@ final class ObjectLifetimes {
   /** Builds the empty smart pointer that is passed in place of an instance. */
   void buildOwner(Instance object) {
     String type = object.passing().owner();
-    place(reserve(object, type, CallExpressions.ownerName(object)), () -> type + "()");
+    observe(
+        object,
+        type,
+        place(reserve(object, type, CallExpressions.ownerName(object)), () -> type + "()"));
+  }
+
+  /**
+   * Shows the variable of an instance to recordings. Tests ignore one that they have moved from.
+   */
+  private void observe(Instance object, String type, String address) {
+    if (object.passing().use() != CppArgument.Use.MOVED) {
+      frame.observe(it -> it.object(type, frame.scope().id(object.id()), address));
+    }
   }
 
   /** The storage that the constructors of a recipe share, if they need any. */
@@ -98,6 +110,9 @@ final class ObjectLifetimes {
     frame.line(self + " = " + address + ";");
     if (yields == CppCall.Yield.POINTER || yields == CppCall.Yield.OWNER) {
       frame.bound("!" + self, "an object from a call that returns null", "nullptr");
+    }
+    if (!owned) {
+      observe(object, type, self);
     }
   }
 

@@ -11,6 +11,7 @@ import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
+import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the statements that build the arguments of a call, in the order of an emitted test. */
@@ -18,7 +19,14 @@ import org.jspecify.annotations.NullMarked;
 record SetUp(
     CppEntry entry, EntryFrame frame, CallExpressions expressions, ObjectLifetimes lifetimes) {
   void buildArguments(CppCall call) {
+    boolean optional = frame.harness.observers.isPresent() && entry.idle().contains(call.id());
+    if (optional) {
+      frame.line("if (!" + ObserverText.step("0", true) + ") {");
+    }
     call.inOrder().forEach(this::build);
+    if (optional) {
+      frame.line("}");
+    }
   }
 
   private void build(CppArgument argument) {
@@ -162,11 +170,21 @@ record SetUp(
 
   /** Notes the {@link CppEntry#STEP} of the call that follows. */
   void begin(String step) {
-    frame.line(frame.output(CppEntry.STEP) + " = " + step + ";");
+    begin(step, false);
+  }
+
+  private void begin(String step, boolean idle) {
+    String noted = frame.output(CppEntry.STEP) + " = " + step;
+    if (frame.harness.observers.isEmpty()) {
+      frame.line(noted + ";");
+    } else {
+      String hook = ObserverText.step(noted, idle);
+      frame.line(idle ? "if (!" + hook + ")" : hook + ";");
+    }
   }
 
   private void prepare(CppCall call) {
-    begin(frame.scope().id(call.id()));
+    begin(frame.scope().id(call.id()), entry.idle().contains(call.id()));
     frame.line(
         resultOf(call).map(it -> frame.output(it) + " = ").orElse("") + preparation(call) + ";");
   }

@@ -11,11 +11,12 @@ import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the function of a {@link CppEntry}: it calls the builders, and then the unit. */
 @NullMarked
-final class UnitEntry {
+final class EntryFunction {
   private static final String RESULT = "__farkas_result";
 
   private final FunctionInfo function;
@@ -25,7 +26,7 @@ final class UnitEntry {
   private final CallExpressions expressions;
   private final SetUp setUp;
 
-  UnitEntry(FunctionInfo function, CppEntry entry, EntryFrame frame) {
+  EntryFunction(FunctionInfo function, CppEntry entry, EntryFrame frame) {
     this.function = function;
     this.entry = entry;
     this.frame = frame;
@@ -43,23 +44,34 @@ final class UnitEntry {
     frame.line("}");
     int number = 1;
     for (String type : entry.exceptions()) {
-      handler(number++, type + " const &");
+      handler(
+          number++,
+          type + " const &",
+          frame.harness.observers.isPresent() ? ObserverText.THROWN : "");
     }
-    handler(number, "...");
+    handler(number, "...", "");
+    frame.observe(_ -> ObserverText.AFTER);
     setUp.destroyArguments();
     return head() + frame.body() + "return " + EntryFrame.OUTCOME + "; }\n";
   }
 
-  private void handler(int number, String caught) {
+  private void handler(int number, String caught, String hook) {
     frame.line(
-        "FARKAS_CATCH(" + frame.output(CppEntry.THROWN) + " = " + number + ", " + caught + ")");
+        "FARKAS_CATCH("
+            + hook
+            + frame.output(CppEntry.THROWN)
+            + " = "
+            + number
+            + ", "
+            + caught
+            + ")");
   }
 
   private String head() {
     CType.Record outcome = (CType.Record) function.type().result();
     String members =
         outcome.fields().stream()
-            .map(UnitEntry::declaration)
+            .map(EntryFunction::declaration)
             .collect(Collectors.joining(" ", " { ", " };"));
     String parameters =
         IntStream.range(0, function.type().parameters().size())
@@ -86,16 +98,30 @@ final class UnitEntry {
     phase(MutantSwitch.UNIT);
     String call = expressions.text(entry.unit());
     List<CppEntry.View> views = entry.result();
-    if (views.isEmpty() && !(frame.harness.forMutants && entry.effects().returnsValue())) {
+    boolean whole = !views.isEmpty() && views.getFirst().path().equals(CppEntry.View.WHOLE);
+    if (views.isEmpty() && !entry.effects().returnsValue()) {
       frame.line("(void)" + call + ";");
-    } else if (!views.isEmpty() && views.getFirst().path().equals(CppEntry.View.WHOLE)) {
+    } else if (whole && frame.outputType(views.getFirst().member()).isNumber()) {
       keep(views, call);
-    } else {
-      frame.line("auto &&" + RESULT + " = " + call + ";");
+    } else { // a result without views ends before the objects are read
+      frame.line((views.isEmpty() ? "{ " : "") + "auto &&" + RESULT + " = " + call + ";");
       keep(views, RESULT);
-      keepState("__builtin_addressof(" + RESULT + ")");
+      if (!whole) {
+        keepState("__builtin_addressof(" + RESULT + ")");
+      }
+      frame.observe(it -> it.result(entry.effects().resultType(), receiverType(), RESULT));
+      frame.mark();
+      frame.line(views.isEmpty() ? "}" : "");
     }
     phase(MutantSwitch.SET_UP);
+  }
+
+  private String receiverType() {
+    return entry.unit().hasReceiver()
+            && entry.unit().arguments().getFirst() instanceof Instance object
+            && !object.recipes().isEmpty()
+        ? object.recipes().getFirst().type()
+        : "void";
   }
 
   private void keepObjects() {

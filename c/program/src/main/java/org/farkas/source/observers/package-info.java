@@ -1,0 +1,2 @@
+/** Writes the code through which the native program of a C++ file shows what tests compare. */
+package org.farkas.source.observers;
