@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.farkas.certificate.Certificate;
+import org.farkas.cfg.CallSiteConstants;
 import org.farkas.criteria.Target;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.Assumption;
@@ -60,7 +61,7 @@ public final class ProofCheck {
     List<Query> refuted = new ArrayList<>();
     // Ranges hold in any activation of a function, whatever its callers and its memory do.
     if (!blocked.isEmpty() && argument instanceof Certificate.Intervals intervals) {
-      Outcome ranges = ranges(blocked, intervals);
+      Outcome ranges = ranges(blocked, intervals, CallSiteConstants.NONE);
       obstacles.keySet().retainAll(ranges.whyNot().keySet());
       ranges.refuted().forEach(query -> refuted.add(query.named("local-")));
     }
@@ -107,7 +108,7 @@ public final class ProofCheck {
     }
     Outcome first =
         switch (argument) {
-          case Certificate.Intervals intervals -> ranges(targets, intervals);
+          case Certificate.Intervals intervals -> ranges(targets, intervals, constants());
           case Certificate.Invariant invariant -> check(targets, invariant, named);
           case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ ->
               check(targets, hints(argument), named);
@@ -137,10 +138,19 @@ public final class ProofCheck {
     return new InvariantCheck(unit, solver, timeoutMillis, typed).check(targets, invariant);
   }
 
-  private Outcome ranges(List<Target> targets, Certificate.Intervals intervals) {
+  private CallSiteConstants constants() {
+    return unit.surroundings().ownCallsOnly()
+        ? CallSiteConstants.of(
+            unit.module(), unit.function().name(), unit.source()::isOnlyCalledByName)
+        : CallSiteConstants.NONE;
+  }
+
+  private Outcome ranges(
+      List<Target> targets, Certificate.Intervals intervals, CallSiteConstants constants) {
     Refutations refutations = new Refutations(List.of(), solver, timeoutMillis);
     List<Target> shown =
-        new RegionProof(unit, intervals, Simplifications.newContext(), refutations).shown(targets);
+        new RegionProof(unit, intervals, constants, Simplifications.newContext(), refutations)
+            .shown(targets);
     Map<String, String> whyNot = new LinkedHashMap<>();
     targets.stream()
         .filter(each -> !shown.contains(each))

@@ -270,6 +270,13 @@ public record SourceModel(
     return named(functions, name).or(() -> named(sequences, name));
   }
 
+  /** Whether a function is a static one of C whose address is never taken. */
+  public boolean isOnlyCalledByName(String name) {
+    return function(name)
+        .filter(it -> it.defined() && it.fileLocal() && !it.addressTaken() && it.cpp().isEmpty())
+        .isPresent();
+  }
+
   private static Optional<FunctionInfo> named(List<FunctionInfo> some, String name) {
     List<FunctionInfo> found = GroupedList.of(some, FunctionInfo::name).named(name);
     return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst());

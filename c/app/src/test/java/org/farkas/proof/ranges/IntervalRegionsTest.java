@@ -12,6 +12,7 @@ import java.util.Set;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.certificate.Certificate;
+import org.farkas.cfg.CallSiteConstants;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.expr.TermContext;
@@ -85,7 +86,12 @@ class IntervalRegionsTest {
       UnitEngine engine, List<Target> claimed, List<Certificate.RangesAt> ranges) {
     TermContext terms = Simplifications.newContext();
     Refutations refutations = new Refutations(List.of(), new BitwuzlaTextSolver(), 60_000);
-    return new RegionProof(checkable(engine), new Certificate.Intervals(ranges), terms, refutations)
+    return new RegionProof(
+            checkable(engine),
+            new Certificate.Intervals(ranges),
+            CallSiteConstants.NONE,
+            terms,
+            refutations)
         .shown(claimed);
   }
 }

@@ -13,10 +13,12 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.certificate.Certificate;
+import org.farkas.cfg.CallSiteConstants;
 import org.farkas.cfg.ranges.FunctionRanges;
 import org.farkas.cfg.ranges.RangeAnalysis;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.Surroundings;
 import org.farkas.ir.Function;
 import org.farkas.model.Assumption;
 import org.farkas.oracle.MarkedConditions;
@@ -34,6 +36,7 @@ import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -103,6 +106,60 @@ class IntervalCheckTest {
       for (Certificate.RangesAt one : never) {
         assertThat(confirmed(engine, reached, List.of(one))).isEmpty();
       }
+    }
+  }
+
+  /** The ranges always claim that the mode is 1 or 2. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "true # true # static # return step(1) + pass(2);",
+        "false # false # static # return step(1) + pass(2);",
+        "false # true # extern # return step(1) + pass(2);",
+        "false # true # static # return step(1) + pass(3);",
+        "false # true # static # return step(1) + pass(n);",
+        "false # true # static # int (*volatile p)(int) = pass; return pass(1) + p(n);"
+      })
+  void onlyTheConstantsOfAllCallsAreAssumed(
+      boolean holds, boolean ownCallsOnly, String linkage, String body) throws IOException {
+    String text =
+        """
+        %s int step(int mode) { if (mode > 2) return 7; return 0; }
+        static int pass(int mode) { return step(mode); }
+        int unit(int n) { %s }
+        """
+            .formatted(linkage, body);
+    Certificate.Intervals argument;
+    try (UnitEngine engine =
+        ClangEngine.open(
+            UnitText.request(folder, text.replace(body, "return step(1) + pass(2);")))) {
+      org.farkas.ir.Module module = checkable(engine).module();
+      argument =
+          IntervalCertificate.of(
+              List.of(
+                  RangeAnalysis.of(
+                          module.functions().get("step"),
+                          CallSiteConstants.of(module, "unit", _ -> true),
+                          () -> false)
+                      .orElseThrow()));
+    }
+    try (UnitEngine engine = ClangEngine.open(UnitText.request(folder, text))) {
+      Unit unit = checkable(engine).in(new Surroundings(Set.of(), Set.of(), ownCallsOnly));
+      List<Target> claimed =
+          new BranchCriterion()
+              .targets(engine.source(), Set.of("step")).stream()
+                  .filter(each -> each.outcome().equals("true"))
+                  .toList();
+
+      Outcome outcome =
+          new ProofCheck(
+                  unit, new CompleteSolver(new BitwuzlaTextSolver()), CountedWork.HANG_GUARD_MILLIS)
+              .check(claimed, argument, ASSUMED);
+
+      assertThat(claimed).hasSize(1);
+      assertThat(outcome.refuted().stream().anyMatch(each -> each.name().contains("region-")))
+          .isEqualTo(holds);
     }
   }
 

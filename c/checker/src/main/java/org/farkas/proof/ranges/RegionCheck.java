@@ -1,5 +1,6 @@
 package org.farkas.proof.ranges;
 
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -41,12 +42,19 @@ import org.farkas.source.SourceModel;
  * from where nothing of it holds to where some of it does; that none leads from there to a label.
  *
  * <p>Only registers are followed; what is read of memory, and what calls give, may be anything. So
- * it holds of each activation by itself, whoever called it with whatever, and memory, sizes and
- * sharing play no part.
+ * it holds of each activation by itself, with any arguments but those known to be constants, and
+ * memory, sizes and sharing play no part.
  */
 final class RegionCheck {
   private final SourceModel source;
   private final Function function;
+
+  /** The values of the parameters that only get constants. */
+  private final Map<Value.Register, Set<BigInteger>> arguments;
+
+  /** Any values of all registers. Each query is about one piece at a time, so pieces share them. */
+  private final Map<String, Term> anything = new LinkedHashMap<>();
+
   private final Regions regions;
   private final Data data;
   private final TermContext terms;
@@ -65,7 +73,13 @@ final class RegionCheck {
 
   /** */
   RegionCheck(
-      SourceModel source, Function function, Regions regions, Data data, Refutations refutations) {
+      SourceModel source,
+      Function function,
+      Map<Value.Register, Set<BigInteger>> arguments,
+      Regions regions,
+      Data data,
+      Refutations refutations) {
+    this.arguments = arguments;
 
     this.source = source;
     this.function = function;
@@ -140,14 +154,18 @@ final class RegionCheck {
     /** Whether it leads from where nothing of what never holds does only to such points. */
     boolean keeps() {
       CodePoint from = new CodePoint(function.name(), block.index(), start);
-      function.parameters().forEach(this::begin);
-      for (Block other : function.blocks()) {
-        other.phis().forEach(phi -> begin(phi.result()));
-        other.instructions().forEach(i -> i.defines().ifPresent(this::begin));
+      if (anything.isEmpty()) {
+        function.parameters().forEach(this::begin);
+        for (Block other : function.blocks()) {
+          other.phis().forEach(phi -> begin(phi.result()));
+          other.instructions().forEach(i -> i.defines().ifPresent(this::begin));
+        }
+        anything.putAll(registers);
       }
+      registers.putAll(anything);
       Term before = regions.at(from, registers, data);
       boolean entry = block.index() == 0 && start == 0;
-      if (entry && !refutations.refuted(before, "begins", Long.MAX_VALUE)) {
+      if (entry && !refutations.refuted(terms.and(called(), before), "begins", Long.MAX_VALUE)) {
         return false;
       }
       guard = terms.not(before);
@@ -162,6 +180,20 @@ final class RegionCheck {
         }
       }
       return leave(block.terminator());
+    }
+
+    private Term called() {
+      List<Term> all = new ArrayList<>();
+      arguments.forEach(
+          (parameter, values) -> {
+            Term argument = value(parameter);
+            all.add(
+                terms.any(
+                    values.stream()
+                        .map(each -> terms.eq(argument, terms.constant(argument.widthBits(), each)))
+                        .toList()));
+          });
+      return terms.all(all);
     }
 
     private void begin(Value.Register register) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.NecessaryMarks;
 import org.farkas.cfg.CallGraph;
+import org.farkas.cfg.CallSiteConstants;
 import org.farkas.criteria.Target;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.Function;
@@ -27,13 +28,19 @@ public final class RegionProof {
   private final Certificate.Intervals argument;
   private final TermContext terms;
   private final Data data;
+  private final CallSiteConstants constants;
   private final Refutations refutations;
 
   /** By marks, the names of the functions in which they stand. */
   private final Map<MarkCall, Set<String>> places = new HashMap<>();
 
   public RegionProof(
-      Unit unit, Certificate.Intervals argument, TermContext terms, Refutations refutations) {
+      Unit unit,
+      Certificate.Intervals argument,
+      CallSiteConstants constants,
+      TermContext terms,
+      Refutations refutations) {
+    this.constants = constants;
     this.unit = unit;
     this.argument = argument;
     this.terms = terms;
@@ -87,7 +94,9 @@ public final class RegionProof {
     Regions regions = Regions.of(terms, function.name(), argument);
     try {
 
-      return new RegionCheck(unit.source(), function, regions, data, refutations).shown(goals);
+      return new RegionCheck(
+              unit.source(), function, constants.parametersOf(function), regions, data, refutations)
+          .shown(goals);
     } catch (Unrepresented e) {
       return List.of();
     }

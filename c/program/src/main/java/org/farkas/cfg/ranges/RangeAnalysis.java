@@ -13,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.farkas.cfg.CallSiteConstants;
 import org.farkas.cfg.DepthFirstOrder;
 import org.farkas.cfg.DirectedGraph;
 import org.farkas.cfg.FunctionGraph;
@@ -20,6 +21,7 @@ import org.farkas.cfg.LiveRegisters;
 import org.farkas.cfg.Loops;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
+import org.farkas.ir.Type;
 
 /**
  * What the integer registers of a function may be at the start of each block, in any activation,
@@ -60,6 +62,8 @@ public final class RangeAnalysis {
   /** By block, rows by the truth values in them. */
   private List<Map<List<Numbers>, Row>> rows = new ArrayList<>();
 
+  private Row atEntry = Row.NOTHING;
+
   private RangeAnalysis(Function function, BooleanSupplier stop) {
     this.function = function;
     this.stop = stop;
@@ -80,7 +84,25 @@ public final class RangeAnalysis {
 
   /** The same; nothing either if it is told to stop before it has an inductive result. */
   public static Optional<FunctionRanges> of(Function function, BooleanSupplier stop) {
+    return of(function, CallSiteConstants.NONE, stop);
+  }
+
+  /** The same for the activations whose arguments are known to be some constants. */
+  public static Optional<FunctionRanges> of(
+      Function function, CallSiteConstants constants, BooleanSupplier stop) {
     RangeAnalysis analysis = new RangeAnalysis(function, stop);
+    constants
+        .parametersOf(function)
+        .forEach(
+            (parameter, values) -> {
+              int bits = ((Type.Int) parameter.type()).bits();
+              Numbers all =
+                  values.stream()
+                      .map(each -> Numbers.of(bits, each))
+                      .reduce(Numbers::join)
+                      .orElseThrow();
+              analysis.atEntry = analysis.atEntry.with(parameter.index(), all);
+            });
     if (!analysis.ascend()) {
       return Optional.empty();
     }
@@ -98,7 +120,7 @@ public final class RangeAnalysis {
     PriorityQueue<Integer> open =
         new PriorityQueue<>((a, b) -> order.postorderNumber(b) - order.postorderNumber(a));
     BitSet waiting = new BitSet();
-    add(FunctionGraph.ENTRY, Row.NOTHING, visits);
+    add(FunctionGraph.ENTRY, atEntry, visits);
     open.add(FunctionGraph.ENTRY);
     long steps = 0;
     while (!open.isEmpty()) {
@@ -191,7 +213,7 @@ public final class RangeAnalysis {
   private List<Map<List<Numbers>, Row>> follow(List<Map<List<Numbers>, Row>> from) {
     List<Map<List<Numbers>, Row>> next = new ArrayList<>();
     function.blocks().forEach(_ -> next.add(new LinkedHashMap<>()));
-    next.getFirst().put(key(FunctionGraph.ENTRY, Row.NOTHING), Row.NOTHING);
+    next.getFirst().put(key(FunctionGraph.ENTRY, atEntry), atEntry);
     for (int block = 0; block < from.size(); block++) {
       for (BlockRun.Edge edge : edges(block, from.get(block).values())) {
         next.get(edge.to()).merge(key(edge.to(), edge.row()), edge.row(), Row::join);

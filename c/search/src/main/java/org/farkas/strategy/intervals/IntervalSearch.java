@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.NecessaryMarks;
+import org.farkas.cfg.CallSiteConstants;
 import org.farkas.cfg.ReturnsTwice;
 import org.farkas.cfg.ranges.FunctionRanges;
 import org.farkas.cfg.ranges.RangeAnalysis;
@@ -35,6 +36,20 @@ public final class IntervalSearch implements Search {
   private final UnitTask task;
   private final Confirmer confirmer;
   private Optional<Certificate> certificate = Optional.empty();
+
+  private CallSiteConstants constants = CallSiteConstants.NONE;
+
+  /** For a project run, in which a proof is only about the calls that its own function makes. */
+  public static IntervalSearch withCallSites(
+      UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    IntervalSearch search = new IntervalSearch(task, confirmer, statistics);
+    if (task.function().cpp().isEmpty()) {
+      search.constants =
+          CallSiteConstants.of(
+              task.module(), task.function().name(), task.source()::isOnlyCalledByName);
+    }
+    return search;
+  }
 
   public IntervalSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
     this.task = task;
@@ -96,7 +111,7 @@ public final class IntervalSearch implements Search {
             || ReturnsTwice.mayIn(function)
             || (large && hasProbes(function))
         ? Optional.empty()
-        : RangeAnalysis.of(function, () -> large && task.budget().over())
+        : RangeAnalysis.of(function, constants, () -> large && task.budget().over())
             .filter(FunctionRanges::supported);
   }
 
