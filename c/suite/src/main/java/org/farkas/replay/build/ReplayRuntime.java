@@ -46,6 +46,7 @@ public final class ReplayRuntime {
           "image.h",
           "mutations.h",
           "finds.h",
+          "states.h",
           "fuzzer.h",
           "container.h",
           "child.h",

@@ -36,6 +36,24 @@ struct farkas_site {
   uint16_t entry[2]; /* that has the least distance */
 };
 
+enum { farkas_most_states = 1 << 18, farkas_most_events = 32, farkas_state_queues = 8 };
+
+/* The search of states.h. States are numbered from 1. */
+struct farkas_states {
+  uint32_t active, batch, finds, wrong;
+  uint32_t entry, field; /* give the other inputs, and hold the events */
+  uint32_t current, event, count, event_count;
+  uint64_t events[farkas_most_events];
+  uint32_t first[farkas_state_queues], last[farkas_state_queues];
+  uint32_t seen[farkas_most_states]; /* a Bloom filter */
+  uint8_t similar[farkas_most_states];
+  struct farkas_node {
+    uint32_t parent, next; /* next in its queue */
+    uint16_t depth, event;
+  } nodes[farkas_most_states];
+  unsigned char bytes[32 << 20];
+};
+
 /* What outlasts a batch. The server maps it; it starts as zeros. */
 static struct farkas_campaign {
   uint32_t batch, most_marks, entry_count, used_bytes, site_count, finder_count;
@@ -49,6 +67,7 @@ static struct farkas_campaign {
     uint32_t start, size, marks;
   } entries[farkas_most_entries];
   unsigned char bytes[farkas_corpus_bytes];
+  struct farkas_states states;
 } *farkas_campaign;
 
 enum farkas_operand_kind { farkas_integers, farkas_floats, farkas_strings };
@@ -79,6 +98,7 @@ static uint32_t farkas_edge_count, farkas_goal_count, farkas_approach_count, far
 static uint32_t farkas_previous, farkas_mark_limit;
 static int farkas_fuzzing, farkas_logging;
 static enum farkas_ending farkas_ending;
+static const struct farkas_block *farkas_event_block; /* while states are searched, which observes only goals */
 static uint64_t farkas_work; /* in nanoseconds of a fast machine */
 static uint64_t farkas_allocated_bytes;
 
@@ -130,7 +150,11 @@ static inline void farkas_pass_edge(uint32_t place) {
 
 static inline void farkas_pass(uint32_t goal) {
   farkas_reach(goal);
-  farkas_pass_edge(goal);
+  if (farkas_event_block == 0) {
+    farkas_pass_edge(goal);
+  } else {
+    farkas_count_mark();
+  }
 }
 
 static inline void farkas_pass_condition(uint32_t mark) {
@@ -143,7 +167,7 @@ static inline void farkas_pass_condition(uint32_t mark) {
 
 static inline void farkas_pass_decision(uint32_t mark) {
   farkas_reach((uint32_t)farkas_decision_goals + mark);
-  farkas_work += 12;
+  farkas_work += farkas_event_block == 0 ? 12 : 4;
   uint32_t row = farkas_rows_of == 0 ? 0 : farkas_seen->rows[mark >> 1];
   if (row != 0) {
     uint32_t goal = ((uint32_t)farkas_row_goals + (row >> 15) % farkas_row_space) % farkas_goal_space;

@@ -44,6 +44,9 @@ static void farkas_keep(uint64_t branch, double distance) {
 
 /* The order in `flags` is 0 for == and !=, 1 for a signed one, 2 for an unsigned one. */
 void __farkas_compare_integers(uint64_t a, uint64_t b, int flags, _Bool result) {
+  if (farkas_event_block != 0) {
+    return;
+  }
   if (farkas_fuzzing) {
     farkas_pass_integers(farkas_caller, a, b, flags, result);
   }

@@ -299,12 +299,19 @@ static int farkas_batch_is_over(uint64_t work_limit) {
 }
 
 /* An entry from before the format grew gets the default values of the new fields. */
+static void farkas_read_entry(const struct farkas_entry *entry, unsigned char *image) {
+  farkas_move(image, farkas_defaults, farkas_image_size);
+  farkas_move(image, farkas_campaign->bytes + entry->start, entry->size);
+}
+
+#include "states.h"
+
 static void farkas_fuzz_entry(const struct farkas_entry *entry, uint64_t work_limit) {
   unsigned char *parent = farkas_spare_images[0];
-  farkas_move(parent, farkas_defaults, farkas_image_size);
-  farkas_move(parent, farkas_campaign->bytes + entry->start, entry->size);
+  farkas_read_entry(entry, parent);
   farkas_move(farkas_image, parent, farkas_image_size);
   farkas_study();
+  farkas_look_for_event_loop((uint32_t)(entry - farkas_campaign->entries));
   uint64_t start = farkas_work;
   for (uint32_t i = 0; i < 256 && (i < 12 || farkas_work - start < 200000) && !farkas_batch_is_over(work_limit); i++) {
     farkas_move(farkas_image, parent, farkas_image_size);
@@ -314,6 +321,7 @@ static void farkas_fuzz_entry(const struct farkas_entry *entry, uint64_t work_li
       farkas_repair();
     }
   }
+  farkas_search_states(farkas_work - start < work_limit / 8 ? farkas_work - start : work_limit / 8);
 }
 
 /* A count, then so many items; returns the first. */

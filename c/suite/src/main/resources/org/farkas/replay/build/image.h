@@ -179,10 +179,14 @@ void __farkas_access_bytes(const unsigned char *address, uint64_t size) {
   }
 }
 
+static const void *farkas_next_event(uint64_t call);
+
 /* Whether the image holds a stub's results; then it gives that of one call. */
 static int farkas_give_result(int stub, uint64_t call, void *result, uint64_t size) {
   const struct farkas_block *block = farkas_fuzzing ? farkas_results[stub] : 0;
-  if (block != 0 && call < *(const farkas_count *)(farkas_image + block->extra)) {
+  if (block != 0 && block == farkas_event_block) {
+    farkas_move(result, farkas_next_event(call), size < block->size ? size : block->size);
+  } else if (block != 0 && call < *(const farkas_count *)(farkas_image + block->extra)) {
     farkas_move(result, farkas_image + block->offset + call * block->size, size < block->size ? size : block->size);
   }
   return block != 0;
