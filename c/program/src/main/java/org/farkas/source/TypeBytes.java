@@ -34,6 +34,11 @@ public final class TypeBytes {
           bytes.set(from, Math.toIntExact(from + used));
         }
       }
+      case CType.Array array when array.element() instanceof CType.Int -> {
+        if (!pointers && array.count() > 0) {
+          bytes.set(from, Math.toIntExact(from + array.sizeBytes()));
+        }
+      }
       case CType.Array array -> {
         for (long i = 0; i < array.count(); i++) {
           mark(array.element(), offset + i * array.element().sizeBytes(), bytes, pointers);

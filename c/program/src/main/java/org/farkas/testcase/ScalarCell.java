@@ -235,8 +235,8 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
     BitSet pointers = TypeBytes.pointers(union);
     pointers.andNot(TypeBytes.values(union));
     CType.Int octet = new CType.Int("unsigned char", 8, false, CType.IntKind.CHAR, 1);
-    for (int i = from; i < union.sizeBytes(); i++) {
-      if (!pointers.get(i) && !large.get(i)) {
+    for (int i = large.nextClearBit(from); i < union.sizeBytes(); i = large.nextClearBit(i + 1)) {
+      if (!pointers.get(i)) {
         cells.add(new ScalarCell(bitOffset + i * 8L, 8, 8, octet, path + "{" + i + "}"));
       }
     }

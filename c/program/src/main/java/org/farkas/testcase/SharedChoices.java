@@ -143,7 +143,18 @@ public final class SharedChoices {
   }
 
   /** Two objects, by their ids, that could share memory. */
-  public record Overlap(int one, int other) {}
+  public record Overlap(int one, int other) {
+    /** The default one collides for most pairs of small numbers. */
+    @Override
+    public int hashCode() {
+      return one * 40_503 + other;
+    }
+
+    @Override
+    public boolean equals(Object that) {
+      return that instanceof Overlap it && it.one == one && it.other == other;
+    }
+  }
 
   /** Which objects pointers of the layout could lead into although they are not their own. */
   public static Set<Overlap> overlaps(InputLayout layout) {

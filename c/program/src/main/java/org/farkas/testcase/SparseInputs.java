@@ -70,7 +70,10 @@ public final class SparseInputs {
           .fields()
           .forEach(field -> markLarge(field.type(), offset + field.offsetBits() / 8, large));
     } else if (type instanceof CType.Record union) {
-      largeBytesOfUnion(union).stream().forEach(at -> large.set((int) offset + at));
+      BitSet own = largeBytesOfUnion(union);
+      for (int at = own.nextSetBit(0); at >= 0; at = own.nextSetBit(own.nextClearBit(at))) {
+        large.set((int) offset + at, (int) offset + own.nextClearBit(at));
+      }
     } else if (type instanceof CType.Array array
         && array.element().sizeBytes() > MAX_DENSE_SCALARS) {
       for (long i = 0; i < array.count(); i++) {
@@ -98,7 +101,9 @@ public final class SparseInputs {
   public static List<ScalarCell> usedCells(InputObject object, ObjectValue value) {
     BitSet used = new BitSet();
     for (int i = 0; i < value.sizeBytes(); i++) {
-      used.set(i, value.byteAt(i) != 0);
+      if (value.byteAt(i) != 0) {
+        used.set(i);
+      }
     }
     List<ScalarCell> cells = new ArrayList<>();
     collect(typeOf(object), 0, object.name(), used, cells);

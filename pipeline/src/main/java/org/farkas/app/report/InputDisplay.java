@@ -25,6 +25,11 @@ final class InputDisplay {
   /** With {@code --calls}, a path starts with the number of its call. */
   private static final String CALL = "((?:call \\d+: )?)";
 
+  private static final Pattern START = Pattern.compile("^" + CALL);
+  private static final Pattern POINTEE = Pattern.compile("^" + CALL + "\\*");
+  private static final Pattern OWN_OBJECT = Pattern.compile("^object " + CALL + "\\*");
+  private static final String REST = ", the rest";
+
   /** The owner of parameters, variables and whatever else is always shown. */
   private static final String ROOT = "";
 
@@ -74,22 +79,22 @@ final class InputDisplay {
     if (pointsToOwnObject(input.path())) {
       return "not NULL";
     }
-    String other = input.value().replaceFirst("^object " + CALL + "\\*", "$1");
+    String other = OWN_OBJECT.matcher(input.value()).replaceFirst("$1");
     return !other.equals(input.value()) && pointsToOwnObject(other) ? other : input.value();
   }
 
   private boolean pointsToOwnObject(String path) {
-    return ("object " + objectOf(path)).equals(pointers.get(path));
+    return pointers.containsKey(path) && ("object " + objectOf(path)).equals(pointers.get(path));
   }
 
   private static String objectOf(String pointer) {
-    return pointer.replaceFirst("^" + CALL, "$1*");
+    return START.matcher(pointer).replaceFirst("$1*");
   }
 
   /** The name of the object that holds an input: that of the last pointer on its path. */
   private String owner(String path) {
-    String whole = path.replaceFirst(", the rest$", "");
-    String pointer = whole.replaceFirst("^" + CALL + "\\*", "$1");
+    String whole = path.endsWith(REST) ? path.substring(0, path.length() - REST.length()) : path;
+    String pointer = POINTEE.matcher(whole).replaceFirst("$1");
     if (!pointer.equals(whole) && isPointer(pointer)) {
       return whole;
     }

@@ -54,7 +54,7 @@ final class Calls {
 
   void call(Op.Call op) {
     Callee callee = op.callee() != null ? op.callee() : indirect(op);
-    errorNumber.called(callee.name());
+    errorNumber.called(callee);
     switch (callee) {
       case Callee.Defined defined -> {
         if (defined.name().equals(SAVES_PLACE)) {
@@ -244,14 +244,22 @@ final class Calls {
     int wanted = function.parameters().size();
     boolean fits = function.variadic() ? given >= wanted : given == wanted;
     for (int i = 0; fits && i < wanted; i++) {
-      fits = op.argumentTypes()[i].equals(function.parameters().get(i).type());
+      fits = same(op.argumentTypes()[i], function.parameters().get(i).type());
     }
     if (fits && op.result() >= 0) {
-      fits = op.resultType().equals(function.result());
+      fits = same(op.resultType(), function.result());
     }
     if (!fits) {
       throw mismatch(function.name(), op);
     }
+  }
+
+  /** The comparison of records is slow for something that every call does. */
+  private static boolean same(Type one, Type other) {
+    return one == other
+        || (one instanceof Type.Int a && other instanceof Type.Int b
+            ? a.bits() == b.bits()
+            : one.equals(other));
   }
 
   private void requireLibrarys(String name, Op.Call op) {

@@ -3,9 +3,11 @@ package org.farkas.exec.machine;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.memory.MemoryObject;
@@ -20,11 +22,21 @@ import org.farkas.ir.Value;
  * values that tests choose; what it decides elsewhere is approximate.
  */
 final class ErrorNumber {
+  private static final WeakIdentityCache<Function, Boolean> READS =
+      new WeakIdentityCache<>(ErrorNumber::reads);
+
   private final Execution x;
   private final Map<String, Boolean> readers = new HashMap<>();
+  private final Map<Callee, Boolean> writers = new IdentityHashMap<>();
+  private final java.util.function.Function<Callee, Boolean> mayWrite;
 
   ErrorNumber(Execution x) {
     this.x = x;
+    this.mayWrite =
+        callee ->
+            !callee.name().startsWith("_Z")
+                && x.program.errorNumber().isPresent()
+                && LibraryModels.mayChangeErrno(callee.name());
   }
 
   /** The unit is about to be called. */
@@ -33,14 +45,11 @@ final class ErrorNumber {
   }
 
   /** A function is about to be called. */
-  void called(String function) {
-    if (function.startsWith("_Z")) {
-      return; // no function of the C library; C++ makes such calls every few instructions
+  void called(Callee callee) {
+    // Marks and the calls of C++ come every few instructions.
+    if (!(callee instanceof Callee.Instrumentation) && writers.computeIfAbsent(callee, mayWrite)) {
+      change("errno after " + spoken(callee.name()), x.program.errorNumber().orElseThrow());
     }
-    x.program
-        .errorNumber()
-        .filter(_ -> LibraryModels.mayChangeErrno(function))
-        .ifPresent(object -> change("errno after " + spoken(function), object));
   }
 
   /** A stub may have set it. */
@@ -57,7 +66,7 @@ final class ErrorNumber {
                 x.program.reachableFrom(unit).stream()
                     .filter(x.program::isUserCode)
                     .map(x.program.module().functions()::get)
-                    .anyMatch(function -> function != null && reads(function)));
+                    .anyMatch(function -> function != null && READS.get(function)));
   }
 
   private static boolean reads(Function function) {

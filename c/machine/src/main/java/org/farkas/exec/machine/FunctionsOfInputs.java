@@ -93,7 +93,7 @@ record FunctionsOfInputs(Execution x) {
    */
   static void compared(Execution x, Object one, Object other) {
     SourceModel source = x.program.source();
-    if (source.otherFunctions().isEmpty()) {
+    if (source.otherFunctions().isEmpty() || (isData(one) && isData(other))) {
       return;
     }
     List<String> functions =
@@ -110,5 +110,9 @@ record FunctionsOfInputs(Execution x) {
                         && source.function(name).filter(FunctionInfo::addressTaken).isEmpty())) {
       x.decisions.presume("input pointers do not point to functions that only other files declare");
     }
+  }
+
+  private static boolean isData(Object reference) {
+    return reference instanceof MemoryObject object && object.kind() != MemoryObject.Kind.FUNCTION;
   }
 }

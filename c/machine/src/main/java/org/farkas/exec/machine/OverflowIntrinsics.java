@@ -12,7 +12,8 @@ import org.farkas.ir.Instruction.BinaryOperator;
 /** Arithmetic that reports overflow, or saturates. */
 record OverflowIntrinsics(Execution x) {
   static boolean handles(String name) {
-    return name.matches("[su](add|sub|mul)\\.with\\.overflow\\..*");
+    return name.contains(".with.overflow.")
+        && name.matches("[su](add|sub|mul)\\.with\\.overflow\\..*");
   }
 
   void call(String name, Op.Call op) {

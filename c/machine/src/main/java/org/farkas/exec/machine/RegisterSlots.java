@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -27,20 +28,27 @@ import org.farkas.ir.Value;
 final class RegisterSlots {
   private static final int NONE = -1;
 
-  private final Function function;
+  /** Each search has a machine of its own, and they all decode the same functions. */
+  private static final WeakIdentityCache<Function, RegisterSlots> KNOWN =
+      new WeakIdentityCache<>(RegisterSlots::assign);
+
   private final int[] slotOf;
   private int count;
 
   private RegisterSlots(Function function) {
-    this.function = function;
+
     this.slotOf = new int[function.registerCount()];
     Arrays.fill(slotOf, NONE);
   }
 
   static RegisterSlots of(Function function) {
+    return KNOWN.get(function);
+  }
+
+  private static RegisterSlots assign(Function function) {
     RegisterSlots slots = new RegisterSlots(function);
     function.parameters().forEach(parameter -> slots.own(parameter.index()));
-    BitSet shareable = slots.shareable();
+    BitSet shareable = slots.shareable(function);
     for (Block block : function.blocks()) {
       block.phis().forEach(phi -> slots.own(phi.result().index()));
       for (Instruction instruction : block.instructions()) {
@@ -53,7 +61,7 @@ final class RegisterSlots {
     int first = slots.count;
     int most = first;
     for (Block block : function.blocks()) {
-      most = Math.max(most, slots.share(block, shareable, first));
+      most = Math.max(most, slots.share(function, block, shareable, first));
     }
     slots.count = most;
     return slots;
@@ -81,7 +89,7 @@ final class RegisterSlots {
   }
 
   /** Registers that instructions define and that are used in the same block only. */
-  private BitSet shareable() {
+  private BitSet shareable(Function function) {
     BitSet result = new BitSet();
     int[] blockOf = new int[slotOf.length];
     Arrays.fill(blockOf, NONE);
@@ -98,6 +106,7 @@ final class RegisterSlots {
     }
     for (Block block : function.blocks()) {
       forUsesIn(
+          function,
           block,
           (register, _) -> {
             if (blockOf[register] != block.index()) {
@@ -115,7 +124,7 @@ final class RegisterSlots {
   }
 
   /** What flows from a block into phis is used at its end. */
-  private void forUsesIn(Block block, Use use) {
+  private void forUsesIn(Function function, Block block, Use use) {
     List<Instruction> instructions = block.instructions();
     for (int i = 0; i < instructions.size(); i++) {
       int number = i;
@@ -140,9 +149,12 @@ final class RegisterSlots {
   }
 
   /** Gives places to a block's shareable registers; returns the number of places in use then. */
-  private int share(Block block, BitSet shareable, int first) {
+  private int share(Function function, Block block, BitSet shareable, int first) {
     Map<Integer, Integer> lastUse = new HashMap<>();
-    forUsesIn(block, (register, instruction) -> lastUse.merge(register, instruction, Math::max));
+    forUsesIn(
+        function,
+        block,
+        (register, instruction) -> lastUse.merge(register, instruction, Math::max));
     Deque<Integer> free = new ArrayDeque<>();
     List<List<Integer>> endingAt = new ArrayList<>();
     for (int i = 0; i <= block.instructions().size(); i++) {

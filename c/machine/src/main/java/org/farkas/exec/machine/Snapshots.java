@@ -35,6 +35,9 @@ final class Snapshots {
 
   private static final int MAX_OBSERVED_BLOCKS = 200;
 
+  /** So many plain bytes are copied at once. */
+  private static final int PLAIN_RUN = 256;
+
   private final Execution x;
   private final State state;
   private final Evaluator evaluator;
@@ -187,7 +190,11 @@ final class Snapshots {
     ValueSlot slot = new ValueSlot();
     int pointerBytes = x.program.pointerBits() / 8;
     for (int i = 0; i < size; i++) {
-      if (contents.get().plain(from + i, 1)) {
+      int run = i % PLAIN_RUN == 0 ? Math.min(PLAIN_RUN, size - i) : 0;
+      if (run > 1 && contents.get().plain(from + i, run)) {
+        contents.get().copyRaw(from + i, bytes, i, run);
+        i += run - 1;
+      } else if (contents.get().plain(from + i, 1)) {
         bytes[i] = contents.get().rawByte(from + i);
       } else if (contents.get().isIndeterminate(from + i)) {
         unknown.set(i);

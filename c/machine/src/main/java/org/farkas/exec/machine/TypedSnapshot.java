@@ -24,6 +24,9 @@ final class TypedSnapshot {
   /** The bytes of the pointers that memory holds, whatever the type has there. */
   private final BitSet addresses = new BitSet();
 
+  /** The bytes that are unknown or belong to such a pointer. */
+  private final BitSet special = new BitSet();
+
   private TypedSnapshot(Snapshot raw, int pointerBytes) {
     this.pointerBytes = pointerBytes;
     this.raw = raw;
@@ -39,6 +42,8 @@ final class TypedSnapshot {
                 addresses.set(at.intValue(), at.intValue() + pointerBytes);
               }
             });
+    special.or(addresses);
+    special.or(rawUnknown);
   }
 
   /** The contents as {@code count} elements of a type. */
@@ -83,12 +88,12 @@ final class TypedSnapshot {
   }
 
   private void keep(long offset, long size, boolean union) {
-    if (rawUnknown.isEmpty() && addresses.isEmpty() && size > 0) {
+    if (size > 0) {
       System.arraycopy(memory, (int) offset, bytes, (int) offset, (int) size);
-      return;
     }
-    for (int i = (int) offset; i < offset + size; i++) {
-      bytes[i] = memory[i];
+    for (int i = special.nextSetBit((int) offset);
+        i >= 0 && i < offset + size;
+        i = special.nextSetBit(i + 1)) {
       if (rawUnknown.get(i) || !union && addresses.get(i)) {
         unknown.set(i);
       }

@@ -241,6 +241,11 @@ public final class Contents {
     return bytes[offset];
   }
 
+  /** The same for several bytes. */
+  public void copyRaw(int offset, byte[] to, int at, int size) {
+    System.arraycopy(bytes, offset, to, at, size);
+  }
+
   /** Up to 8 concrete bytes as a number, zero-extended. */
   public long read(int offset, int size) {
     return switch (size) {

@@ -292,11 +292,14 @@ public final class ObjectInitialisers {
     List<Optional<Initialiser>> elements = new ArrayList<>();
     int present = 0;
     int used = 0;
+    boolean numbersOnly =
+        value
+            .pointers()
+            .subMap(offset - Long.BYTES + 1, offset + Math.max(0, count * size))
+            .isEmpty();
     for (long i = 0; i < count; i++) {
       Optional<Initialiser> one =
-          value.pointers().isEmpty()
-                  && isZero(offset + i * size, size)
-                  && element instanceof CType.Int
+          numbersOnly && isZero(offset + i * size, size) && element instanceof CType.Int
               ? Optional.empty()
               : any(element, offset + i * size, lvalue.element(i, offset + i * size));
       if (whole && i == count - 1 && one.isEmpty()) {

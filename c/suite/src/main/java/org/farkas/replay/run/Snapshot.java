@@ -117,7 +117,7 @@ final class Snapshot {
         }
       }
       case CType.Array array -> {
-        for (long i = 0; i < array.count(); i++) {
+        for (long i = 0; i < array.count() && !array.element().isNumber(); i++) {
           long element = offset + i * array.element().sizeBytes();
           readUnionPointers(array.element(), Math.toIntExact(element));
         }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.farkas.base.ContentHash;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputVector;
@@ -93,14 +94,23 @@ final class ResultText {
 
   private String digits(ObjectValue value, BitSet skipped, int pointerBytes) {
     StringBuilder text = new StringBuilder();
+    byte[] bytes = value.bytes();
     for (int i = 0; i < value.sizeBytes(); ) {
+      SortedMap<Long, PointerTarget> later = value.pointers().tailMap((long) i);
+      int plain = (int) Math.min(bytes.length, later.isEmpty() ? bytes.length : later.firstKey());
+      plain = skipped.nextSetBit(i) < 0 ? plain : Math.min(plain, skipped.nextSetBit(i));
+      if (plain > i) {
+        text.append(HexFormat.of().formatHex(bytes, i, plain));
+        i = plain;
+        continue;
+      }
+
       PointerTarget target = value.pointers().get((long) i);
       int end = target == null ? i + 1 : Math.min(value.sizeBytes(), i + pointerBytes);
       int unknown = skipped.nextSetBit(i);
       if (unknown >= 0 && unknown < end) {
         text.append("??".repeat(end - i));
-      } else if (target == null) {
-        HexFormat.of().toHexDigits(text, value.byteAt(i));
+
       } else {
         text.append('<').append(target(target)).append('>');
       }
