@@ -41,9 +41,11 @@ final class RecentLayouts {
     }
     InputLayout layout = kept == null ? null : kept.get();
     if (layout == null) {
-      boolean large = build(code, ShapeGuess.FIRST).objects().size() > FEW_OBJECTS;
+      InputLayout first = build(code, ShapeGuess.FIRST);
+      boolean large = first.objects().size() > FEW_OBJECTS;
+      ShapeGuess own = large ? guess.withSingleRecords() : guess;
       layout =
-          build(code, large ? guess.withSingleRecords() : guess)
+          (own.equals(ShapeGuess.FIRST) ? first : build(code, own))
               .with(code.stubs(), guess.faithfulStubs());
     }
     synchronized (LAYOUTS) {

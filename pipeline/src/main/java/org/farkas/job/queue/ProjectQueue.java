@@ -159,6 +159,10 @@ public final class ProjectQueue {
     return String.join(", ", parts) + "; " + text;
   }
 
+  long toleranceMillis() {
+    return totalMillis.orElse(0) / 20;
+  }
+
   boolean isLimited() {
     return totalMillis.isPresent();
   }
@@ -201,9 +205,9 @@ public final class ProjectQueue {
   /** A file's part of the processor time that is left for searches. */
   synchronized long searchShare(QueuedFile file) {
     if (deterministic) {
-      return file.account.searchMillis();
+      return file.account.searchMillis(true);
     }
-    long millis = shared.searchMillis() - (opening ? unopenedMillis() : 0);
+    long millis = shared.searchMillis(true) - (opening ? unopenedMillis() : 0);
     long all = weight(unswept.contains(file) ? unswept : open) + (opening ? weight(unopened) : 0);
     return (long)
         ((double) millis

@@ -94,6 +94,11 @@ public final class QueuedFile {
             : Integer.MAX_VALUE;
   }
 
+  /** Whether the run will overrun its total budget noticeably, so that only delivery is left. */
+  public boolean isLate() {
+    return spareMillis() < -queue.toleranceMillis();
+  }
+
   /** The processor time that is left for a part of its polishing; very long without a limit. */
   public long polishingMillis(double part) {
     return queue.isLimited()
@@ -183,10 +188,17 @@ public final class QueuedFile {
           double own = part * (double) weightOf.applyAsLong(item) / total;
           long millis = Math.min(carried.getAndSet(0) + polishingMillis(own), spareMillis());
           long used = work.applyAsLong(item, millis);
-          account.spend(used);
+          spent(used);
           carried.addAndGet(millis - used);
           polished(own);
         });
+  }
+
+  /** Counts work; real time passes by itself. */
+  void spent(long millis) {
+    if (queue.deterministic) {
+      account.spend(millis);
+    }
   }
 
   private synchronized void polished(double part) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -69,6 +70,9 @@ public final class SearchPasses {
   /** By target, the number of passes that have looked for it. */
   private final Map<Target, Integer> tries = new ConcurrentHashMap<>();
 
+  /** The functions whose sweep ran out of time before it stalled. It goes on before a pass. */
+  private final Set<Unit> cutShort = ConcurrentHashMap.newKeySet();
+
   public SearchPasses(QueuedFile file) {
     this.file = file;
     this.account = file.account;
@@ -80,17 +84,17 @@ public final class SearchPasses {
    * @param helpers called directly only for what the first passes of the entry points leave
    */
   public void run(List<? extends Unit> entryPoints, List<? extends Unit> helpers) {
-    sweep(entryPoints);
+    sweep(entryPoints, false);
     file.swept();
     if (helpers.stream().anyMatch(Unit::untried)) {
       search(entryPoints, true);
-      sweep(helpers);
+      sweep(helpers, true);
     }
     search(Stream.concat(entryPoints.stream(), helpers.stream()).toList(), false);
   }
 
-  /** No function goes without its sweep, even if the time is over. */
-  private void sweep(List<? extends Unit> units) {
+  /** An entry point gets its sweep even if the time is over. That searches its helpers too. */
+  private void sweep(List<? extends Unit> units, boolean optional) {
     Map<Unit, Integer> sizes = new LinkedHashMap<>();
     units.stream().filter(Unit::untried).forEach(each -> sizes.put(each, each.wanted().size()));
     AtomicLong targets = new AtomicLong(sizes.values().stream().mapToLong(each -> each).sum());
@@ -102,7 +106,7 @@ public final class SearchPasses {
         each -> {
           long waiting = Math.max(1, targets.getAndAdd(-each.getValue()));
           Unit unit = each.getKey();
-          if (unit.untried()) {
+          if (unit.untried() && !(optional && file.isLate())) {
             int wanted = unit.wanted().size();
             long fair = Math.min(left.get(), 2 * left.get() * wanted / waiting);
             long most =
@@ -113,10 +117,18 @@ public final class SearchPasses {
             long used =
                 timed(
                     Math.clamp(Math.min(fair, most), LEAST_SWEEP_MILLIS, LONGEST_FIRST_MILLIS),
-                    unit::sweep);
+                    budget -> sweep(unit, budget));
             left.addAndGet(-used);
           }
         });
+  }
+
+  private void sweep(Unit unit, Budget budget) {
+    int before = unit.wanted().size();
+    unit.sweep(budget);
+    if (budget.over() && unit.wanted().size() < before && unit.fixedMillis().isEmpty()) {
+      cutShort.add(unit);
+    }
   }
 
   private void search(List<? extends Unit> units, boolean onlyFirst) {
@@ -132,7 +144,7 @@ public final class SearchPasses {
 
   private long timed(long millis, Consumer<Budget> search) {
     long used = file.timed(millis, search);
-    account.spend(used);
+    file.spent(used);
     return used;
   }
 
@@ -162,6 +174,7 @@ public final class SearchPasses {
       }
       double expected =
           wanted.stream().mapToDouble(this::weight).sum() + Math.min(gained, wanted.size());
+      expected *= cutShort.contains(unit) ? GROWTH : 1;
       // First passes for which helpers wait go before all later ones.
       return (onlyFirst ? 1 : 0) + expected / (double) (wishedMillis(wanted) + overrunMillis);
     }
@@ -202,11 +215,18 @@ public final class SearchPasses {
       long millis = wishedMillis(wanted);
       if (lastMillis > 0 || file.queue.isLimited()) {
         // The helpers keep half of the time.
-        long left = account.searchMillis() - (onlyFirst ? account.elapsedMillis() : 0);
+        long left =
+            account.searchMillis(
+                    lastMillis == 0 && !wanted.stream().allMatch(unit::isCoveredByOthers))
+                - (onlyFirst ? account.elapsedMillis() : 0);
         if (left < LEAST_MILLIS || (left <= lastMillis && gained == 0)) {
           return false;
         }
         millis = Math.min(millis, left);
+      }
+      if (cutShort.remove(unit)) {
+        timed(millis, budget -> sweep(unit, budget));
+        return true;
       }
       // Counted now, so that another processor turns to other targets.
       wanted.forEach(each -> tries.merge(each, 1, Integer::sum));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TimeAccount {
   /** Polishing keeps at most this part of the time that is left when all files are open. */
-  private static final double POLISHING_SHARE = 0.35;
+  private static final double POLISHING_SHARE = 0.4;
 
   /** Real time, or the counted work of one file. */
   private final Budget clock;
@@ -39,7 +39,7 @@ final class TimeAccount {
     endIn(Math.max(0, leftMillis()) + millis);
   }
 
-  /** Counts work; real time passes by itself. */
+  /** Advances the clock of counted work. */
   void spend(long millis) {
     clock.spend(millis * 1_000_000);
   }
@@ -82,11 +82,15 @@ final class TimeAccount {
                         + deliveryStarts.getOrDefault(it.getKey(), now)));
   }
 
-  /** The time until polishing must start. One suite is compiled on one processor. */
-  synchronized long searchMillis() {
+  /**
+   * The time until polishing must start. One suite is compiled on one processor.
+   *
+   * @param promising whether the search is worth half of the reserve for polishing
+   */
+  synchronized long searchMillis(boolean promising) {
     long left = Math.min(untilDeliveryMillis(), leftMillis() - deliveries().max().orElse(0));
     long most = (long) (POLISHING_SHARE * (double) Math.max(0, elapsedMillis() + left));
-    return left - Math.min(most, polishingMillis() / processors);
+    return left - Math.min(most, polishingMillis() / processors) / (promising ? 2 : 1);
   }
 
   /** The time since the end was set. */

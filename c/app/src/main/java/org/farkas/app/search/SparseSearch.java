@@ -17,9 +17,18 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SparseSearch implements Route {
+  /** Whether the sparse search is all, as in a sweep. */
+  private final boolean only;
+
+  private SparseSearch(boolean only) {
+    this.only = only;
+  }
+
   /** Whether there are large arrays depends on the entry, so every unit has this route. */
   static Optional<Route> open(UnitEntries unit) {
-    return unit.options().countPaths() ? Optional.empty() : Optional.of(new SparseSearch());
+    return unit.options().countPaths()
+        ? Optional.empty()
+        : Optional.of(new SparseSearch(Strategies.isSweep(unit.options().strategy())));
   }
 
   @Override
@@ -35,10 +44,12 @@ final class SparseSearch implements Route {
     }
     Ledger ledger = task.ledger();
     Gathered gathered = new Gathered(ledger);
-    UnitTask first = task.with(ledger.fresh(), Route.share(task.budget(), 2, 3), task.seeds());
+    UnitTask first =
+        task.with(
+            ledger.fresh(), only ? task.budget() : Route.share(task.budget(), 2, 3), task.seeds());
     gathered.add(next.search(first.with(sparse)));
-    if (ledger.undecided().isEmpty()) {
-      return gathered.result(true);
+    if (only || ledger.undecided().isEmpty()) {
+      return gathered.result(!only);
     }
     Ledger own = gathered.account();
     StrategyResult found = next.search(task.with(own, task.budget(), List.of()));

@@ -47,9 +47,7 @@ public final class Strategies {
               "intervals",
               List.of(IntervalSearch::new),
               DEFAULT,
-              portfolio(
-                  byLanguage(BoundedSearch::new, FuzzSearch::new),
-                  byLanguage(FuzzSearch::new, BoundedSearch::new))));
+              portfolio(IntervalSearch::new, FuzzSearch::new, false)));
 
   private static final Strategy FUZZING =
       new Strategy("sweep", List.of(FuzzSearch::sweeping), Strategy.RandomUse.NEVER);
@@ -80,14 +78,21 @@ public final class Strategies {
         : explored ? REVIEW_WITH_PROBES : REVIEW_WITH_SOLVER;
   }
 
+  static boolean isSweep(Strategy strategy) {
+    return strategy.equals(FUZZING) || strategy.equals(GUESSING);
+  }
+
   static boolean isReview(Strategy strategy) {
     return List.of(REVIEW, REVIEW_WITH_PROBES, REVIEW_WITH_SOLVER).contains(strategy);
   }
 
-  /** The portfolio, with the two searches that follow the exploration in this order. */
-  private static List<Search.Factory> portfolio(Search.Factory second, Search.Factory third) {
+  /** The portfolio. Its fuzzer follows the exploration if it is early, and always in C++. */
+  private static List<Search.Factory> portfolio(
+      Search.Factory intervals, Search.Factory fuzzer, boolean early) {
+    Search.Factory second = early ? fuzzer : byLanguage(BoundedSearch::new, fuzzer);
+    Search.Factory third = early ? BoundedSearch::new : byLanguage(fuzzer, BoundedSearch::new);
     return List.of(
-        IntervalSearch::new,
+        intervals,
         NearestTestSearch::new,
         ExploreSearch::new,
         RowSearch::new,
@@ -115,12 +120,15 @@ public final class Strategies {
             : _ -> false;
   }
 
-  /** A strategy as it runs in a large module: the portfolio then starts its fuzzer early. */
-  public static Strategy inLargeModule(Strategy strategy) {
+  /** A strategy as it runs in a module. In a large one, the portfolio starts its fuzzer early. */
+  public static Strategy inModule(Strategy strategy, boolean large) {
     return strategy.name().equals(DEFAULT)
         ? new Strategy(
             DEFAULT,
-            portfolio(FuzzSearch::sharingItsBuild, BoundedSearch::new),
+            portfolio(
+                IntervalSearch::withCallSites,
+                large ? FuzzSearch::sharingItsBuild : FuzzSearch::new,
+                large),
             strategy.random(),
             strategy.paths())
         : strategy;

@@ -103,7 +103,9 @@ public final class UnitSearches {
       explainMissingPairs(found);
     }
     StrategyResult result =
-        task.simplification().deferred() ? found : withCallsOfFindings(simplified(routes, found));
+        task.simplification().deferred()
+            ? found
+            : withCallsOfFindings(simplified(routes, found, true));
     return new UnitEngine.Outcome(
         result,
         result
@@ -113,7 +115,8 @@ public final class UnitSearches {
 
   /** Simplifies what earlier tasks have found. */
   public StrategyResult simplified(StrategyResult found) {
-    return withCallsOfFindings(simplified(Routes.of(entries), found));
+    return withCallsOfFindings(
+        simplified(Routes.of(entries), found, options.work().deterministic()));
   }
 
   /** Whether the time for strengthening is more than it takes to prepare the mutated code. */
@@ -160,7 +163,7 @@ public final class UnitSearches {
         .orElse(found);
   }
 
-  private StrategyResult simplified(Routes routes, StrategyResult found) {
+  private StrategyResult simplified(Routes routes, StrategyResult found, boolean reserved) {
     Set<Integer> kept = task.simplification().kept().apply(found);
     return OptionalStep.get(
             "the simplification of the tests",
@@ -169,7 +172,8 @@ public final class UnitSearches {
                 routes.simplify(
                     direct.with(finishing),
                     found,
-                    (unit, tests) -> SuiteSimplifier.simplified(unit, tests, kept, unit.budget())))
+                    (unit, tests) ->
+                        SuiteSimplifier.simplified(unit, tests, kept, unit.budget(), reserved)))
         .orElse(found);
   }
 

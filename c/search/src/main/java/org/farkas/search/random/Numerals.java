@@ -2,10 +2,13 @@ package org.farkas.search.random;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.farkas.cfg.CallGraph;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -52,8 +55,14 @@ final class Numerals {
       Module module, Set<String> functions, ProgramConstants constants, SplittableRandom random) {
     Set<Integer> bases = new LinkedHashSet<>();
     boolean decimals = false;
+    CallGraph graph = CallGraph.of(module);
+    Set<String> conversions =
+        module.functions().keySet().stream()
+            .filter(name -> name.contains("strto"))
+            .collect(Collectors.toSet());
     for (Function function : module.functions().values()) {
-      if (functions.contains(function.name())) {
+      if (functions.contains(function.name())
+          && !Collections.disjoint(graph.directCallees(function.name()), conversions)) {
         for (Instruction instruction : function.instructions().toList()) {
           if (instruction instanceof Instruction.Call call
               && call.callee() instanceof Value.FunctionAddress callee) {

@@ -58,9 +58,28 @@ public final class RandomInputs implements Search {
 
   /** A search that tries the first inputs within half of the budget, and ends. */
   public static Search sweeping(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
-    return budget -> {
-      new RandomInputs(task, confirmer, budget.remainingMillis() / 2).begin();
-      return false;
+    return new Search() {
+      @Override
+      public boolean goesFirst() {
+        return true;
+      }
+
+      @Override
+      public boolean advance(Budget budget) {
+        RandomInputs inputs = new RandomInputs(task, confirmer, budget.remainingMillis() / 2);
+        inputs.begin();
+        // No function goes without a try, however short its time.
+        for (int i = 0;
+            i < LEAST_TRIED
+                && confirmer.nativeRuns() < LEAST_TRIED
+                && confirmer.endlessRuns() == 0
+                && !task.ledger().undecided().isEmpty()
+                && !budget.cancelled();
+            i++) {
+          confirmer.confirm(inputs.seeds(ShapeGuess.FIRST).next());
+        }
+        return false;
+      }
     };
   }
 

@@ -131,8 +131,15 @@ public final class SeedVectors {
     }
   }
 
+  private static boolean isLate(String path) {
+    int end = path.length() - 1;
+    int digits = end - 1 - Math.max(path.lastIndexOf('['), path.lastIndexOf('{'));
+    boolean far = (path.endsWith("]") && digits > 2) || (path.endsWith("}") && digits > 3);
+    return far || LATE_ELEMENT.matcher(path).find();
+  }
+
   private boolean variesInLargeStructure(ScalarCell cell) {
-    return ranges.containsKey(cell) || !LATE_ELEMENT.matcher(cell.path()).find();
+    return ranges.containsKey(cell) || !isLate(cell.path());
   }
 
   /** Candidates for a unit whose inputs are as large as a guess says. */

@@ -375,7 +375,7 @@ public final class FuzzSearch implements Search {
 
   private void confirm(Tools ready, ImageDecoder find) {
     boolean tooLong = find.ending() == Fuzzer.Ending.TOO_LONG;
-    if (tooLong && futileLongRuns >= MAX_FUTILE_LONG_RUNS) {
+    if (tooLong && (futileLongRuns >= MAX_FUTILE_LONG_RUNS || use == Use.SWEEP)) {
       return;
     }
     int reached = confirmer.reached();

@@ -40,6 +40,7 @@ import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;
@@ -103,9 +104,18 @@ public final class SuiteSimplifier {
   /** What is left of the current test's share of the reserve. */
   private Budget reserve;
 
+  /** The current test's share of the budget. Its first steps gain most, so all tests get some. */
+  private Budget share;
+
+  private int waiting;
+
+  /** A simpler test does not run much longer. */
+  private long maxInstructions = MAX_INSTRUCTIONS;
+
   private long tracedWords;
 
-  private SuiteSimplifier(UnitTask task, StrategyResult found, int tests, Budget budget) {
+  private SuiteSimplifier(
+      UnitTask task, StrategyResult found, int tests, Budget budget, boolean reserved) {
     this.task = task;
     this.budget = budget.slice(MAX_MILLIS);
     this.machine = task.machine();
@@ -123,10 +133,12 @@ public final class SuiteSimplifier {
     this.mismatches = new ArrayList<>(found.mismatches());
     this.trialsPerTest = Math.min(MAX_TRIALS_PER_TEST, MAX_TRIALS / Math.max(1, tests));
     this.reserveMillis =
-        task.source().language().has(Language.Trait.GENERATED_ENTRIES)
+        reserved && task.source().language().has(Language.Trait.GENERATED_ENTRIES)
             ? Math.clamp(RESERVE_MILLIS / Math.max(1, tests), 1, MAX_RESERVE_MILLIS_PER_TEST)
             : 0;
     this.reserve = budget.ofWork(0);
+    this.share = budget;
+    this.waiting = tests;
   }
 
   /**
@@ -137,13 +149,24 @@ public final class SuiteSimplifier {
    */
   public static StrategyResult simplified(
       UnitTask task, StrategyResult found, Set<Integer> kept, Budget budget) {
+    return simplified(task, found, kept, budget, true);
+  }
+
+  /**
+   * The same.
+   *
+   * @param reserved whether tests of C++ get some counted work after the end of the budget
+   */
+  public static StrategyResult simplified(
+      UnitTask task, StrategyResult found, Set<Integer> kept, Budget budget, boolean reserved) {
     SuiteSimplifier simplifier =
-        new SuiteSimplifier(task, found, kept.size() + found.findings().size(), budget);
+        new SuiteSimplifier(task, found, kept.size() + found.findings().size(), budget, reserved);
+    // The rank of a finding depends on its inputs.
+    List<Finding> findings = found.findings().stream().map(simplifier::finding).toList();
     List<Candidate> candidates =
         found.candidates().stream()
             .map(each -> kept.contains(each.number()) ? simplifier.candidate(each) : each)
             .toList();
-    List<Finding> findings = found.findings().stream().map(simplifier::finding).toList();
     return found.with(candidates, findings, simplifier.mismatches);
   }
 
@@ -178,8 +201,14 @@ public final class SuiteSimplifier {
     }
   }
 
-  private Candidate candidate(Candidate before) {
+  private void beginTest() {
     reserve = budget.ofWork(reserveMillis);
+    share = budget.slice(1 + 2 * budget.remainingMillis() / Math.max(2, waiting--));
+    maxInstructions = MAX_INSTRUCTIONS;
+  }
+
+  private Candidate candidate(Candidate before) {
+    beginTest();
     boolean endless = before.run().end().kind() == RunEnd.Kind.TIMEOUT; // nothing to compare with
     if (endless || isOver(before.inputs())) {
       return before;
@@ -188,6 +217,7 @@ public final class SuiteSimplifier {
       return nativeShrinker().test(before);
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
+    maxInstructions = Math.min(MAX_INSTRUCTIONS, 2 * old.instructions() + 20_000);
     Essence essence =
         new Essence(
             old.end(),
@@ -221,7 +251,7 @@ public final class SuiteSimplifier {
   }
 
   private NativeShrinker nativeShrinker() {
-    return new NativeShrinker(task.with(budget.exhausted() ? reserve : budget), this::relevant);
+    return new NativeShrinker(task.with(budget.exhausted() ? reserve : share), this::relevant);
   }
 
   private EntryShrinker entryShrinker(Essence essence) {
@@ -229,7 +259,7 @@ public final class SuiteSimplifier {
   }
 
   private boolean hasTime() {
-    return !budget.exhausted() || !reserve.exhausted();
+    return !share.exhausted() || !reserve.exhausted();
   }
 
   /** Calls that prepare an object may go if they only show decisions without targets. */
@@ -246,7 +276,7 @@ public final class SuiteSimplifier {
   }
 
   private Finding finding(Finding before) {
-    reserve = budget.ofWork(reserveMillis);
+    beginTest();
     if (isOver(before.inputs())) {
       return before;
     }
@@ -330,10 +360,17 @@ public final class SuiteSimplifier {
     return IntStream.range(0, inputs.objectCount())
             .filter(id -> !(inputs.object(id).origin() instanceof InputObject.InitialVariable))
             .mapToObj(inputs.values()::get)
-            .flatMapToInt(
-                value -> IntStream.range(0, value.sizeBytes()).filter(i -> value.byteAt(i) != 0))
-            .count()
+            .mapToLong(SuiteSimplifier::nonzeroBytes)
+            .sum()
         > DENSE_BYTES;
+  }
+
+  private static long nonzeroBytes(ObjectValue value) {
+    long count = 0;
+    for (int i = 0; i < value.sizeBytes(); i++) {
+      count += value.byteAt(i) != 0 ? 1 : 0;
+    }
+    return count;
   }
 
   private boolean holds(InputVector inputs, Essence essence) {
@@ -341,7 +378,7 @@ public final class SuiteSimplifier {
         || !DeclaredArrays.kept(task.function(), inputs)) {
       return false;
     }
-    Machine.Course run = machine.course(inputs, MAX_INSTRUCTIONS);
+    Machine.Course run = machine.course(inputs, maxInstructions);
     tracedWords += run.trace().size();
     reserve.spend(RUN_NANOS + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
     return run.vouchedWords() >= run.trace().size()

@@ -265,7 +265,8 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   /** Reviews and simplifies the chosen tests, and returns the time that this took. */
   long shrink(long mostMillis) {
-    if (status != ExitStatus.DECIDED
+    if (time.isLate()
+        || status != ExitStatus.DECIDED
         || result.asStrategyResult().inputs().allMatch(simple::contains)) {
       return 0;
     }
@@ -468,7 +469,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   }
 
   private Strategy strategy() {
-    return module.isLarge() ? Strategies.inLargeModule(options.strategy()) : options.strategy();
+    return Strategies.inModule(options.strategy(), module.isLarge());
   }
 
   /** By default a short pass also has little time for tests that cover several targets at once. */

@@ -1,7 +1,10 @@
 package org.farkas.app.project.module;
 
+import java.util.List;
 import org.farkas.job.queue.FileLoad;
+import org.farkas.search.Candidate;
 import org.farkas.source.Language;
+import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ModuleCosts(
     long fileMillis, long bytesPerMilli, long suiteMillis, long testMillis, long polishingMillis) {
+  /** In bytes of inputs and words of the trace. */
+  private static final int LARGE_TEST = 24 << 10;
+
   public static ModuleCosts of(Language language) {
     return language.has(Language.Trait.SLOW_BUILDS)
         ? new ModuleCosts(3_000, 10, 3_000, 25, 100)
@@ -25,6 +31,18 @@ public record ModuleCosts(
   /** The time to compile a source of this size, and a small suite. */
   public long compileMillis(long bytes) {
     return fileMillis + bytes / bytesPerMilli + suiteMillis;
+  }
+
+  /** The number of tests. One with large inputs or a long run counts several times. */
+  static long size(List<Candidate> tests) {
+    return tests.stream()
+        .mapToLong(
+            test ->
+                1
+                    + (test.inputs().values().stream().mapToLong(ObjectValue::sizeBytes).sum()
+                            + test.usable().size())
+                        / LARGE_TEST)
+        .sum();
   }
 
   FileLoad load(int targets, int decided, long tests) {

@@ -55,7 +55,7 @@ final class ModuleCoverage {
                 decided.add(target);
               }
             });
-    tests += now.tests().size() - before.tests().size();
+    tests += ModuleCosts.size(now.tests()) - ModuleCosts.size(before.tests());
     return costs.load(targets(), decided.size(), tests);
   }
 }

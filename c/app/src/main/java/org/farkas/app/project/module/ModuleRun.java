@@ -243,7 +243,12 @@ public final class ModuleRun {
             () ->
                 UnitJob.run(
                     new ModuleSuite(
-                        module, verdicts, Set.of(), this::replace, this::mayTryAgain, time.whole()),
+                        module,
+                        verdicts,
+                        Set.of(),
+                        this::replace,
+                        () -> !time.isLate(),
+                        time.whole()),
                     UnaryOperator.identity()));
     if (!options.onlyMeasures()) {
       changes =
@@ -282,11 +287,6 @@ public final class ModuleRun {
         (each, millis) ->
             each.strengthen(
                 millis <= 0 ? 0 : Math.max(millis, LEAST_MILLIS_PER_TEST * tests(each))));
-  }
-
-  /** Another trial of the suite may overrun a total budget only a little. */
-  private boolean mayTryAgain() {
-    return time.spareMillis() > -options.totalMillis().orElse(0) / 20;
   }
 
   /** Only the functions with new tests look for others. */
