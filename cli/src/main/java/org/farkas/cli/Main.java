@@ -7,6 +7,7 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.RunCosts;
 import org.farkas.report.console.Style;
 
 /** The program. */
@@ -34,6 +35,7 @@ public final class Main {
       VerboseLog.start(err, console, arguments, System.getenv());
     }
     ExitStatus status = Cli.run(arguments, console, ClangEngine::open, budget);
+    RunCosts.writeIfAsked();
     DebugLog.log("exit code %d", status.code());
     return status;
   }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.farkas.base.DebugLog;
+import org.farkas.base.FrontEndPass;
 import org.farkas.report.console.Style;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -59,6 +60,41 @@ class RepeatedWorkTest extends CommandLineFixture {
         .isNotEmpty()
         .doesNotHaveDuplicates();
     assertThat(suite("g")).contains("g(");
+  }
+
+  @Test
+  @InTier(Tier.GATE)
+  void aCFileWithPreparedEntriesAndAWarningPassesFiveFrontEnds() throws IOException {
+    Path file =
+        source(
+            """
+            struct gauge { int level; };
+            int sensor(void);
+            void gauge_init(struct gauge *g) { g->level = 0; }
+            void gauge_add(struct gauge *g, int unused) { g->level = sensor(); }
+            int gauge_full(const struct gauge *g) { return g->level > 9 ? 1 : 0; }
+            """);
+
+    assertThat(passes(file)).isEqualTo("{PARSE=2, BITCODE=1, MUTANTS=1, TRIAL=1}");
+    assertThat(processes("farkas-entries\\.c")).hasSize(1);
+    // No process has escaped the count.
+    assertThat(processes(" -x c "))
+        .filteredOn(line -> !line.matches(".*( -E |farkas-entries|harness\\.c|/models/).*"))
+        .hasSize(3);
+  }
+
+  private String passes(Path file) {
+    assertThat(
+            farkas(
+                "generate",
+                file.toString(),
+                "--framework",
+                "plain",
+                "--out",
+                folder.resolve("out").toString()))
+        .as(said())
+        .isZero();
+    return String.valueOf(FrontEndPass.counts().get(file));
   }
 
   /** The commands that have a match. */

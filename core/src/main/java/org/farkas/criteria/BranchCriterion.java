@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.GroupedList;
 import org.farkas.model.SwitchInfo;
 
 /**
@@ -20,10 +21,8 @@ public final class BranchCriterion implements Criterion {
   @Override
   public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
-    for (Decision decision : source.decisions()) {
-      if (decision.kind().controlling()
-          && decision.hasTargets()
-          && functions.contains(decision.function())) {
+    for (Decision decision : GroupedList.among(source.decisions(), Decision::function, functions)) {
+      if (decision.kind().controlling() && decision.hasTargets()) {
         targets.add(Decisions.outcome(decision, true));
         targets.add(Decisions.outcome(decision, false));
       }
@@ -35,8 +34,8 @@ public final class BranchCriterion implements Criterion {
   /** One target for each switch label in these functions. */
   static List<Target> labels(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
-    for (SwitchInfo info : source.switches()) {
-      if (info.hasTargets() && functions.contains(info.function())) {
+    for (SwitchInfo info : GroupedList.among(source.switches(), SwitchInfo::function, functions)) {
+      if (info.hasTargets()) {
         for (int i = 0; i < info.cases().size(); i++) {
           targets.add(label(info, i));
         }

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.GroupedList;
 import org.farkas.trace.ConditionValue;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
@@ -18,8 +19,8 @@ final class Decisions {
 
   /** The decisions in the bodies of these functions that are not constant. */
   static List<Decision> in(DecisionModel source, Set<String> functions) {
-    return source.decisions().stream()
-        .filter(decision -> decision.counts() && functions.contains(decision.function()))
+    return GroupedList.among(source.decisions(), Decision::function, functions).stream()
+        .filter(Decision::counts)
         .filter(decision -> !isOnlyDueToMessages(source, decision))
         .toList();
   }
@@ -40,9 +41,8 @@ final class Decisions {
 
   /** What was marked on request in the bodies of these functions. */
   static List<Decision> of(Decision.Kind kind, DecisionModel source, Set<String> functions) {
-    return source.decisions().stream()
+    return GroupedList.among(source.decisions(), Decision::function, functions).stream()
         .filter(decision -> decision.kind() == kind && decision.hasTargets())
-        .filter(decision -> functions.contains(decision.function()))
         .toList();
   }
 

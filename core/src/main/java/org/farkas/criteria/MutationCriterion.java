@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.GroupedList;
 import org.farkas.model.Mutant;
 import org.farkas.model.Probe;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +42,7 @@ public record MutationCriterion() implements Criterion {
 
   @Override
   public List<Mutant> mutants(DecisionModel source, Set<String> functions) {
-    return source.mutants().stream().filter(each -> functions.contains(each.function())).toList();
+    return GroupedList.among(source.mutants(), Mutant::function, functions);
   }
 
   @Override

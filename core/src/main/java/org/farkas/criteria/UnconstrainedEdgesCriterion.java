@@ -12,6 +12,7 @@ import org.farkas.model.DecisionModel;
 import org.farkas.model.EdgeLabel;
 import org.farkas.model.EdgeModel;
 import org.farkas.model.Evaluation;
+import org.farkas.model.GroupedList;
 import org.farkas.model.SwitchInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -38,10 +39,10 @@ public final class UnconstrainedEdgesCriterion implements Criterion {
     // A branch that the compiler evaluates or discards is no target, so it must imply none.
     Set<String> withoutImplications =
         Stream.concat(
-                source.decisions().stream()
+                GroupedList.among(source.decisions(), Decision::function, functions).stream()
                     .filter(each -> each.evaluation() == Evaluation.COMPILE_TIME)
                     .map(Decision::function),
-                source.switches().stream()
+                GroupedList.among(source.switches(), SwitchInfo::function, functions).stream()
                     .filter(each -> !each.hasTargets())
                     .map(SwitchInfo::function))
             .collect(Collectors.toSet());

@@ -4,6 +4,7 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 public final class GroupedList<T> extends AbstractList<T> implements RandomAccess {
   private final List<T> elements;
   private final Map<String, List<T>> groups;
+  private Map<String, List<T>> second = Map.of();
 
   private GroupedList(List<T> elements, Function<T, String> name) {
     this.elements = List.copyOf(elements);
@@ -31,6 +33,23 @@ public final class GroupedList<T> extends AbstractList<T> implements RandomAcces
   /** The elements with a name, in their order. */
   public List<T> named(String name) {
     return groups.getOrDefault(name, List.of());
+  }
+
+  /**
+   * The elements that have one of some names, in order. An indexed list is not read for one name.
+   */
+  public static <T> List<T> among(List<T> elements, Function<T, String> name, Set<String> names) {
+    return names.size() == 1 && elements instanceof GroupedList<T> indexed
+        ? indexed.named(names.iterator().next())
+        : elements.stream().filter(each -> names.contains(name.apply(each))).toList();
+  }
+
+  /** The elements with a value of a second key, which must be the same in every call. */
+  public synchronized List<T> withSecond(Function<T, String> key, String value) {
+    if (second.isEmpty()) {
+      second = elements.stream().collect(Collectors.groupingBy(key));
+    }
+    return second.getOrDefault(value, List.of());
   }
 
   @Override

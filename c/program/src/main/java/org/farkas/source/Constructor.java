@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +22,9 @@ public record Constructor(FunctionInfo function, CType.Record type, Form form, i
       Set.of("init", "initialize", "initialise", "create", "construct", "new", "setup", "open");
   private static final Set<String> MAKERS =
       Set.of("make", "alloc", "allocate", "copy", "clone", "dup", "parse", "load", "from");
+
+  private static final Pattern BETWEEN_WORDS =
+      Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
   /** How a constructor hands over what it has built. */
   public enum Form {
@@ -104,8 +108,6 @@ public record Constructor(FunctionInfo function, CType.Record type, Form form, i
   }
 
   private static List<String> words(String name) {
-    return Stream.of(name.split("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])"))
-        .map(word -> word.toLowerCase(Locale.ROOT))
-        .toList();
+    return Stream.of(BETWEEN_WORDS.split(name)).map(word -> word.toLowerCase(Locale.ROOT)).toList();
   }
 }

@@ -72,9 +72,10 @@ public record SourceModel(
   public SourceModel {
     functions = GroupedList.of(functions, FunctionInfo::name);
     variables = List.copyOf(variables);
-    decisions = List.copyOf(decisions);
+    decisions = GroupedList.of(decisions, Decision::function);
     conditions = List.copyOf(conditions);
-    switches = List.copyOf(switches);
+    switches = GroupedList.of(switches, SwitchInfo::function);
+    mutants = GroupedList.of(mutants, Mutant::function);
     fixedMemory = List.copyOf(fixedMemory);
     otherFunctions = Set.copyOf(otherFunctions);
     hiddenVariables = Set.copyOf(hiddenVariables);
@@ -128,9 +129,9 @@ public record SourceModel(
         .map(
             own ->
                 language().has(Trait.GENERATED_ENTRIES)
-                        && functions.stream()
-                                .filter(it -> it.qualifiedName().equals(own.qualifiedName()))
-                                .count()
+                        && GroupedList.of(functions, FunctionInfo::name)
+                                .withSecond(FunctionInfo::qualifiedName, own.qualifiedName())
+                                .size()
                             > 1
                     ? own.signature()
                     : own.qualifiedName())

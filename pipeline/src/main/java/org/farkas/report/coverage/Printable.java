@@ -12,7 +12,11 @@ public final class Printable {
    * those that XML forbids.
    */
   public static String of(String text) {
-    if (text.codePoints().noneMatch(Printable::unsafe)) {
+    int plain = 0;
+    while (plain < text.length() && !unsafe(text.charAt(plain))) {
+      plain++;
+    }
+    if (plain == text.length()) {
       return text;
     }
     StringBuilder safe = new StringBuilder();

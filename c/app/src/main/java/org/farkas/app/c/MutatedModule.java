@@ -1,7 +1,6 @@
 package org.farkas.app.c;
 
 import java.util.Optional;
-import org.farkas.base.Background;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
@@ -9,7 +8,6 @@ import org.farkas.ir.Module;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** A file's program with all mutants. If it cannot be built, that is reported once. */
 @NullMarked
@@ -19,7 +17,6 @@ final class MutatedModule {
 
   private final Program program;
   private volatile boolean omitted;
-  private @Nullable Background<Module> building;
 
   MutatedModule(Program program) {
     this.program = program;
@@ -34,30 +31,12 @@ final class MutatedModule {
     return slow;
   }
 
-  /** Builds it while the caller does other work. A failure is reported by {@link #get}. */
-  void buildDuring(Runnable work) {
-    if (omitted) {
-      work.run();
-      return;
-    }
-    try (Background<Module> _ = building()) {
-      work.run();
-    }
-  }
-
-  private synchronized Background<Module> building() {
-    if (building == null) {
-      building = Background.start("build of the mutants", this::build);
-    }
-    return building;
-  }
-
   /** Without mutants it is the plain program, so that tests still get distinct values. */
   synchronized Module get(Progress progress) {
     Optional<Module> module =
         omitted
             ? Optional.empty()
-            : OptionalStep.get("the build of the mutants", progress, building()::result);
+            : OptionalStep.get("the build of the mutants", progress, this::build);
     omitted = module.isEmpty();
     return module.orElse(program.module());
   }

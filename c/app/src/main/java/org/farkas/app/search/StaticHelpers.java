@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Reachable;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
+import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language.Trait;
@@ -86,7 +87,7 @@ public final class StaticHelpers {
       }
     }
     helpers.values().forEach(searchedThroughCallers::addAll);
-    this.allCallersKnown = !HIDDEN_ENTRY.matcher(text(program)).find();
+    this.allCallersKnown = !HIDDEN_ENTRY.matcher(CallSequence.removed(text(program))).find();
   }
 
   /** In C++ the helpers are the functions that are local to the file, or that tests cannot call. */

@@ -99,20 +99,26 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
     if (others.isMisread()) {
       sources.withholdProofs(CheckedSources.MISREAD);
     }
-    CppSource source =
-        SourceReader.ofUnit(tools, driver, sources, marks, true, entries)
-            .readCpp(
-                joined.main(),
-                scratch.resolve(stem + ".preprocessed.cpp"),
-                others.symbols(joined.included()));
+    List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
+    CppSource source;
+    Optional<Preamble> preamble;
+    try (Preamble.Ahead ahead = new Preamble.Ahead()) {
+      source =
+          SourceReader.ofUnit(tools, driver, sources, marks, true, entries)
+              .readCpp(
+                  joined.main(),
+                  scratch.resolve(stem + ".preprocessed.cpp"),
+                  others.symbols(joined.included()),
+                  text -> ahead.start(text, driver, flags, scratch));
+      preamble = ahead.result();
+    }
     refuseOnlyLambdas(file, source);
     ClangFrontEnd.requireFunctions(file, source.model(file));
     Path instrumented = scratch.resolve(stem + ".instrumented.cpp");
     Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
-    List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
-    Optional<Preamble> preamble;
+
     try {
-      preamble = compile(source, instrumented, flags, bitcode);
+      preamble = compile(source, preamble, instrumented, flags, bitcode);
     } catch (DiagnosticException e) {
       if (e.diagnostic().category() == Category.USER) {
         driver.check(file, sources.flagsFor(file), true); // the error may be in the source
@@ -185,7 +191,7 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
                 source::entriesForMutants,
                 link.andThen(Startup::module)),
             scratch.resolve(stem + ".mutated.cpp"),
-            scratch.resolve(stem + ".mutated" + BitcodeFile.CPP_SUFFIX)));
+            scratch.resolve(stem + BitcodeFile.CPP_MUTANTS_SUFFIX)));
   }
 
   /** A project run would skip such a file as one without code. */
@@ -221,9 +227,14 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
    * for a private type say, is left out.
    */
   private Optional<Preamble> compile(
-      CppSource source, Path instrumented, List<String> flags, Path bitcode) throws IOException {
+      CppSource source,
+      Optional<Preamble> precompiled,
+      Path instrumented,
+      List<String> flags,
+      Path bitcode)
+      throws IOException {
     String text = source.text();
-    Optional<Preamble> preamble = Preamble.of(text, driver, flags, scratch);
+    Optional<Preamble> preamble = precompiled;
     while (true) {
       Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
       if (preamble.isPresent()) {

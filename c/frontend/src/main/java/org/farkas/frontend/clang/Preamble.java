@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.Background;
+import org.farkas.base.DebugLog;
 import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.text.LineMarkers;
@@ -65,8 +67,8 @@ record Preamble(Path file) {
   }
 
   /** Empty if that would save no time, or the headers do not compile without the rest. */
-  static Optional<Preamble> of(String text, ClangDriver driver, List<String> flags, Path scratch)
-      throws IOException {
+  private static Optional<Preamble> of(
+      String text, ClangDriver driver, List<String> flags, Path scratch) throws IOException {
     Split split = Split.of(text);
     String headers = split.headers();
     if (headers.length() < LEAST_BYTES
@@ -77,6 +79,35 @@ record Preamble(Path file) {
     Path output = scratch.resolve("preamble.pch");
     Files.writeString(source, split.declarations() + headers, StandardCharsets.ISO_8859_1);
     return Optional.of(new Preamble(output)).filter(_ -> driver.precompile(source, flags, output));
+  }
+
+  /** Precompiles in another thread, while the caller plans the entries. */
+  static final class Ahead implements AutoCloseable {
+    private Optional<Background<Optional<Preamble>>> started = Optional.empty();
+
+    void start(String text, ClangDriver driver, List<String> flags, Path scratch) {
+      started =
+          Optional.of(
+              Background.start(
+                  "preamble",
+                  () -> {
+                    try {
+                      return of(text, driver, flags, scratch);
+                    } catch (IOException e) {
+                      DebugLog.failure("the preamble cannot be written", e);
+                      return Optional.empty();
+                    }
+                  }));
+    }
+
+    Optional<Preamble> result() {
+      return started.flatMap(Background::result);
+    }
+
+    @Override
+    public void close() {
+      started.ifPresent(Background::close);
+    }
   }
 
   /** The flags for the rest of the text. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bytedeco.javacpp.PointerScope;
@@ -169,7 +170,8 @@ final class SourceReader {
   }
 
   /** Reads a C++ file. */
-  CppSource readCpp(Path file, Path preprocessed, LinkedSymbols linked) throws IOException {
+  CppSource readCpp(Path file, Path preprocessed, LinkedSymbols linked, Consumer<String> whenMarked)
+      throws IOException {
     return readWith(
         file,
         preprocessed,
@@ -177,7 +179,15 @@ final class SourceReader {
             QueryCache.during(
                 () ->
                     new CppSource(
-                        unit, original, text, macros, onRequest, flags, entries, linked)));
+                        unit,
+                        original,
+                        text,
+                        macros,
+                        onRequest,
+                        flags,
+                        entries,
+                        linked,
+                        whenMarked)));
   }
 
   /** Makes something of a preprocessed text, its tree, and the way back to the original. */

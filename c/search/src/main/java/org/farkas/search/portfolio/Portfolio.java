@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
@@ -73,7 +74,8 @@ public final class Portfolio {
 
   StrategyResult run(Strategy.RandomUse use, BiConsumer<Confirmer, SolverStatistics> afterwards) {
     DebugLog.log("searches of %s start", task.function().name());
-    try (scheduler) {
+    try (var _ = Activity.SEARCH.start();
+        scheduler) {
       Set<Target> provedBefore = proved(_ -> true);
       task.seeds().forEach(confirmer::keep);
       if (task.precondition().isPresent()) {

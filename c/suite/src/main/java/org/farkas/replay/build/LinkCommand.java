@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.base.Activity;
 import org.farkas.base.ToolRun;
 import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.frontend.clang.driver.BuildToolchain;
@@ -69,7 +70,9 @@ public record LinkCommand(BuildToolchain toolchain, List<String> targetFlags) {
     command.addAll(targetFlags);
     command.addAll(FLAGS);
     command.addAll(arguments);
-    return ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS);
+    try (var _ = Activity.COMPILERS.start()) {
+      return ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS);
+    }
   }
 
   private static List<String> usual(List<String> objects, Path executable) {

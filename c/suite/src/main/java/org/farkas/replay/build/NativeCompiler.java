@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.base.Activity;
+import org.farkas.base.Background;
 import org.farkas.base.ContentHash;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.ToolRun;
@@ -43,12 +45,13 @@ record NativeCompiler(
   }
 
   /** Makes the object of the tested file with a standalone harness. Returns whether that works. */
-  boolean deriveUnit(Harness harness) throws IOException {
-    Compiled compiled = bitcode(harness.text().getBytes(StandardCharsets.UTF_8), language(), true);
-    return compiled.run().succeeded()
-        && derivation()
-            .writeTested(source.bitcode().own(), Optional.of(compiled.bitcode()), derived())
-        && object(unitObject()).succeeded();
+  boolean deriveUnit(Harness harness) {
+    try (Background<Optional<Path>> compiled =
+        Background.start("harness", () -> bitcode(harness))) {
+      return derivation().writeTested(source.bitcode().own(), compiled::result, derived())
+          && compiled.result().isPresent()
+          && object(unitObject()).succeeded();
+    }
   }
 
   /** Makes that object from the file's text, with the harness at its end. */
@@ -60,7 +63,7 @@ record NativeCompiler(
     if (!compiled.run().succeeded()) {
       return compiled.run();
     }
-    derivation().writeTested(List.of(compiled.bitcode()), Optional.empty(), derived());
+    derivation().writeTested(List.of(compiled.bitcode()), Optional::empty, derived());
     return object(unitObject());
   }
 
@@ -91,6 +94,16 @@ record NativeCompiler(
 
   private Path derived() {
     return folder.resolve("derived.bc");
+  }
+
+  private Optional<Path> bitcode(Harness harness) {
+    try {
+      Compiled compiled =
+          bitcode(harness.text().getBytes(StandardCharsets.UTF_8), language(), true);
+      return Optional.of(compiled.bitcode()).filter(_ -> compiled.run().succeeded());
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
   }
 
   private Compiled bitcode(byte[] text, Language language, boolean generated) throws IOException {
@@ -136,11 +149,13 @@ record NativeCompiler(
 
   private ToolRun run(List<String> command, Path input, Path output) {
     command.addAll(List.of(input.toString(), "-o", output.toString()));
-    return ToolRun.run(
-        command,
-        folder.resolve("compiler.txt"),
-        language().has(Language.Trait.SLOW_BUILDS)
-            ? NativeBuild.CPP_TIMEOUT_MILLIS
-            : NativeBuild.TIMEOUT_MILLIS);
+    try (var _ = Activity.COMPILERS.start()) {
+      return ToolRun.run(
+          command,
+          folder.resolve("compiler.txt"),
+          language().has(Language.Trait.SLOW_BUILDS)
+              ? NativeBuild.CPP_TIMEOUT_MILLIS
+              : NativeBuild.TIMEOUT_MILLIS);
+    }
   }
 }

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.Activity;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.syntax.WordsOfText;
@@ -112,7 +113,7 @@ final class HiddenNames {
   /** Whatever the preprocessor refuses, the trial reports. */
   private static String preprocessed(
       String text, List<String> compiler, Path folder, Path scratch) {
-    try {
+    try (var _ = Activity.COMPILERS.start()) {
       Files.createDirectories(folder);
       Path input = Files.writeString(Files.createTempFile(scratch, "suite", ""), text);
       Path output = Files.createTempFile(scratch, "preprocessed", "");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.ToolRun;
@@ -115,7 +116,9 @@ public record SuiteCompiler(
     command.addAll(List.of("-c", "-", "-o", object));
     Path input = Files.writeString(work.resolve("input"), text);
     long millis = build.cpp() ? NativeBuild.CPP_TIMEOUT_MILLIS : NativeBuild.TIMEOUT_MILLIS;
-    return new Compiled(ToolRun.run(command, folder, input, work.resolve("log"), millis), object);
+    try (var _ = Activity.COMPILERS.start()) {
+      return new Compiled(ToolRun.run(command, folder, input, work.resolve("log"), millis), object);
+    }
   }
 
   /** Compiles the other parts of the build. */
@@ -139,7 +142,10 @@ public record SuiteCompiler(
     Files.createDirectories(folder);
     Path work = Files.createTempDirectory(scratch, "other");
     command.addAll(List.of("-o", work.resolve("other.o").toString()));
-    ToolRun run = run(command);
+    ToolRun run;
+    try (var _ = Activity.COMPILERS.start()) {
+      run = run(command);
+    }
     if (run.succeeded()) {
       Files.move(work.resolve("other.o"), kept, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -32,6 +32,7 @@ import org.bytedeco.llvm.clang.CXTranslationUnit;
 import org.bytedeco.llvm.clang.CXType;
 import org.bytedeco.llvm.clang.CXUnsavedFile;
 import org.bytedeco.llvm.global.clang;
+import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
@@ -115,20 +116,22 @@ public final class TranslationUnit implements AutoCloseable {
       arguments.put(i, new BytePointer(flags.get(i)));
     }
     CXTranslationUnit handle = new CXTranslationUnit();
-    int status =
-        clang_parseTranslationUnit2(
-            index,
-            new BytePointer(file.toString()),
-            arguments,
-            flags.size(),
-            (CXUnsavedFile) null,
-            0,
-            options,
-            handle);
-    if (status != 0) {
-      throw DiagnosticException.internal("parse-failed", "libclang failed to parse " + file);
+    try (var _ = Activity.COMPILERS.start()) {
+      int status =
+          clang_parseTranslationUnit2(
+              index,
+              new BytePointer(file.toString()),
+              arguments,
+              flags.size(),
+              (CXUnsavedFile) null,
+              0,
+              options,
+              handle);
+      if (status != 0) {
+        throw DiagnosticException.internal("parse-failed", "libclang failed to parse " + file);
+      }
+      return handle;
     }
-    return handle;
   }
 
   /**

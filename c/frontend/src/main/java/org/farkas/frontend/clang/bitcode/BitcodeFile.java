@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.llvm.LLVM.LLVMContextRef;
@@ -43,6 +42,9 @@ public final class BitcodeFile implements AutoCloseable {
   /** How the name ends if the source is C++. */
   public static final String CPP_SUFFIX = ".cpp" + SUFFIX;
 
+  /** The same for the program with mutants. */
+  public static final String CPP_MUTANTS_SUFFIX = "+mutants" + CPP_SUFFIX;
+
   private static final String TEXT_SUFFIX = ".ll";
   private static final byte[] MAGIC = {'B', 'C', (byte) 0xC0, (byte) 0xDE};
 
@@ -62,16 +64,8 @@ public final class BitcodeFile implements AutoCloseable {
    * @throws DiagnosticException if it can't be read or is damaged
    */
   public static BitcodeFile load(Path file) {
-    ClangTools.loadLibraries();
-    LLVMContextRef context = LLVM.LLVMContextCreate();
-    LLVMModuleRef module;
-    try {
-      module = parse(file, context);
-    } catch (DiagnosticException e) {
-      LLVM.LLVMContextDispose(context);
-      throw e;
-    }
-    BitcodeFile loaded = new BitcodeFile(file, context, module);
+    BitcodeFile loaded = reload(file);
+    LLVMModuleRef module = loaded.module;
     BytePointer verdict = new BytePointer((BytePointer) null);
     if (LLVM.LLVMVerifyModule(module, LLVM.LLVMReturnStatusAction, verdict) != 0) {
       String reason = Llvm.take(verdict).strip();
@@ -83,8 +77,40 @@ public final class BitcodeFile implements AutoCloseable {
     return loaded;
   }
 
+  /** Loads a file that has been verified before. The names of its variables cannot be walked. */
+  public static BitcodeFile reload(Path file) {
+    ClangTools.loadLibraries();
+    LLVMContextRef context = LLVM.LLVMContextCreate();
+    try {
+      return new BitcodeFile(file, context, parse(file, context));
+    } catch (DiagnosticException e) {
+      LLVM.LLVMContextDispose(context);
+      throw e;
+    }
+  }
+
+  /** Reads the symbols of a file into a context, without the bodies of its functions. */
+  public static LLVMModuleRef parseSymbols(Path file, LLVMContextRef context) {
+    LLVMModuleRef module = new LLVMModuleRef();
+    LLVM.LLVMContextSetDiagnosticHandler(context, Silence.HANDLER, null);
+    if (LLVM.LLVMGetBitcodeModuleInContext2(context, buffer(file), module) != 0) {
+      throw damaged(file, "its symbols cannot be read");
+    }
+    return module;
+  }
+
   /** Reads a file into a context, which then owns the module. */
   public static LLVMModuleRef parse(Path file, LLVMContextRef context) {
+    LLVMModuleRef module = new LLVMModuleRef();
+    BytePointer message = new BytePointer((BytePointer) null);
+    if (LLVM.LLVMParseIRInContext(context, buffer(file), module, message) != 0) {
+      throw damaged(file, Llvm.take(message).strip());
+    }
+    return module;
+  }
+
+  /** A parser takes the buffer over. */
+  private static LLVMMemoryBufferRef buffer(Path file) {
     byte[] content;
     try {
       content = Files.readAllBytes(file);
@@ -95,16 +121,8 @@ public final class BitcodeFile implements AutoCloseable {
     if (!file.toString().endsWith(TEXT_SUFFIX) && !startsWithMagic(content)) {
       throw damaged(file, "it is not a bitcode file");
     }
-    LLVMModuleRef module = new LLVMModuleRef();
-    BytePointer message = new BytePointer((BytePointer) null);
-    // The parser owns the buffer from here on, whether it succeeds or not.
-    LLVMMemoryBufferRef buffer =
-        LLVM.LLVMCreateMemoryBufferWithMemoryRangeCopy(
-            new BytePointer(content), content.length, new BytePointer("bitcode"));
-    if (LLVM.LLVMParseIRInContext(context, buffer, module, message) != 0) {
-      throw damaged(file, Llvm.take(message).strip());
-    }
-    return module;
+    return LLVM.LLVMCreateMemoryBufferWithMemoryRangeCopy(
+        new BytePointer(content), content.length, new BytePointer("bitcode"));
   }
 
   private static boolean startsWithMagic(byte[] content) {
@@ -132,9 +150,7 @@ public final class BitcodeFile implements AutoCloseable {
 
   /** The functions, variables and aliases. */
   public List<LLVMValueRef> symbols() {
-    return Stream.of(Llvm.functions(module), Llvm.globals(module), Llvm.aliases(module))
-        .flatMap(List::stream)
-        .toList();
+    return Llvm.symbols(module);
   }
 
   /** Removes the definitions that neither these names nor the initialisers use. */
@@ -148,6 +164,10 @@ public final class BitcodeFile implements AutoCloseable {
       }
     }
     run("globaldce");
+  }
+
+  boolean hasFunction(String name) {
+    return Llvm.exists(LLVM.LLVMGetNamedFunction(module, name));
   }
 
   /** Removes some definitions if nothing else uses them, and the code that only they use. */

@@ -12,6 +12,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
@@ -83,15 +84,15 @@ public final class BitcodeReader {
       java.util.function.Function<Set<String>, List<Path>> libraryModels,
       Map<Path, ModuleLinker.Part> imported) {
     List<ModuleLinker.Part> parts = new ArrayList<>();
-    List<Set<String>> strong =
-        program.size() == 1
-            ? List.of(Set.of())
-            : program.stream().map(BitcodeReader::strong).toList();
+    Map<Path, Set<String>> strong = new HashMap<>();
     for (int i = 0; i < program.size(); i++) {
-      List<Set<String>> others = new ArrayList<>(strong);
+      List<Path> others = new ArrayList<>(program);
       others.remove(i);
-      Set<String> elsewhere = new LinkedHashSet<>();
-      others.forEach(elsewhere::addAll);
+      Predicate<String> elsewhere =
+          name ->
+              others.stream()
+                  .anyMatch(
+                      each -> strong.computeIfAbsent(each, BitcodeReader::strong).contains(name));
       String prefix = i == 0 ? "" : "file" + i + ".";
       Columns places = columns.get(i);
       parts.add(
@@ -104,7 +105,7 @@ public final class BitcodeReader {
       Path model = models.get(i);
       parts.add(
           MODELS.computeIfAbsent(
-              prefix + model, _ -> part(model, prefix, Columns.UNKNOWN, Set.of(), true)));
+              prefix + model, _ -> part(model, prefix, Columns.UNKNOWN, _ -> false, true)));
     }
     return ModuleLinker.link(parts, inline);
   }
@@ -149,15 +150,26 @@ public final class BitcodeReader {
   }
 
   private static ModuleLinker.Part part(
-      Path path, String internalPrefix, Columns columns, Set<String> elsewhere, boolean model) {
+      Path path,
+      String internalPrefix,
+      Columns columns,
+      Predicate<String> elsewhere,
+      boolean model) {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
       TypeReader types = new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module()));
       new NativeChecks(file).remove(name -> !name.equals(NativeChecks.NULL_ARGUMENT));
       if (path.toString().endsWith(BitcodeFile.CPP_SUFFIX)) {
-        file.dropUnused(name -> name.contains(CppRuntime.NATIVE));
+        // Proofs depend on all code that may write a variable, but mutants run only through
+        // entries.
+        boolean mutated = path.toString().endsWith(BitcodeFile.CPP_MUTANTS_SUFFIX);
+        file.dropUnused(
+            name ->
+                name.contains(CppRuntime.NATIVE)
+                    || (mutated && name.startsWith("_Z") && file.hasFunction(name)));
         file.dropObservers();
         CppLowering.apply(file.module());
+        file.dropUnused(name -> name.startsWith(CppRuntime.MODEL) && file.hasFunction(name));
       }
       CompilerKnowledge.resolve(file.module(), types);
       Promises.check(file);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.javacpp.SizeTPointer;
@@ -16,6 +17,10 @@ import org.bytedeco.llvm.global.LLVM;
 
 /** LLVM-C's linked lists and strings as Java's. */
 public final class Llvm {
+  /** Allocating one takes longer than reading a name. */
+  private static final ThreadLocal<SizeTPointer> LENGTH =
+      ThreadLocal.withInitial(() -> new SizeTPointer(1).retainReference());
+
   private Llvm() {}
 
   public static List<LLVMValueRef> functions(LLVMModuleRef module) {
@@ -28,6 +33,13 @@ public final class Llvm {
 
   public static List<LLVMValueRef> aliases(LLVMModuleRef module) {
     return chain(LLVM.LLVMGetFirstGlobalAlias(module), a -> LLVM.LLVMGetNextGlobalAlias(a));
+  }
+
+  /** The functions, variables and aliases. */
+  public static List<LLVMValueRef> symbols(LLVMModuleRef module) {
+    return Stream.of(functions(module), globals(module), aliases(module))
+        .flatMap(List::stream)
+        .toList();
   }
 
   public static List<LLVMBasicBlockRef> blocks(LLVMValueRef function) {
@@ -72,9 +84,8 @@ public final class Llvm {
 
   /** A value's name, or the empty string. */
   public static String name(LLVMValueRef value) {
-    try (SizeTPointer length = new SizeTPointer(1)) {
-      return text(LLVM.LLVMGetValueName2(value, length), length.get());
-    }
+    SizeTPointer length = LENGTH.get();
+    return text(LLVM.LLVMGetValueName2(value, length), length.get());
   }
 
   public static void rename(LLVMValueRef value, String name) {

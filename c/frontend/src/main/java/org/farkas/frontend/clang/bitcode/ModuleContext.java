@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.bytedeco.javacpp.IntPointer;
 import org.bytedeco.llvm.LLVM.LLVMAttributeRef;
 import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
@@ -34,7 +35,7 @@ final class ModuleContext {
   private final OtherNames otherNames;
   private final String internalPrefix;
   private final Columns columns;
-  private final Set<String> definedElsewhere;
+  private final Predicate<String> definedElsewhere;
   private final Labels labels = new Labels();
   private final Map<LLVMMetadataRef, String> fileOfScope = new HashMap<>();
   private final Map<LLVMValueRef, String> names = new HashMap<>();
@@ -55,7 +56,7 @@ final class ModuleContext {
       OtherNames otherNames,
       String internalPrefix,
       Columns columns,
-      Set<String> definedElsewhere) {
+      Predicate<String> definedElsewhere) {
     this.definedElsewhere = definedElsewhere;
     this.types = types;
     this.localNames = localNames;
@@ -75,7 +76,7 @@ final class ModuleContext {
         new OtherNames(file.module()),
         internalPrefix,
         columns,
-        Set.of());
+        _ -> false);
   }
 
   TypeReader types() {
@@ -153,7 +154,7 @@ final class ModuleContext {
 
   /** Whether another file defines what is a weak alias in this one. */
   boolean replaced(LLVMValueRef alias) {
-    return replaceable(alias) && definedElsewhere.contains(name(alias));
+    return replaceable(alias) && definedElsewhere.test(name(alias));
   }
 
   /** The address of what another file defines in an alias's place. */

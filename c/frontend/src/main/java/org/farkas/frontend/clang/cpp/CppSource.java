@@ -110,7 +110,11 @@ public final class CppSource {
   /** That of the last {@link #text}. */
   private EntryWriter writer = new FileHarness(false, Optional.empty());
 
-  /** Reads a preprocessed text; the result does not need the tree any more. */
+  /**
+   * Reads a preprocessed text; the result does not need the tree any more.
+   *
+   * @param whenMarked gets the instrumented text before the entries are planned
+   */
   public CppSource(
       TranslationUnit unit,
       OriginalText original,
@@ -119,7 +123,8 @@ public final class CppSource {
       MarkRequest onRequest,
       ClangFlags flags,
       EntryRequest entries,
-      LinkedSymbols linked) {
+      LinkedSymbols linked,
+      Consumer<String> whenMarked) {
     legacy = entries.cpp().legacy();
     CppDeclarations declarations = new CppDeclarations(unit);
     dataModel =
@@ -170,6 +175,10 @@ public final class CppSource {
     notes = flow.notes();
     Optional<AstNode> main = Optional.ofNullable(named.get("main"));
     openEnds = main.filter(OpenEnds::in).isPresent() ? Set.of("main") : Set.of();
+    List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
+    Probes.Text probed = probes.finishCpp(finder);
+    instrumented = Instrumenter.instrumentCpp(text, probed.sites(), ends, probed.before());
+    whenMarked.accept(instrumented.text());
     Set<String> usedFields = new HashSet<>(uses.usedAnywhere());
     if (!linked.isEmpty()) {
       seen.addLinkedFiles();
@@ -197,9 +206,7 @@ public final class CppSource {
             entries.cpp());
     units = new CppUnits(named, file, thrown.all(), original, entries.wanted());
     doubles = new DoubleSet(file, original);
-    List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
-    Probes.Text probed = probes.finishCpp(finder);
-    instrumented = Instrumenter.instrumentCpp(text, probed.sites(), ends, probed.before());
+
     mutants = mutantFinder.mutants();
     mutated =
         MutatedText.ofCpp(

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.farkas.base.Activity;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
@@ -295,7 +296,7 @@ public final class ClangDriver {
     ProcessBuilder builder =
         ChildProcess.builder(command).redirectOutput(output).redirectError(errors);
     builder.environment().put("LC_ALL", "C");
-    try {
+    try (var _ = Activity.COMPILERS.start()) {
       return ChildProcess.run(builder, timeoutMillis)
           .orElseThrow(
               () ->

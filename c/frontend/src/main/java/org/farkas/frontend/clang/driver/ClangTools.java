@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.Loader;
+import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.global.LLVM;
 import org.bytedeco.llvm.global.clang;
 import org.farkas.base.Background;
@@ -45,6 +47,11 @@ public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
       prepareCache();
       Loader.load(clang.class);
       Loader.load(LLVM.class);
+      // Otherwise LLVM verifies each module that it parses, and ends the process after an error.
+      LLVM.LLVMParseCommandLineOptions(
+          2,
+          new PointerPointer<BytePointer>("farkas", "-disable-auto-upgrade-debug-info"),
+          new BytePointer(""));
       librariesLoaded = true;
     }
   }

@@ -27,6 +27,7 @@ import static org.farkas.frontend.clang.lowering.ModuleEditor.is;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.isCall;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.name;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -106,6 +107,10 @@ public final class CppLowering {
       List.of("nonnull", "dereferenceable", "noundef");
 
   private final ModuleEditor editor;
+  private final int noReturn = attribute("noreturn");
+  private final List<Integer> resultPromises =
+      RESULT_PROMISES.stream().map(ModuleEditor::attribute).toList();
+  private final Map<LLVMValueRef, Boolean> modelled = new HashMap<>();
 
   private CppLowering(ModuleEditor editor) {
     this.editor = editor;
@@ -153,6 +158,9 @@ public final class CppLowering {
 
   private void bind(LLVMValueRef function) {
     String name = name(function);
+    if (LLVMIsDeclaration(function) == 0 && !REDEFINED.containsKey(name)) {
+      return;
+    }
     String modelName =
         SHARED.entrySet().stream()
             .filter(each -> each.getKey().matcher(name).matches())
@@ -176,10 +184,10 @@ public final class CppLowering {
       if (is(instruction, LLVMLoad) && name(LLVMGetOperand(instruction, 0)).startsWith("_ZGV")) {
         LLVMSetOrdering(instruction, LLVMAtomicOrderingNotAtomic); // the guard of a static local
       }
-      if (isCall(instruction) && !isModelled(LLVMGetCalledValue(instruction))) {
-        LLVMRemoveCallSiteEnumAttribute(instruction, FUNCTION, attribute("noreturn"));
-        RESULT_PROMISES.forEach(
-            each -> LLVMRemoveCallSiteEnumAttribute(instruction, 0, attribute(each)));
+      if (isCall(instruction)
+          && !modelled.computeIfAbsent(LLVMGetCalledValue(instruction), CppLowering::isModelled)) {
+        LLVMRemoveCallSiteEnumAttribute(instruction, FUNCTION, noReturn);
+        resultPromises.forEach(each -> LLVMRemoveCallSiteEnumAttribute(instruction, 0, each));
       }
     }
   }

@@ -58,10 +58,10 @@ import static org.bytedeco.llvm.global.LLVM.LLVMVoidTypeInContext;
 import static org.bytedeco.llvm.global.LLVM.LLVMVoidTypeKind;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.javacpp.PointerPointer;
@@ -84,6 +84,10 @@ final class ModuleEditor implements AutoCloseable {
   /** LLVM-C's index of a function's own attributes. */
   static final int FUNCTION = -1;
 
+  /** Allocating one takes longer than reading a name. */
+  private static final ThreadLocal<SizeTPointer> LENGTH =
+      ThreadLocal.withInitial(() -> new SizeTPointer(1).retainReference());
+
   final LLVMModuleRef module;
   final LLVMContextRef context;
   final LLVMBuilderRef builder;
@@ -99,7 +103,11 @@ final class ModuleEditor implements AutoCloseable {
   }
 
   static <T extends Pointer> List<T> chain(T first, UnaryOperator<T> next) {
-    return Stream.iterate(first, ModuleEditor::exists, next).toList();
+    List<T> all = new ArrayList<>();
+    for (T each = first; exists(each); each = next.apply(each)) {
+      all.add(each);
+    }
+    return all;
   }
 
   List<LLVMValueRef> functions() {
@@ -134,10 +142,9 @@ final class ModuleEditor implements AutoCloseable {
   }
 
   static String name(LLVMValueRef value) {
-    try (SizeTPointer length = new SizeTPointer(1)) {
-      BytePointer text = LLVMGetValueName2(value, length);
-      return length.get() == 0 ? "" : text.limit(length.get()).getString(StandardCharsets.UTF_8);
-    }
+    SizeTPointer length = LENGTH.get();
+    BytePointer text = LLVMGetValueName2(value, length);
+    return length.get() == 0 ? "" : text.limit(length.get()).getString(StandardCharsets.UTF_8);
   }
 
   static boolean is(LLVMValueRef value, int opcode) {

@@ -48,11 +48,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
+import org.bytedeco.llvm.global.LLVM;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
@@ -85,7 +89,11 @@ final class Unknowns {
         }
       }
     } while (reasons.size() > known);
-    editor.functions().forEach(function -> instructions(function).forEach(this::markUse));
+    Set<LLVMValueRef> affected =
+        reasons.keySet().stream().flatMap(Unknowns::functionsUsing).collect(Collectors.toSet());
+    editor.functions().stream()
+        .filter(affected::contains)
+        .forEach(function -> instructions(function).forEach(this::markUse));
     List<LLVMValueRef> unknown =
         editor.functions().stream().filter(Unknowns::hasNoMeaning).toList();
     LLVMValueRef callbacks = callbacks();
@@ -181,6 +189,16 @@ final class Unknowns {
 
   private Optional<String> reasonOfOperands(LLVMValueRef user) {
     return operands(user).stream().flatMap(each -> reason(each).stream()).findFirst();
+  }
+
+  private static Stream<LLVMValueRef> functionsUsing(LLVMValueRef constant) {
+    return users(constant).stream()
+        .filter(user -> !exists(LLVMIsAGlobalValue(user)))
+        .flatMap(
+            user ->
+                exists(LLVMIsAConstant(user))
+                    ? functionsUsing(user)
+                    : Stream.of(LLVM.LLVMGetBasicBlockParent(LLVM.LLVMGetInstructionParent(user))));
   }
 
   private void markUse(LLVMValueRef instruction) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.frontend.clang.instrument.Instrumenter;
@@ -36,6 +37,8 @@ public final class MutatedText {
 
   private static final Pattern ERROR =
       Pattern.compile("(?m)^(.*?):(\\d+):\\d+: (?:fatal )?error: ");
+  private static final Pattern INSTANTIATION =
+      Pattern.compile("in instantiation of function template specialization '.*?(\\w+)<");
 
   /** An error may be reported so many lines away from the start of its expression. */
   private static final int NEARBY_LINES = 5;
@@ -160,6 +163,15 @@ public final class MutatedText {
       String file = error.group(1);
       int line = Integer.parseInt(error.group(2));
       dropped |= drop(file, line, 0);
+    }
+    for (Matcher note = INSTANTIATION.matcher(messages); note.find(); ) {
+      // Clang names only the first call for which swapped arguments give a bad instance.
+      Predicate<String> calls = Pattern.compile("\\b" + note.group(1) + " ?[(<]").asPredicate();
+      dropped |=
+          changes.removeIf(
+              each ->
+                  each.mutant().kind() == Mutant.Kind.SWAPPED_ARGUMENTS
+                      && calls.test(each.mutant().text()));
     }
     for (Matcher error = ERROR.matcher(messages); !dropped && error.find(); ) {
       dropped = drop(error.group(1), Integer.parseInt(error.group(2)), NEARBY_LINES);

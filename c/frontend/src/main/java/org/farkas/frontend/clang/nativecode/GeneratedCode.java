@@ -3,12 +3,11 @@ package org.farkas.frontend.clang.nativecode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.bytedeco.javacpp.PointerScope;
+import org.bytedeco.llvm.LLVM.LLVMContextRef;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
@@ -30,42 +29,48 @@ public final class GeneratedCode {
 
   /** Whether the code can be linked with the file. */
   public static boolean fits(Path bitcode, Path generated) {
-    try (PointerScope _ = new PointerScope();
-        BitcodeFile file = BitcodeFile.load(bitcode)) {
-      return link(file, generated);
+    LLVMContextRef context = LLVM.LLVMContextCreate();
+    try (PointerScope _ = new PointerScope()) {
+      return staticsUsed(
+              BitcodeFile.parseSymbols(bitcode, context),
+              BitcodeFile.parseSymbols(generated, context))
+          .isPresent();
+    } finally {
+      LLVM.LLVMContextDispose(context);
     }
   }
 
   /** Returns whether it fits; if not, the file is of no further use. */
   static boolean link(BitcodeFile file, Path generated) {
     LLVMModuleRef added = BitcodeFile.parse(generated, file.context());
+    Optional<List<LLVMValueRef>> statics = staticsUsed(file.module(), added);
+    if (statics.isEmpty()) {
+      return false;
+    }
+    statics.get().forEach(each -> LLVM.LLVMSetLinkage(each, LLVM.LLVMExternalLinkage));
+    boolean linked = file.link(added);
+    statics.get().forEach(each -> LLVM.LLVMSetLinkage(each, LLVM.LLVMInternalLinkage));
+    return linked;
+  }
+
+  /** The file's static functions and variables that the code names; empty if it does not fit. */
+  private static Optional<List<LLVMValueRef>> staticsUsed(LLVMModuleRef file, LLVMModuleRef added) {
     Map<String, LLVMValueRef> own = new HashMap<>();
-    file.symbols().forEach(each -> own.put(Llvm.name(each), each));
-    Set<String> statics = new HashSet<>();
-    for (LLVMValueRef symbol :
-        Stream.concat(Llvm.functions(added).stream(), Llvm.globals(added).stream()).toList()) {
+    Llvm.symbols(file).forEach(each -> own.put(Llvm.name(each), each));
+    List<LLVMValueRef> statics = new ArrayList<>();
+    for (LLVMValueRef symbol : Llvm.symbols(added)) {
       String name = Llvm.name(symbol);
       boolean declared = LLVM.LLVMIsDeclaration(symbol) != 0;
       LLVMValueRef other = own.get(declared ? name : name.replace(NativeBitcode.WRAPPER, ""));
-      if (other == null) {
-        continue;
-      }
-      if (!agree(symbol, other)) {
+      if (other != null && !agree(symbol, other)) {
         DebugLog.log("generated code has another type for %s", name);
-        return false;
+        return Optional.empty();
       }
-      if (declared && LLVM.LLVMGetLinkage(other) == LLVM.LLVMInternalLinkage) {
-        statics.add(name);
-        LLVM.LLVMSetLinkage(other, LLVM.LLVMExternalLinkage);
+      if (other != null && declared && LLVM.LLVMGetLinkage(other) == LLVM.LLVMInternalLinkage) {
+        statics.add(other);
       }
     }
-    if (!file.link(added)) {
-      return false;
-    }
-    file.symbols().stream()
-        .filter(each -> statics.contains(Llvm.name(each)))
-        .forEach(each -> LLVM.LLVMSetLinkage(each, LLVM.LLVMInternalLinkage));
-    return true;
+    return Optional.of(statics);
   }
 
   private static boolean agree(LLVMValueRef generated, LLVMValueRef own) {

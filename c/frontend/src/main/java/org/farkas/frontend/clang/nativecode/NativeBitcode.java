@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
@@ -46,18 +47,18 @@ public record NativeBitcode(Purpose purpose, Language language) {
    * Writes the bitcode of the tested file.
    *
    * @param parts the file itself, and then its {@link GeneratedCode}
-   * @param harness more of such code, which gets no hooks
+   * @param harness more of such code, which gets no hooks; it is asked for last
    * @return false if the generated code does not fit
    */
-  public boolean writeTested(List<Path> parts, Optional<Path> harness, Path output) {
+  public boolean writeTested(List<Path> parts, Supplier<Optional<Path>> harness, Path output) {
     try (PointerScope _ = new PointerScope();
-        BitcodeFile file = BitcodeFile.load(parts.getFirst())) {
+        BitcodeFile file = BitcodeFile.reload(parts.getFirst())) {
       if (!parts.stream().skip(1).allMatch(each -> GeneratedCode.link(file, each))) {
         return false;
       }
       LLVM.LLVMSetSourceFileName(file.module(), TESTED_FILE, TESTED_FILE.length());
       adapt(file, true);
-      if (harness.isPresent() && !GeneratedCode.link(file, harness.get())) {
+      if (!harness.get().map(each -> GeneratedCode.link(file, each)).orElse(true)) {
         return false;
       }
       file.write(output);
@@ -68,7 +69,7 @@ public record NativeBitcode(Purpose purpose, Language language) {
   /** Writes the bitcode of another file of the program. */
   public void writeLinked(Path bitcode, Path output) {
     try (PointerScope _ = new PointerScope();
-        BitcodeFile file = BitcodeFile.load(bitcode)) {
+        BitcodeFile file = BitcodeFile.reload(bitcode)) {
       adapt(file, false);
       file.write(output);
     }
@@ -78,6 +79,8 @@ public record NativeBitcode(Purpose purpose, Language language) {
     try (Hooks hooks = new Hooks(file)) {
       if (purpose != Purpose.SANITIZERS && !records()) {
         LLVM.LLVMStripModuleDebugInfo(file.module());
+      } else {
+        LLVM.LLVMSetIsNewDbgInfoFormat(file.module(), 0); // declarations become calls
       }
       for (LLVMValueRef each : file.symbols()) {
         String name = Llvm.name(each);

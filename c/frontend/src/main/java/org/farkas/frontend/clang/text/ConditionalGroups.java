@@ -137,6 +137,9 @@ public final class ConditionalGroups {
   }
 
   private Stream<MatchResult> versions() {
+    if (!masked.contains("__GNU")) {
+      return Stream.empty();
+    }
     return VERSION
         .matcher(masked)
         .results()

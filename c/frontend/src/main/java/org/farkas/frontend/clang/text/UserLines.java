@@ -34,6 +34,8 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
   /** Compilers print these differently, and they change no code. */
   private static final Pattern IGNORED = Pattern.compile("\\s*(#\\s*pragma(?!\\s+pack).*)?");
 
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
+  private static final Pattern DIRECTIVE = Pattern.compile("(?s)\\s*#(?!\\s*pragma).*");
   private static final Pattern ATTRIBUTE = Pattern.compile("__attribute__\\s*\\(\\(|\\[\\[");
 
   /** The attributes that change layouts or behaviour. */
@@ -51,6 +53,9 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
     NavigableMap<Integer, String> current = null;
     int number = 0;
     for (String line : output.split("\n", -1)) {
+      if (current == null && !line.startsWith("# ")) {
+        continue; // most lines are those of system headers
+      }
       Matcher marker = LineMarkers.PATTERN.matcher(line);
       if (!marker.matches()) {
         if (current != null && !IGNORED.matcher(line).matches()) {
@@ -109,7 +114,7 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
   /** By file and line, the code without blanks, directives and harmless attributes. */
   public Map<Path, NavigableMap<Integer, String>> code() {
     Map<Path, NavigableMap<Integer, String>> code = new LinkedHashMap<>();
-    without(line -> line.matches("(?s)\\s*#(?!\\s*pragma).*"))
+    without(DIRECTIVE.asMatchPredicate())
         .inclusions
         .forEach(
             (file, all) -> {
@@ -159,6 +164,6 @@ public record UserLines(Map<Path, List<NavigableMap<Integer, String>>> inclusion
       out.append(line, at, harmless ? attribute.start() : attribute.end());
       at = harmless ? end : attribute.end();
     }
-    return out.append(line, at, line.length()).toString().replaceAll("\\s+", "");
+    return BLANKS.matcher(out.append(line, at, line.length())).replaceAll("");
   }
 }

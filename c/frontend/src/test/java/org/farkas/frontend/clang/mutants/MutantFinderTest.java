@@ -68,6 +68,25 @@ class MutantFinderTest {
   }
 
   @Test
+  void swappedArgumentsThatBreakATemplateCostNoOtherMutant() throws IOException {
+    Program program =
+        load(
+            "a.cpp",
+            """
+            template <class T> void clear(T &bits, int mask) { bits &= ~mask; }
+            const int mask = 3;
+            """
+                + "\n".repeat(9)
+                + "int f(int a, const int b) { clear(a, b); return a * mask; }",
+            true);
+
+    assertThat(program.source().mutants())
+        .filteredOn(it -> it.function().equals("f") && !program.mutated().text().has(it))
+        .extracting(Mutant::replacement)
+        .containsExactly("clear(b, a)");
+  }
+
+  @Test
   void nestedListsThatLeaveElementsOutAreRead() throws IOException {
     String text = "int f(int i) { struct { int x[3]; } s = {{7}}; return s.x[i] * i; }";
 
