@@ -236,7 +236,7 @@ static inline int farkas_is_open(uint32_t site) {
   return farkas_campaign->sites[site].results != 3;
 }
 
-/* Flags of a comparison, as org.farkas.replay.build.OperandRecording writes them. */
+/* Flags of a comparison, as org.farkas.frontend.clang.nativecode.OperandRecording writes them. */
 enum { farkas_order = 3, farkas_literal = 4, farkas_no_branch = 8 };
 
 static inline void farkas_pass_integers(uint32_t site, uint64_t a, uint64_t b, int flags, int result) {
