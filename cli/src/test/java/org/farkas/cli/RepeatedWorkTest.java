@@ -83,6 +83,25 @@ class RepeatedWorkTest extends CommandLineFixture {
         .hasSize(3);
   }
 
+  @Test
+  @InTier(Tier.GATE)
+  void aCppFilePassesSixFrontEnds() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("unit.cpp"),
+            """
+            #include <cstdint>
+            class Gauge {
+              std::uint8_t level_ = 0;
+             public:
+              void set(std::uint8_t level) { level_ = level; }
+              int full() const { return level_ > 9 ? 1 : 0; }
+            };
+            """);
+
+    assertThat(passes(file)).isEqualTo("{PARSE=2, HEADER=1, BITCODE=1, MUTANTS=1, TRIAL=1}");
+  }
+
   private String passes(Path file) {
     assertThat(
             farkas(

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
 import org.farkas.certificate.legacy.LegacyEntries;
+import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppOptions;
 import org.farkas.source.Edition;
@@ -64,7 +65,10 @@ class GoldenEntriesTest {
   private Map<String, ContentHash> texts(Program program) throws IOException {
     Map<String, ContentHash> texts = new TreeMap<>();
     ContentHash current = new ContentHash();
-    for (String line : Files.readAllLines(program.instrumentedFile())) {
+    // This part of the run-time follows the last entry without a line marker.
+    String text =
+        Files.readString(program.instrumentedFile()).replace(CppRuntime.streamChecks(), "");
+    for (String line : text.lines().toList()) {
       Matcher marker = MARKER.matcher(line);
       if (marker.matches()) {
         current = texts.computeIfAbsent(marker.group(1), _ -> new ContentHash());
