@@ -46,6 +46,11 @@ record ScannedFile(
   private static final Pattern IDENTITY =
       Pattern.compile("&|\\b\\w*(mutex|thread|fstream)\\b|\\b(FILE|volatile)\\b");
 
+  /** A pointer through which an object can change another one, other than a buffer of numbers. */
+  private static final Pattern LINK =
+      Pattern.compile(
+          "^(?!.*\\b(const|char|int|short|long|unsigned|float|double|u?int\\d+_t)\\b[^*]*\\*).*\\*");
+
   /** A file that cannot be read is empty. */
   static ScannedFile of(Path file) {
     String text = "";
@@ -108,8 +113,14 @@ record ScannedFile(
             .toList();
     Predicate<String> has =
         form -> members.stream().anyMatch(Pattern.compile(form.replace("@", name)).asPredicate());
+    String open = body.replaceAll("(?s)\\b(private|protected)\\s*:.*?(?=\\bpublic\\s*:|$)", "");
+    boolean copiesItself =
+        Pattern.compile("%1$s\\s*\\(\\s*(const %1$s|%1$s const|%1$s)\\s*&".formatted(name))
+            .matcher(open)
+            .find();
     return (derived || !data.isEmpty())
         && data.stream().noneMatch(IDENTITY.asPredicate())
+        && (copiesItself || data.stream().noneMatch(LINK.asPredicate()))
         && !has.test("^[^~]*\\b(virtual|override)\\b[^~]*$|static @ ?[&*] ?\\w+ ?\\( ?\\)")
         && (!has.test("@ ?\\((const @|@ const) ?&.*delete") || has.test("@ ?\\(@ ?&&(?!.*delete)"));
   }

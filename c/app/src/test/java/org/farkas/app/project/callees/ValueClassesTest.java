@@ -64,6 +64,13 @@ class ValueClassesTest {
         .hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"char *name;", "const T *origin;", "T *part; T(const T &other) : n(other.n) {}"})
+  void aValueMayHaveBuffersAndParts(String member) throws IOException {
+    assertThat(included(member, AGE, "")).hasSize(1);
+  }
+
   @Test
   void aCommandDoesNotMakeTheAccessorsStubs() throws IOException {
     assertThat(
@@ -78,7 +85,8 @@ class ValueClassesTest {
         "virtual void run() {}",
         "T(const T &) = delete;",
         "static T &instance();",
-        "int &shared = n;"
+        "int &shared = n;",
+        "T *next;"
       })
   void aClassWithAnIdentityStaysAStub(String member) throws IOException {
     assertThat(included(member, AGE, "")).isEmpty();
