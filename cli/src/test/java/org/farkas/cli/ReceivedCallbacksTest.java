@@ -46,6 +46,15 @@ class ReceivedCallbacksTest extends ProjectFixture {
       };
       void listen_keys() { on_key([](char c) { if (c == 'q') beep(2); }); }
       int total() { int n = 0; every([&](int x) { n += x; }); return n; }
+      class Lamp;
+      void watch(void (*changed)(Lamp *, int), Lamp *lamp);
+      class Lamp {
+       public:
+        Lamp() { watch([](Lamp *lamp, int volts) { lamp->volts_ = volts; }, this); }
+        int glow() const { return volts_ == 230 ? 1 : 0; }
+       private:
+        int volts_ = 0;
+      };
       """;
 
   @Test
@@ -58,6 +67,7 @@ class ReceivedCallbacksTest extends ProjectFixture {
     assertThat(text("farkas-out/tests/test_door.cpp"))
         .contains(
             "invoke_on_handler(/*number=*/0, 4711)",
+            "invoke_watch_changed(230);",
             "invoke_on_key_key('q');",
             "farkas_cancel<invoke_timer_start_tick_target>();")
         .doesNotContain("invoke_every");

@@ -38,6 +38,7 @@ import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
+import org.farkas.source.Edition;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -189,6 +190,10 @@ final class CModule implements Project.Source {
     new TreeMap<>(options.settings())
         .forEach((function, settings) -> hash.add(function).add(settings));
     options.existing().ifPresent(each -> hash.add(each.fingerprint()));
+    if (Language.of(source.file()).has(Language.Trait.GENERATED_ENTRIES)
+        && request(options).edition() == Edition.CURRENT) {
+      hash.add(Edition.CURRENT.name()); // so that --accept replaces an earlier edition
+    }
     if (!project.linked.candidates().isEmpty()) {
       hash.add(project.linked.candidates().toString());
     }

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Syntax;
 import org.jspecify.annotations.NullMarked;
@@ -101,8 +102,9 @@ public final class RegistrationFinder {
         || CppTypes.isReference(clang_getResultType(type))) {
       return Optional.empty();
     }
-    List<Integer> ofStub = voidPointers(CppTypes.of(stub));
-    List<Integer> ofCallback = voidPointers(type);
+    String data = dataType(CppTypes.of(stub), type);
+    List<Integer> ofStub = positions(data, CppTypes.of(stub));
+    List<Integer> ofCallback = positions(data, type);
     if (ofCallback.isEmpty()) {
       return Optional.of(new Registration.Slot(stub, index, type, -1, -1));
     }
@@ -113,10 +115,22 @@ public final class RegistrationFinder {
         : Optional.empty();
   }
 
-  private static List<Integer> voidPointers(CXType function) {
+  /** User data is a {@code void *}, or else a pointer to something mutable that both take. */
+  private static String dataType(CXType stub, CXType callback) {
+    return CppTypes.parameters(callback).stream()
+        .filter(_ -> positions("void *", callback).isEmpty())
+        .filter(
+            each -> each.kind() == CXType_Pointer && !CTypeReader.constant(CppTypes.target(each)))
+        .map(CppNames::of)
+        .filter(each -> !positions(each, stub).isEmpty())
+        .findFirst()
+        .orElse("void *");
+  }
+
+  private static List<Integer> positions(String type, CXType function) {
     List<CXType> types = CppTypes.parameters(function);
     return IntStream.range(0, types.size())
-        .filter(i -> CppNames.of(types.get(i)).equals("void *"))
+        .filter(i -> CppNames.of(types.get(i)).equals(type))
         .boxed()
         .toList();
   }

@@ -142,7 +142,12 @@ public final class ReceivedCallbacks {
                     name,
                     CppNames.qualified(slot.stub()),
                     CppTypes.declarable(clang_getUnqualifiedType(kept)),
-                    slot.stubData() < 0 ? "" : " void *data;",
+                    slot.stubData() < 0
+                        ? ""
+                        : " %sdata;"
+                            .formatted(
+                                CppTypes.declarable(
+                                    CppTypes.parameters(slot.stub()).get(slot.stubData()))),
                     CppTypes.declarable(result),
                     String.join(", ", declared),
                     isNumbered(slot) ? "number" : "",
