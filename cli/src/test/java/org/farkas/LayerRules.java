@@ -45,6 +45,7 @@ final class LayerRules {
           "cfg",
           "exec",
           "plan",
+          "harness",
           "certificate",
           "proof",
           "search",

@@ -69,6 +69,11 @@ class OneOwnerTest {
             "new Check.State(",
             List.of("TestPlanner")),
         Arguments.of(
+            "a use of the former C++ entries",
+            "import [\\w.]+\\.legacy\\.LegacyEntries",
+            "import org.farkas.certificate.legacy.LegacyEntries;",
+            List.of("CertificateReader")),
+        Arguments.of(
             "a reader of paths",
             "PathNotation(\\.|::)read",
             "PathNotation.read(path)",

@@ -2,6 +2,7 @@ package org.farkas.app.delivery;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,9 @@ public final class CppDelivery {
   private final CppRecordings recordings;
 
   private final TestPlanner planner;
+
+  /** The tests as they were last written. A suite is printed several times. */
+  private final IdentityHashMap<EmissionTest, CppTestBody> bodies = new IdentityHashMap<>();
 
   // What the trials have shown so far.
   private final SortedSet<String> quiet = new TreeSet<>();
@@ -146,6 +150,9 @@ public final class CppDelivery {
       EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain().file();
       hidden = trial.hiddenNames(draft, sourceMacros);
       constants = constants.without(Set.copyOf(hidden)::contains);
+      if (!hidden.isEmpty()) {
+        bodies.clear();
+      }
     }
     return needs;
   }
@@ -271,12 +278,17 @@ public final class CppDelivery {
     return drops;
   }
 
+  private boolean dropsRecording(EmissionTest test, String reason) {
+    bodies.remove(test);
+    return recordings.weaken(test, reason);
+  }
+
   private boolean weakens(List<EmissionTest> numbered, CppTrial.Result result) {
     result
         .failed()
         .forEach(
             (number, why) -> {
-              if (!recordings.weaken(numbered.get(number - 1), why)) {
+              if (!dropsRecording(numbered.get(number - 1), why)) {
                 tests.weaken(numbered.get(number - 1), why);
               }
             });
@@ -290,7 +302,7 @@ public final class CppDelivery {
     boolean weakened = false;
     for (EmissionTest test : tests.among(chosen)) {
       String reason = parts.getOrDefault(SuiteParts.test(test), parts.get(CppSuite.ACCESSORS));
-      weakened |= reason != null && recordings.weaken(test, reason);
+      weakened |= reason != null && dropsRecording(test, reason);
     }
     return weakened;
   }
@@ -347,7 +359,9 @@ public final class CppDelivery {
         doubles,
         variables,
         new Workarounds(omitted, hidden),
-        tests.among(chosen).stream().map(each -> body(each, recordings.of(each))).toList());
+        tests.among(chosen).stream()
+            .map(each -> bodies.computeIfAbsent(each, it -> body(it, recordings.of(it))))
+            .toList());
   }
 
   private CppTestBody body(EmissionTest test, CppRecording recording) {

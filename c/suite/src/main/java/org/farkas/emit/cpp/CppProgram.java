@@ -23,11 +23,11 @@ public record CppProgram(
     return libraries.contains(GOOGLE_MOCK);
   }
 
-  public String head() {
+  private String head() {
     return file.content().substring(0, endOfSource);
   }
 
-  public String rest() {
+  private String rest() {
     return file.content().substring(endOfSource);
   }
 

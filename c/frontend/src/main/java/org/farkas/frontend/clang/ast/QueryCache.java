@@ -3,7 +3,6 @@ package org.farkas.frontend.clang.ast;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.bytedeco.javacpp.Pointer;
@@ -28,7 +27,7 @@ public final class QueryCache<T> {
 
   /** Answers are kept only during such a reading, which must not close a translation unit. */
   public static <R> R during(Supplier<R> reading) {
-    return ScopedValue.where(ANSWERS, new IdentityHashMap<>()).call(reading::get);
+    return ScopedValue.where(ANSWERS, new HashMap<>()).call(reading::get);
   }
 
   public T of(CXType type, Supplier<T> query) {

@@ -27,7 +27,7 @@ import org.farkas.frontend.clang.cpp.declared.CppNames;
 import org.farkas.frontend.clang.cpp.declared.CppTypes;
 import org.farkas.frontend.clang.cpp.declared.MemberUses;
 import org.farkas.frontend.clang.cpp.declared.PlainTypes;
-import org.farkas.frontend.clang.cpp.text.FileHarness;
+import org.farkas.harness.FileHarness;
 import org.farkas.source.CppEntry.DataMember;
 import org.jspecify.annotations.NullMarked;
 

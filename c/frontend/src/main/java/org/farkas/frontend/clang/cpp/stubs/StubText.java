@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.farkas.base.SourceSpan;
-import org.farkas.frontend.clang.cpp.text.FileHarness;
+import org.farkas.harness.FileHarness;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppDoubles;

@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.harness;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.farkas.frontend.clang.cpp.text.Closure.Variable;
+import org.farkas.harness.Closure.Variable;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;

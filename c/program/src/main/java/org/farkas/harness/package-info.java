@@ -1,2 +1,2 @@
 /** Writes the harness of a C++ file: its thunks, builders and entries. */
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.harness;

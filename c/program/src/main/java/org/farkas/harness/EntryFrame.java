@@ -1,11 +1,11 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.harness;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.farkas.frontend.clang.cpp.text.Closure.Kind;
-import org.farkas.frontend.clang.cpp.text.Closure.Variable;
+import org.farkas.harness.Closure.Kind;
+import org.farkas.harness.Closure.Variable;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppCall;

@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.harness;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.harness;
 
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.cpp.text;
+package org.farkas.harness;
 
 import java.util.HashMap;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.farkas.frontend.clang.cpp.text.Closure.Variable;
+import org.farkas.harness.Closure.Variable;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
