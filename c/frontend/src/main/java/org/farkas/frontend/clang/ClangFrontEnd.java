@@ -7,10 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,7 +25,6 @@ import org.farkas.frontend.clang.SourceReader.ReadSource;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.frontend.clang.bitcode.StaticLocals;
-import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
@@ -38,7 +35,6 @@ import org.farkas.frontend.clang.link.NullableArrays;
 import org.farkas.frontend.clang.link.OutsideImport;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.Initialisers;
-import org.farkas.frontend.clang.nativecode.GeneratedCode;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
 import org.farkas.source.CallSequence;
@@ -47,16 +43,14 @@ import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.farkas.source.MarkRequest;
-import org.farkas.source.Preparations;
 import org.farkas.source.SourceModel;
-import org.farkas.source.StandaloneDeclarations;
 
 /** From a C or C++ file and its flags to a {@link Program}. */
 public final class ClangFrontEnd {
-  private static final List<String> DEFINES = List.of(BuildSettings.RENAMED_MAIN + "=main");
 
   private final ClangTools tools;
   private final ClangDriver driver;
+  private final CBitcode compiler;
   private final Path scratchDir;
   private final Initialisers initialisers;
 
@@ -67,12 +61,6 @@ public final class ClangFrontEnd {
   private boolean optimistic = true;
 
   private record Read(CheckedSources sources, ReadSource unit, List<OtherFile> others) {}
-
-  /** The text of which the tested file's bitcode was made. */
-  private String compiledText = "";
-
-  /** What has been read of the bitcode files since. */
-  private final Map<Path, ModuleLinker.Part> imported = new ConcurrentHashMap<>();
 
   /** The last instrumented text with all entries, and what was made of it. */
   private Optional<Compiled> compiled = Optional.empty();
@@ -85,6 +73,7 @@ public final class ClangFrontEnd {
       ClangTools tools, ClangDriver driver, Path scratchDir, Initialisers initialisers) {
     this.tools = tools;
     this.driver = driver;
+    this.compiler = new CBitcode(driver);
     this.scratchDir = scratchDir;
     this.initialisers = initialisers;
   }
@@ -210,7 +199,7 @@ public final class ClangFrontEnd {
           SourceReader.ofCompanion(tools, driver, sources, entries.volatileReads())
               .read(other, folder.resolve(stem(other) + ".preprocessed.c"));
       Files.writeString(copy, text.instrumented(), StandardCharsets.ISO_8859_1);
-      compile(driver.in(folder), copy, sources.flags(), text.model(), compiled);
+      CBitcode.compile(driver.in(folder), copy, sources.flags(), text.model(), compiled);
       Program.Companion companion =
           new Program.Companion(
               other, copy, definesMain(text.model()), undefined(text.model()), Set.of());
@@ -238,7 +227,7 @@ public final class ClangFrontEnd {
     List<Path> own =
         compiled.isPresent()
             ? compiled.get().bitcode()
-            : compile(text.toString(), entries, instrumented, bitcode);
+            : compiler.compile(source, flags, text.toString(), entries, instrumented, bitcode);
     List<Program.Companion> companions = new ArrayList<>();
     List<Path> bitcodeFiles = new ArrayList<>();
     List<Columns> columns = new ArrayList<>();
@@ -265,7 +254,7 @@ public final class ClangFrontEnd {
                     .toList(),
                 inline,
                 missing -> LibraryBitcode.files(tools, flags.original(), missing),
-                imported);
+                compiler.imported);
     ModuleLinker.Linked linked =
         compiled.map(Compiled::linked).orElseGet(() -> link.apply(own, source.columns()));
     compiled = Optional.of(new Compiled(text.toString(), own, linked));
@@ -302,22 +291,16 @@ public final class ClangFrontEnd {
             source.mutated(),
             new MutatedProgram.Recipe(
                 driver,
-                compilerFlags(flags, model),
+                CBitcode.compilerFlags(flags, model),
                 Optional.empty(),
-                DEFINES,
+                CBitcode.DEFINES,
                 () -> List.of(text.substring(source.instrumented().length())),
                 (mutated, places) -> {
-                  imported.remove(mutated);
+                  compiler.imported.remove(mutated);
                   return link.apply(List.of(mutated), places).module();
                 }),
             scratchDir.resolve(stem + ".mutated.c"),
             scratchDir.resolve(stem + ".mutated.c" + BitcodeFile.SUFFIX)));
-  }
-
-  private static List<String> compilerFlags(ClangFlags flags, SourceModel model) {
-    List<String> all = new ArrayList<>(flags.preprocessed());
-    all.addAll(Program.semanticsFlags(model));
-    return all;
   }
 
   private static Set<String> inline(SourceModel model) {
@@ -345,56 +328,6 @@ public final class ClangFrontEnd {
   /** {@code -m32} if flags choose 32-bit x86, else nothing: all parts of a program need it. */
   public static List<String> widthFlags(List<String> clangFlags) {
     return FlagMeanings.narrow(clangFlags) ? List.of("-m32") : List.of();
-  }
-
-  /** Compiles the tested file. If only prepared entries are new, it compiles them alone. */
-  private List<Path> compile(String text, EntryRequest entries, Path instrumented, Path bitcode)
-      throws IOException {
-    Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
-    if (text.equals(compiledText)) {
-      return List.of(bitcode);
-    }
-    ReadSource source = read.orElseThrow().unit();
-    ClangFlags flags = read.orElseThrow().sources().flags();
-    StringBuilder unprepared = new StringBuilder(source.instrumented());
-    CallSequence.added(
-        source.model(), entries.with(Preparations.of(List.of())), Program::nativeName, unprepared);
-    if (compiledText.contentEquals(unprepared)) {
-      Path prepared = scratchDir.resolve("farkas-entries.c");
-      Path added = scratchDir.resolve("farkas-entries" + BitcodeFile.SUFFIX);
-      Files.writeString(
-          prepared,
-          StandaloneDeclarations.forPreparations(source.model(), entries)
-              + text.substring(unprepared.length()),
-          StandardCharsets.ISO_8859_1);
-      imported.remove(added);
-      if (driver.compileGenerated(prepared, flags.preprocessed(), added)
-          && GeneratedCode.fits(bitcode, added)) {
-        return List.of(bitcode, added);
-      }
-    }
-    compiledText = "";
-    imported.remove(bitcode);
-    compile(driver, instrumented, flags, source.model(), bitcode);
-    compiledText = text;
-    return List.of(bitcode);
-  }
-
-  /** The user's text has been checked, so an error in ours is a bug of ours. */
-  private static void compile(
-      ClangDriver driver, Path instrumented, ClangFlags flags, SourceModel model, Path bitcode) {
-    try {
-      driver.compileToBitcode(
-          instrumented, driver.withNativeChecks(compilerFlags(flags, model)), DEFINES, bitcode);
-    } catch (DiagnosticException e) {
-      if (e.diagnostic().code().equals("compile-error")) {
-        throw DiagnosticException.internal(
-            "instrumented-text",
-            "the file compiles, but the instrumented text does not compile: %s: %s"
-                .formatted(e.diagnostic().where(), e.diagnostic().message()));
-      }
-      throw e;
-    }
   }
 
   private static SourceModel withNamedStaticLocals(

@@ -2,10 +2,6 @@ package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,16 +32,12 @@ import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
-import org.farkas.frontend.clang.driver.ClangTools;
 
 /**
  * A parsed C file. To be used by one thread, inside a {@code PointerScope} that frees the cursors;
  * {@link #close} frees the rest.
  */
 public final class TranslationUnit implements AutoCloseable {
-  private static final String NO_THREADS = "LIBCLANG_NOTHREADS";
-
-  private static List<CXIndex> indices;
 
   private final CXTranslationUnit handle;
   private final ChildCollector childCollector = new ChildCollector();
@@ -66,7 +58,8 @@ public final class TranslationUnit implements AutoCloseable {
    */
   public static TranslationUnit parse(Path file, List<String> flags) {
     return new TranslationUnit(
-        parse(index(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord));
+        parse(
+            ParserIndex.of(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord));
   }
 
   /**
@@ -75,7 +68,7 @@ public final class TranslationUnit implements AutoCloseable {
    * @param asWritten whether function templates stay uninstantiated, which halves the time
    */
   public static Pending parseAhead(Path file, List<String> flags, boolean asWritten) {
-    CXIndex index = index(flags, 1);
+    CXIndex index = ParserIndex.of(flags, 1);
     int options = asWritten ? CXTranslationUnit_Incomplete : CXTranslationUnit_None;
     return new Pending(
         Background.start(
@@ -131,41 +124,6 @@ public final class TranslationUnit implements AutoCloseable {
         throw DiagnosticException.internal("parse-failed", "libclang failed to parse " + file);
       }
       return handle;
-    }
-  }
-
-  /**
-   * The index of one of the two threads that parse. Making an index switches libclang's crash
-   * recovery on, which would take SIGSEGV away from the JVM; it has to be switched off at once.
-   *
-   * <p>An index for C++ excludes precompiled headers. A file's children are then the declarations
-   * that clang gives its code generator, and these include the instantiated functions.
-   */
-  private static synchronized CXIndex index(List<String> flags, int thread) {
-    if (indices == null) {
-      ClangTools.loadLibraries();
-      if (System.getenv(NO_THREADS) == null) {
-        parseInCallingThread();
-      }
-      indices = Stream.of(0, 0, 1, 1).map(local -> clang_createIndex(local, 0)).toList();
-      clang_toggleCrashRecovery(0);
-    }
-    return indices.get((flags.contains("c++") ? 2 : 0) + thread);
-  }
-
-  /** Otherwise libclang parses in a thread of its own, whose stack has only 8 MiB. */
-  @SuppressWarnings("restricted")
-  private static void parseInCallingThread() {
-    Linker linker = Linker.nativeLinker();
-    try (Arena arena = Arena.ofConfined()) {
-      linker
-          .downcallHandle(
-              linker.defaultLookup().findOrThrow("setenv"),
-              FunctionDescriptor.ofVoid(
-                  ValueLayout.ADDRESS, ValueLayout.ADDRESS, ValueLayout.JAVA_INT))
-          .invokeExact(arena.allocateFrom(NO_THREADS), arena.allocateFrom("1"), 1);
-    } catch (Throwable e) {
-      throw new IllegalStateException("cannot set " + NO_THREADS, e);
     }
   }
 
