@@ -1,8 +1,8 @@
 package org.farkas.cfg;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +28,16 @@ public final class CallGraph {
   private static final WeakIdentityCache<Module, CallGraph> GRAPHS =
       new WeakIdentityCache<>(CallGraph::build);
 
+  /** The slices of a module share its functions. */
+  private static final WeakIdentityCache<Function, Uses> USES =
+      new WeakIdentityCache<>(CallGraph::uses);
+
+  /**
+   * What one function calls by name, whose addresses it takes, and what it passes through pointers.
+   */
+  private record Uses(
+      Set<String> callees, Set<String> addresses, Set<List<Type>> throughPointers) {}
+
   private final Map<String, Set<String>> direct;
 
   /** By function with calls through pointers, what these may reach. */
@@ -50,7 +60,7 @@ public final class CallGraph {
 
   private static CallGraph build(Module module) {
     Map<String, Set<String>> direct = new LinkedHashMap<>();
-    Map<String, List<Instruction.Call>> throughPointers = new LinkedHashMap<>();
+    Map<String, Set<List<Type>>> throughPointers = new LinkedHashMap<>();
     Set<String> addressTaken = new LinkedHashSet<>();
     for (Global global : module.globals().values()) {
       global
@@ -58,35 +68,45 @@ public final class CallGraph {
           .ifPresent(i -> i.relocations().forEach(r -> take(r.target(), addressTaken)));
     }
     for (Function function : module.functions().values()) {
-      Set<String> callees = new LinkedHashSet<>();
-      direct.put(function.name(), callees);
-      for (Block block : function.blocks()) {
-        block.phis().forEach(p -> p.incoming().values().forEach(v -> take(v, addressTaken)));
-        Operands.of(block.terminator()).forEach(v -> take(v, addressTaken));
-        for (Instruction instruction : block.instructions()) {
-          List<Value> operands = Operands.of(instruction);
-          if (instruction instanceof Instruction.Call call) {
-            if (call.callee() instanceof Value.FunctionAddress callee) {
-              callees.add(callee.name());
-            } else {
-              throughPointers.computeIfAbsent(function.name(), _ -> new ArrayList<>()).add(call);
-            }
-            operands = call.arguments();
-          }
-          operands.forEach(v -> take(v, addressTaken));
-        }
+      Uses uses = USES.get(function);
+      direct.put(function.name(), uses.callees());
+      addressTaken.addAll(uses.addresses());
+      if (!uses.throughPointers().isEmpty()) {
+        throughPointers.put(function.name(), uses.throughPointers());
       }
     }
+    Map<Set<List<Type>>, Set<String>> byKinds = new HashMap<>();
     Map<String, Set<String>> indirect = new LinkedHashMap<>();
     throughPointers.forEach(
-        (caller, calls) -> indirect.put(caller, reached(calls, addressTaken, module)));
+        (caller, kinds) ->
+            indirect.put(
+                caller, byKinds.computeIfAbsent(kinds, _ -> reached(kinds, addressTaken, module))));
     return new CallGraph(direct, indirect, Collections.unmodifiableSet(addressTaken));
   }
 
+  private static Uses uses(Function function) {
+    Uses uses = new Uses(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
+    for (Block block : function.blocks()) {
+      block.phis().forEach(p -> p.incoming().values().forEach(v -> take(v, uses.addresses())));
+      Operands.of(block.terminator()).forEach(v -> take(v, uses.addresses()));
+      for (Instruction instruction : block.instructions()) {
+        if (instruction instanceof Instruction.Call call) {
+          if (call.callee() instanceof Value.FunctionAddress callee) {
+            uses.callees().add(callee.name());
+          } else {
+            uses.throughPointers().add(passed(call));
+          }
+          call.arguments().forEach(v -> take(v, uses.addresses()));
+        } else {
+          Operands.of(instruction).forEach(v -> take(v, uses.addresses()));
+        }
+      }
+    }
+    return uses;
+  }
+
   private static Set<String> reached(
-      List<Instruction.Call> calls, Set<String> addressTaken, Module module) {
-    Set<List<Type>> kinds = new LinkedHashSet<>();
-    calls.forEach(call -> kinds.add(passed(call)));
+      Set<List<Type>> kinds, Set<String> addressTaken, Module module) {
     Set<String> reached = new LinkedHashSet<>();
     for (String name : addressTaken) {
       Function function = module.functions().get(name);

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -20,6 +21,15 @@ import org.farkas.source.VolatileReads;
  * address goes nowhere else, keeps its initial value for ever, unless other files can name it.
  */
 public record WrittenVariables(Set<String> names) {
+  /** The slices of a module share its functions. */
+  private static final WeakIdentityCache<Function, Set<String>> ESCAPING =
+      new WeakIdentityCache<>(
+          function -> {
+            Set<String> own = new LinkedHashSet<>();
+            addFrom(function, false, own);
+            return own;
+          });
+
   public WrittenVariables {
     names = Collections.unmodifiableSet(new LinkedHashSet<>(names));
   }
@@ -54,7 +64,11 @@ public record WrittenVariables(Set<String> names) {
       names.addAll(module.globals().keySet());
     }
     for (Function function : module.functions().values()) {
-      addFrom(function, byStores, names);
+      if (byStores) {
+        addFrom(function, true, names);
+      } else {
+        names.addAll(ESCAPING.get(function));
+      }
     }
     for (Global global : module.globals().values()) {
       global.initialiser().ifPresent(i -> i.relocations().forEach(r -> add(r.target(), names)));

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.WeakIdentityCache;
+import org.farkas.ir.Block;
+import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Value;
@@ -58,17 +60,17 @@ public record UnitCode(
     return largest / INSTRUCTIONS_PER_MILLI;
   }
 
+  private static long size(Function function) {
+    long size = 0;
+    for (Block block : function.blocks()) {
+      size += block.instructions().size() + 1;
+    }
+    return size;
+  }
+
   private static Map<String, Long> largeFunctions(Module module) {
     Map<String, Long> sizes = new HashMap<>();
-    module
-        .functions()
-        .forEach(
-            (name, function) ->
-                sizes.put(
-                    name,
-                    function.blocks().stream()
-                        .mapToLong(block -> block.instructions().size() + 1)
-                        .sum()));
+    module.functions().forEach((name, function) -> sizes.put(name, size(function)));
     sizes.values().removeIf(size -> size <= FEW_INSTRUCTIONS);
     return sizes;
   }

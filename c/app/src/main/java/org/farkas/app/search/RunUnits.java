@@ -14,6 +14,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.ModuleSlicer;
 import org.farkas.cfg.WrittenVariables;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Module;
 import org.farkas.ir.NotNull;
@@ -39,6 +40,7 @@ public final class RunUnits {
   private final WrittenVariables written;
   private final Set<String> withStoredLambdas;
   private final ModuleSlicer slicer;
+  private final Module clamped;
   private final IdentityHashMap<Module, ModuleSlicer> slicers = new IdentityHashMap<>();
 
   private final Map<String, Boolean> anyStates = new ConcurrentHashMap<>();
@@ -50,6 +52,8 @@ public final class RunUnits {
     this.withStoredLambdas = StoredLambdas.owners(program, calls);
     this.written = WrittenVariables.of(program.module());
     this.slicer = slicer(program.module(), calls);
+    this.clamped = MathRanges.applied(program.module());
+    slicers.put(program.module(), slicer);
   }
 
   private ModuleSlicer slicer(Module module, CallGraph graph) {
@@ -68,9 +72,12 @@ public final class RunUnits {
   }
 
   /** The part of another build of the program, such as that with mutants, for some entries. */
-  synchronized Module slice(Module build, Collection<String> entries) {
-    return slice(
-        slicers.computeIfAbsent(build, _ -> slicer(build, CallGraph.of(build))), build, entries);
+  Module slice(Module build, Collection<String> entries) {
+    ModuleSlicer parts;
+    synchronized (slicers) {
+      parts = slicers.computeIfAbsent(build, _ -> slicer(build, CallGraph.of(build)));
+    }
+    return slice(parts, build, entries);
   }
 
   /** Large slices of C++ are replaced by the whole module, whose analyses are cached. */
@@ -80,11 +87,14 @@ public final class RunUnits {
         : parts.slice(entries);
   }
 
-  /** The part of the program that a search of this unit needs. */
-  Module module(UnitCode unit) {
+  /**
+   * The part of the program that a search of this unit needs.
+   *
+   * @param ranges whether results are clamped to their {@link MathRanges}
+   */
+  Module module(UnitCode unit, boolean ranges) {
     return slice(
-        slicer,
-        program.module(),
+        ranges ? clamped : program.module(),
         Stream.concat(
                 Stream.of(unit.function().name()),
                 unit.precondition().map(Precondition::name).stream())

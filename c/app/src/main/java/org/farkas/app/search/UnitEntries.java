@@ -3,8 +3,6 @@ package org.farkas.app.search;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.GenerateOptions;
-import org.farkas.exec.library.MathRanges;
-import org.farkas.ir.Module;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.source.CallCounts;
@@ -47,7 +45,6 @@ record UnitEntries(RunUnits units, String function, GenerateOptions options, Cal
   }
 
   private UnitCode sliced(UnitCode whole) {
-    Module slice = units.module(whole);
-    return whole.with(options.paths().isPresent() ? slice : MathRanges.applied(slice));
+    return whole.with(units.module(whole, options.paths().isEmpty()));
   }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.cfg.CallGraph;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
@@ -57,6 +58,9 @@ public final class MathRanges {
     }
   }
 
+  private static final WeakIdentityCache<Function, Boolean> CALLS_ANY =
+      new WeakIdentityCache<>(function -> function.calls(RANGES::containsKey));
+
   private MathRanges() {}
 
   /** The assumption of a unit that runs these functions, if they call any that has a range. */
@@ -95,7 +99,8 @@ public final class MathRanges {
       return module;
     }
     SequencedMap<String, Function> functions = new LinkedHashMap<>(module.functions());
-    functions.replaceAll((_, function) -> applied(module, function));
+    functions.replaceAll(
+        (_, function) -> CALLS_ANY.get(function) ? applied(module, function) : function);
     return new Module(functions, module.globals(), module.pointerBytes(), module.littleEndian());
   }
 

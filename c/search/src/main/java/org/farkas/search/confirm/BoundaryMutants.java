@@ -37,7 +37,7 @@ public final class BoundaryMutants {
   private final SourceModel source;
   private final boolean wrap;
   private final Budget budget;
-  private final TestPlanner planner;
+  private @Nullable TestPlanner planner;
   private final Map<Target, MutantRuns> mutants = new HashMap<>();
   private @Nullable MutantRuns unchanged;
 
@@ -50,7 +50,14 @@ public final class BoundaryMutants {
     this.source = source;
     this.wrap = wrap;
     this.budget = budget;
-    this.planner = new TestPlanner(source, AssertedCalls.commandsOf(module, source), List.of());
+  }
+
+  /** Most criteria have no boundaries, and need none. */
+  private TestPlanner planner() {
+    if (planner == null) {
+      planner = new TestPlanner(source, AssertedCalls.commandsOf(module, source), List.of());
+    }
+    return planner;
   }
 
   /** Tells a ledger which of its tests kill the mutants of its boundaries. */
@@ -97,7 +104,9 @@ public final class BoundaryMutants {
     // What a compiler makes of undefined behaviour is unknown, so no test may rely on it.
     return ends(run.run())
         && ends(mutant)
-        && planner.plan(inputs, new MachineOutcome(run.run())).failsIn(new MachineOutcome(mutant));
+        && planner()
+            .plan(inputs, new MachineOutcome(run.run()))
+            .failsIn(new MachineOutcome(mutant));
   }
 
   private static boolean ends(MutantRuns.Run run) {

@@ -227,10 +227,11 @@ public final class FuzzSearch implements Search {
         noteGain();
       } else if (use == Use.SWEEP && workNanos - workAtLastGain > sweepPatienceNanos()) {
         break;
-      } else if (flipper.hasTests()
+      } else if (use != Use.SWEEP
+          && flipper.hasTests()
           && workNanos - workAtLastGain > flipAfterNanos() * (flips + 1)) {
         flip();
-      } else if (needsStates && workNanos - workAtLastGain > flipAfterNanos()) {
+      } else if (use != Use.SWEEP && needsStates && workNanos - workAtLastGain > flipAfterNanos()) {
         findStates(tools);
       } else if (isStale(ASSISTING_PATIENCE)) {
         break;
@@ -269,10 +270,10 @@ public final class FuzzSearch implements Search {
 
   private long sweepPatienceNanos() {
     return Math.min(
-        FLIP_AFTER_NANOS,
+        2 * MIN_PATIENCE_NANOS,
         2 * FIRST_SWEEP_NANOS
             + SWEEP_NANOS_PER_TARGET * task.ledger().undecided().size()
-            + workAtLastGain / 2);
+            + workAtLastGain);
   }
 
   private long flipAfterNanos() {

@@ -56,12 +56,10 @@ final class ModuleVerdicts {
           .filter(_ -> ExclusiveHeaders.seesAllInstances(module, function))
           .filter(_ -> instances(function).size() == module.helpers.instances(function).size());
     }
-    List<String> callers =
-        module.helpers.callers(function).stream()
-            .filter(each -> proof(each, target).isPresent())
-            .toList();
-    return module.helpers.areAllCallers(function, Set.copyOf(callers))
-        ? Optional.of(joined(callers, target, List.of()))
+    Set<String> callers = module.helpers.callers(function);
+    return callers.stream().allMatch(each -> proof(each, target).isPresent())
+            && module.helpers.areAllCallers(function, callers)
+        ? Optional.of(joined(List.copyOf(callers), target, List.of()))
         : Optional.empty();
   }
 
