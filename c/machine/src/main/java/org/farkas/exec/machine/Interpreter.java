@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.farkas.exec.machine.Alternative.Side;
 import org.farkas.exec.memory.AggregateValue;
+import org.farkas.exec.memory.ChoicePointer;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.SymbolicAccess;
 import org.farkas.exec.memory.SymbolicPointer;
@@ -86,6 +87,18 @@ final class Interpreter {
     }
   }
 
+  /**
+   * Two pointers with many choices take as long to compare as so many instructions, so the run
+   * pauses sooner.
+   */
+  private static long pairs(Object one, Object other) {
+    long pairs =
+        one instanceof ChoicePointer left && other instanceof ChoicePointer right
+            ? (long) left.options().size() * right.options().size()
+            : 0;
+    return pairs > 64 ? pairs : 0;
+  }
+
   private long executed;
   private boolean stopAtJoins;
 
@@ -118,6 +131,7 @@ final class Interpreter {
             bits[op.result()] = value ? 1 : 0;
             refs[op.result()] = null;
           } else if (!comparePointers(op, bits, refs)) {
+            end -= pairs(refs[op.left()], refs[op.right()]);
             arithmetic.compare(op);
           }
           at++;

@@ -406,7 +406,9 @@ final class Exploration {
       long before = state.instructions();
       StepResult result = machine.run(state, QUANTUM_INSTRUCTIONS);
       if (result instanceof StepResult.Paused) {
-        result = machine.lookForRepetition(state);
+        long early = before + QUANTUM_INSTRUCTIONS - state.instructions(); // costly instructions
+        task.budget().spend(Math.max(0, early) * Effort.INSTRUCTION_NANOS);
+        result = early > 0 ? result : machine.lookForRepetition(state);
       }
       long done = state.instructions() - before;
       instructions += done;

@@ -24,8 +24,8 @@ public record ModuleCosts(
 
   public static ModuleCosts of(Language language) {
     return language.has(Language.Trait.SLOW_BUILDS)
-        ? new ModuleCosts(3_000, 10, 3_000, 25, 100)
-        : new ModuleCosts(300, 25, 200, 6, 50);
+        ? new ModuleCosts(3_000, 10, 3_000, 40, 120)
+        : new ModuleCosts(400, 25, 300, 12, 90);
   }
 
   /** The time to compile a source of this size, and a small suite. */

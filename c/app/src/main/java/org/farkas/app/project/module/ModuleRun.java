@@ -43,11 +43,11 @@ public final class ModuleRun {
   private static final long LEAST_MILLIS_PER_TEST = 15;
 
   /** The parts of the time for polishing. */
-  private static final double SEQUENCES_PART = 0.15;
+  private static final double SEQUENCES_PART = 0.28;
 
-  private static final double PROOFS_PART = 0.1;
-  private static final double SHRINKING_PART = 0.4;
-  private static final double STRENGTHENING_PART = 0.35;
+  private static final double PROOFS_PART = 0.07;
+  private static final double SHRINKING_PART = 0.33;
+  private static final double STRENGTHENING_PART = 0.32;
 
   private final OpenModule module;
   private final ProjectOptions options;
