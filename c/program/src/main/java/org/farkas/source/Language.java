@@ -48,8 +48,6 @@ public enum Language {
     EXCEPTIONS(CPP),
     /** A build takes seconds, so that time and further builds are rationed. */
     SLOW_BUILDS(CPP),
-    /** Functions reach many of the same targets, as public methods reach the private ones. */
-    SHARED_TARGETS(CPP),
     /** The functions of a header belong to the source file of the same name. */
     OWNED_HEADERS(CPP),
     /** Suites use a test framework unless the user asks for a plain program. */
