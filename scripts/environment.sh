@@ -217,7 +217,7 @@ make_start_cache() {
   trap "rm -rf '$scratch'" EXIT # of the subshell that holds the lock
   made=$scratch/farkas.aot
   "$jdk/bin/java" "${java_options[@]}" "-XX:AOTCacheOutput=$made" -cp "$jar" \
-    org.farkas.cli.StartCacheTraining "$root/examples/strings/setting.c" "$scratch/out" \
+    org.farkas.cli.StartCacheTraining "$root/examples" "$scratch/out" \
     >"$scratch/log" 2>&1
   [ -s "$made" ] || : >"$made"
   mv -f "$made" "$start_cache" 2>/dev/null

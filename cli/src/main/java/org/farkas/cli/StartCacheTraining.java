@@ -9,13 +9,15 @@ import org.jspecify.annotations.NullMarked;
 public final class StartCacheTraining {
   private StartCacheTraining() {}
 
-  /** Takes a C file and a scratch folder. The last run reuses the results of the one before. */
+  /** Takes the examples and a scratch folder. The last run reuses the results of the one before. */
   public static void main(String[] arguments) {
     Budget budget = Budget.ofMillis(Long.MAX_VALUE);
     Interrupts interrupts = Interrupts.cancelling(budget);
-    String file = arguments[0];
+    String file = arguments[0] + "/strings/setting.c";
+ // It has enough targets for a native sweep.
+ String large = arguments[0] + "/pump/pump.c";
     List<String> project =
-        List.of("generate", file, "--budget", "1s", "--out", arguments[1] + "/project");
+        List.of("generate", file, large, "--total-budget", "6s", "--out", arguments[1] + "/project");
     Main.run(
         List.of("generate", file, "--all", "--budget", "3s", "--out", arguments[1] + "/all"),
         budget);

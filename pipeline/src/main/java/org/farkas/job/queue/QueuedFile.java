@@ -1,5 +1,6 @@
 package org.farkas.job.queue;
 
+import org.farkas.base.Background;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -128,6 +129,19 @@ public final class QueuedFile {
     runAll(
         rank,
         items.stream().map(item -> new Once(() -> work.accept(item), priority, whole())).toList());
+  }
+
+  /** Does some work while other work uses the processors that it leaves. Both may wait here. */
+  public void together(Runnable work, Runnable other) {
+    if (queue.deterministic) {
+      work.run();
+      other.run();
+      return;
+    }
+    try (Background<Boolean> beside = Background.start("beside", () -> { other.run(); return true; })) {
+      work.run();
+      beside.result();
+    }
   }
 
   private record Once(Runnable work, double priority, Budget whole) implements Step {

@@ -314,6 +314,7 @@ static __attribute__((noreturn)) void farkas_record(void) {
   if (farkas_is_second()) {
     srand(2);
     __real_malloc(4144); /* moves the later blocks */
+    *(volatile char *)__builtin_alloca(4144 * farkas_recording->pass) = 0; /* and the test's objects */
   }
   farkas_seen->paths[0][0] = '@';
   farkas_seen->first_block = farkas_block_count;

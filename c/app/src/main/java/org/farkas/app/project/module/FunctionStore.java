@@ -72,7 +72,7 @@ final class FunctionStore {
   private boolean restoredKills;
 
   /** Whether the stored tests must stay as they are, because the new suite may be refused. */
-  private boolean frozen;
+  private volatile boolean frozen;
 
   /** The inputs of the tests in the module's suite, once it is chosen. */
   private Optional<Set<InputVector>> chosen = Optional.empty();

@@ -162,8 +162,7 @@ public final class ModuleRun {
       case SEARCH -> search(all);
       case SEQUENCES -> SequencePass.run(all, time, SEQUENCES_PART);
       case PROOFS -> AnyStatePass.run(all, time, PROOFS_PART);
-      case SHRINKING ->
-          time.polish(SHRINKING_PART, due(stage), ModuleRun::tests, FunctionSearch::shrink);
+      case SHRINKING -> shrink(due(stage));
       case RANKING ->
           time.call(
               Rank.POLISHING,
@@ -200,7 +199,10 @@ public final class ModuleRun {
 
   private void deliver(List<FunctionSearch> all) {
     module.status(time, "checking the suite");
-    delivered = Optional.of(judgedSuite());
+    // One processor writes and tries the suite.
+    time.together(
+        () -> delivered = Optional.of(judgedSuite()),
+        () -> time.forEach(Rank.DELIVERY, all, FunctionSearch::save));
     boolean complete = isComplete();
     Set<InputVector> chosen = inputsInSuite(delivered.get());
     all.forEach(each -> each.store().chosen(chosen));
@@ -275,11 +277,15 @@ public final class ModuleRun {
     return !options.accept() && !changes.isEmpty();
   }
 
+  private void shrink(List<FunctionSearch> due) {
+    time.together(
+        () -> { if (!due(Stage.STRENGTHENING).isEmpty()) { new ModuleBuilds(module, time).makeMutants(STRENGTHENING_PART); } },
+        () -> time.polish(SHRINKING_PART, due, ModuleRun::tests, FunctionSearch::shrink));
+  }
+
   /** Functions share the time by their numbers of tests. */
   private void strengthen(List<FunctionSearch> due) {
-    if (!due.isEmpty()) {
-      new ModuleBuilds(module, time).makeMutants(STRENGTHENING_PART);
-    }
+    
     time.polish(
         STRENGTHENING_PART,
         due,
