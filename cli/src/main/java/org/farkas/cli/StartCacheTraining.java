@@ -14,10 +14,11 @@ public final class StartCacheTraining {
     Budget budget = Budget.ofMillis(Long.MAX_VALUE);
     Interrupts interrupts = Interrupts.cancelling(budget);
     String file = arguments[0] + "/strings/setting.c";
- // It has enough targets for a native sweep.
- String large = arguments[0] + "/pump/pump.c";
+    // It has enough targets for a native sweep.
+    String large = arguments[0] + "/pump/pump.c";
     List<String> project =
-        List.of("generate", file, large, "--total-budget", "6s", "--out", arguments[1] + "/project");
+        List.of(
+            "generate", file, large, "--total-budget", "6s", "--out", arguments[1] + "/project");
     Main.run(
         List.of("generate", file, "--all", "--budget", "3s", "--out", arguments[1] + "/all"),
         budget);

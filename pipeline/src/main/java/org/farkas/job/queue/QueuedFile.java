@@ -1,12 +1,12 @@
 package org.farkas.job.queue;
 
-import org.farkas.base.Background;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
+import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.jspecify.annotations.NullMarked;
 
@@ -138,7 +138,13 @@ public final class QueuedFile {
       other.run();
       return;
     }
-    try (Background<Boolean> beside = Background.start("beside", () -> { other.run(); return true; })) {
+    try (Background<Boolean> beside =
+        Background.start(
+            "beside",
+            () -> {
+              other.run();
+              return true;
+            })) {
       work.run();
       beside.result();
     }

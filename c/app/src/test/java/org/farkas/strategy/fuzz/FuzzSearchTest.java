@@ -145,6 +145,27 @@ class FuzzSearchTest {
         .allSatisfy(test -> assertThat(test.inputs().stubCalls()).hasSizeLessThanOrEqualTo(12));
   }
 
+  /** No branch or comparison tells how near a sequence is, so mutations alone do not find it. */
+  @Test
+  void theStatesOfAnEventLoopAreSearched() {
+    assertCovered(
+        fuzz(
+            """
+            int next_key(void);
+            int unit(void)
+            {
+                static const char code[21] = "\\3\\1\\4\\1\\2\\4\\4\\3\\2\\1\\1\\3\\4\\2\\2\\3\\1\\4\\3\\2";
+                static int place;
+                for (;;) {
+                    int key = next_key();
+                    switch (key) { case 1: case 2: case 3: case 4: break; default: return 0; }
+                    place = (1 >> (key ^ code[place])) * (place + 1);
+                    if (place / 20) return 1;
+                }
+            }
+            """));
+  }
+
   @Test
   void outputsAndPointersOfStubsAreVaried() {
     SearchedUnit unit =

@@ -40,7 +40,7 @@ enum { farkas_most_states = 1 << 18, farkas_most_events = 32, farkas_state_queue
 
 /* The search of states.h. States are numbered from 1. */
 struct farkas_states {
-  uint32_t active, batch, finds, wrong;
+  uint32_t active, too_many_events, finds, wrong;
   uint32_t entry, field; /* give the other inputs, and hold the events */
   uint32_t current, event, count, event_count;
   uint64_t events[farkas_most_events];

@@ -92,20 +92,14 @@ static const void *farkas_next_event(uint64_t call) {
   return &all->events[all->event];
 }
 
-/* The events are the numbers after which some entry has gone on. Returns their count, which may be too large. */
-static uint32_t farkas_collect_events(const struct farkas_field *field, uint64_t *events) {
-  uint32_t count = 0;
-  for (uint32_t i = 0; i < farkas_campaign->finder_count && i < 256; i++) {
-    const struct farkas_entry *entry = &farkas_campaign->entries[farkas_campaign->finders[i]];
-    const unsigned char *image = farkas_campaign->bytes + entry->start;
-    int has = field->length_offset < entry->size && field->offset < entry->size;
-    for (uint32_t at = 1; has && at < farkas_length(image, field) && count <= farkas_most_events; at++) {
-      uint32_t known = 0;
-      for (events[count] = farkas_get(image, field, at - 1); events[known] != events[count];) {
-        known++;
-      }
-      count += known == count;
+/* Adds the numbers after which the current image has gone on. Returns the new count, which may be too large. */
+static uint32_t farkas_collect_events(const struct farkas_field *field, uint64_t *events, uint32_t count) {
+  for (uint32_t at = 1; at < farkas_length(farkas_image, field) && count <= farkas_most_events; at++) {
+    uint32_t known = 0;
+    for (events[count] = farkas_get(farkas_image, field, at - 1); events[known] != events[count];) {
+      known++;
     }
+    count += known == count;
   }
   return count;
 }
@@ -118,7 +112,7 @@ static void farkas_look_for_event_loop(uint32_t entry) {
     farkas_state_size += farkas_padded(farkas_variables[i].size);
   }
   if (farkas_state_size == 0 || farkas_state_size > farkas_most_state_bytes || farkas_live_sequence_count != 1
-      || farkas_precondition != 0 || all->batch == farkas_campaign->batch) {
+      || farkas_precondition != 0 || all->too_many_events) {
     return;
   }
   const struct farkas_field *field = &farkas_fields[farkas_live_sequences[0]];
@@ -127,7 +121,8 @@ static void farkas_look_for_event_loop(uint32_t entry) {
   if (block->kind == farkas_result_block && field->kind != farkas_floating && length > 2
       && farkas_recorder.stub_counts[block->address] >= length) {
     uint64_t events[farkas_most_events + 1];
-    uint32_t count = farkas_collect_events(field, events);
+    farkas_move(events, all->events, sizeof all->events);
+    uint32_t count = farkas_collect_events(field, events, all->event_count);
     if (count > all->event_count && count > 1 && count <= farkas_most_events) {
       farkas_fill(all, 0, __builtin_offsetof(struct farkas_states, nodes));
       farkas_move(all->events, events, count * sizeof *events);
@@ -136,7 +131,8 @@ static void farkas_look_for_event_loop(uint32_t entry) {
       all->entry = entry;
       all->active = 1;
     }
-    all->batch = farkas_campaign->batch;
+    all->too_many_events = count > farkas_most_events;
+    all->active &= !all->too_many_events;
   }
 }
 

@@ -323,9 +323,12 @@ final class FunctionSearch implements SearchPasses.Unit {
   /** Stores what it has found so far. */
   void save() {
     if (searched && status == ExitStatus.DECIDED) {
-      savedMillis = steps.searchedMillis(); guarded(() -> store.write(result)); } }
+      savedMillis = steps.searchedMillis();
+      guarded(() -> store.write(result));
+    }
+  }
 
- /** Searches for tests to replace those that delivery left out; returns whether it found any. */
+  /** Searches for tests to replace those that delivery left out; returns whether it found any. */
   boolean replace(Set<InputVector> leftOut, Budget budget) {
     FunctionResult before = result;
     choice.refuse(leftOut);

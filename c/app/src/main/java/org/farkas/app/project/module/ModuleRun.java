@@ -279,13 +279,17 @@ public final class ModuleRun {
 
   private void shrink(List<FunctionSearch> due) {
     time.together(
-        () -> { if (!due(Stage.STRENGTHENING).isEmpty()) { new ModuleBuilds(module, time).makeMutants(STRENGTHENING_PART); } },
+        () -> {
+          if (!due(Stage.STRENGTHENING).isEmpty()) {
+            new ModuleBuilds(module, time).makeMutants(STRENGTHENING_PART);
+          }
+        },
         () -> time.polish(SHRINKING_PART, due, ModuleRun::tests, FunctionSearch::shrink));
   }
 
   /** Functions share the time by their numbers of tests. */
   private void strengthen(List<FunctionSearch> due) {
-    
+
     time.polish(
         STRENGTHENING_PART,
         due,

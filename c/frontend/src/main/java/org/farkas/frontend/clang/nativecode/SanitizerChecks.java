@@ -63,7 +63,7 @@ record SanitizerChecks(Hooks hooks, NativeChecks checks) {
   private static boolean isUsers(LLVMValueRef function) {
     try (IntPointer length = new IntPointer(1).put(0)) {
       String file = Llvm.text(LLVM.LLVMGetDebugLocFilename(function, length), length.get());
-      return  !file.contains("include/c++/")
+      return !file.contains("include/c++/")
           && !Llvm.name(function).contains("__farkas_")
           && !file.matches("farkas-[^.]*");
     }
