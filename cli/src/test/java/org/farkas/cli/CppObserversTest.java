@@ -20,6 +20,7 @@ class CppObserversTest extends CppFixture {
         source(Resources.text(getClass(), "observed.cpp")).toString(),
         "--out=" + results(),
         "--framework=plain",
+        "--budget=1s",
         "--format=none");
 
     assertThat(Files.readString(results().resolve("tests/test_unit.cpp")))
@@ -39,9 +40,16 @@ class CppObserversTest extends CppFixture {
             "EXPECT_EQ(result->mode(), Mode::Off);",
             "delete result;",
             ".set, 170);",
-            "EXPECT_EQ(result.twice(), 42);")
+            "EXPECT_EQ(result.twice(), 42);",
+            "EXPECT_EQ(result.seven(), 7);")
         .containsOnlyOnce("farkas_ignore_leaks farkas_leaks;")
         .doesNotContain(
-            ".unset", "result->x()", "result->far()", "result->angry()", "result.length()");
+            ".unset",
+            "result->x()",
+            "result->far()",
+            "result->angry()",
+            "result.length()",
+            "result.where()");
+    assertThat(words()).contains("it frees an input");
   }
 }

@@ -54,3 +54,10 @@ template <class T> struct Cell {
   T value = 21;
 };
 Cell<int> cell() { return Cell<int>(); }
+struct Here {
+  Here() {}
+  unsigned long where() const { return reinterpret_cast<unsigned long>(this) + 1; }
+  int seven() const { return 7; }
+};
+Here here() { return Here(); }
+void consume(int *block) { *block = 0, std::free(block); }

@@ -39,7 +39,8 @@ public record NativeRun(
           "a bool or enumeration has an invalid value",
           "a library function gets a null pointer",
           "an integer operation overflows",
-          "a built-in function gets an invalid argument");
+          "a built-in function gets an invalid argument",
+          "it frees an input, which is a variable in a test");
 
   /** A run in which no check of UBSan failed. */
   public NativeRun(

@@ -68,6 +68,12 @@ public final class CppDelivery {
   private List<String> renamed = List.of();
   private boolean sourceChecked;
   private boolean mocks = true;
+
+  /**
+   * Whether the plain program has failed. It compiles several times faster, so it then goes first.
+   */
+  private boolean repairing;
+
   private NamedConstants constants;
 
   /** Those of the last program that has passed. */
@@ -222,7 +228,7 @@ public final class CppDelivery {
   private RepairRound round(Set<String> chosen, Set<String> omitted) {
 
     CppSuite suite = suite(chosen, omitted, false);
-    if (!triesGoogleTest()) {
+    if (!triesGoogleTest() || (repairing && !trial.of(compiler(), suite.plain()).passed())) {
       return plainRound(suite, chosen, omitted);
     }
     CppProgram framed = suite.googleTest(mocks);
@@ -252,6 +258,7 @@ public final class CppDelivery {
   private RepairRound plainRound(CppSuite suite, Set<String> chosen, Set<String> omitted) {
     CppProgram plain = suite.plain();
     CppTrial.Result result = trial.of(compiler(), plain);
+    repairing |= !result.passed();
     if (result.problem().isEmpty()) {
       return new RepairRound(
           List.of(() -> weakens(tests.among(chosen), result)),

@@ -84,7 +84,11 @@ FARKAS_WRAP void *__wrap_calloc(size_t count, size_t size) {
 /* The inputs of a C++ test are variables, which must not be freed. */
 static void farkas_release(void *block) {
 #ifndef FARKAS_SANITIZE
-  if (farkas_in_arena(block) || farkas_quarantines(block)) {
+  if (farkas_in_arena(block)) {
+    farkas_record_undefined(9);
+    return;
+  }
+  if (farkas_quarantines(block)) {
     return;
   }
 #endif
@@ -104,6 +108,7 @@ FARKAS_WRAP void *__wrap_realloc(void *block, size_t size) {
   if (!farkas_in_arena(block)) {
     return farkas_track_moved(block, __real_realloc(block, size), size);
   }
+  farkas_record_undefined(9);
   uint64_t old_size = farkas_arena_object_size(block);
   void *fresh = __real_malloc(size);
   if (fresh != 0) {

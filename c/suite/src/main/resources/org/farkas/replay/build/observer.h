@@ -320,6 +320,8 @@ static __attribute__((noreturn)) void farkas_record(void) {
   farkas_seen->first_block = farkas_block_count;
   farkas_test_runs = 1;
   __farkas_observe_variables();
+  char *gap = __builtin_alloca(farkas_is_second() ? 4144 : 16); /* moves the objects of the test */
+  __asm__ volatile("" : : "r"(gap) : "memory");
   farkas_paint_stack(farkas_most_painted);
   farkas_wrapper(farkas_arguments);
   farkas_log_calls("calls at end");
