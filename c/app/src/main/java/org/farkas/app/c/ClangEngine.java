@@ -33,6 +33,7 @@ import org.farkas.app.search.RunUnits;
 import org.farkas.app.search.ScopeCallees;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.app.search.UnitSearches;
+import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
@@ -100,6 +101,9 @@ import org.farkas.testcase.ShapeOptions;
 /** C files: read by clang, run natively, searched by one strategy, emitted as C. */
 public final class ClangEngine implements UnitEngine {
   private static final long MAX_OBSERVED_INSTRUCTIONS = 20_000_000;
+
+  /** With so many, the fuzzer's build would take much of a named function's budget. */
+  private static final int MANY_CONDITIONS = 1_000;
 
   private final SourceRequest request;
   private final SolverFactory solvers;
@@ -271,7 +275,13 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public void prepare() {
-    built();
+    if (request.entries().units().isEmpty() || source().conditions().size() < MANY_CONDITIONS) {
+      built();
+      return;
+    }
+    try (Background<?> _ = Background.start("build of the fuzzer", this::buildForSearches)) {
+      built();
+    }
   }
 
   @Override

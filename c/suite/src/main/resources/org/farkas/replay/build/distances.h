@@ -43,12 +43,12 @@ static void farkas_keep(uint64_t branch, double distance) {
 }
 
 /* The order in `flags` is 0 for == and !=, 1 for a signed one, 2 for an unsigned one. */
-void __farkas_compare_integers(uint64_t a, uint64_t b, int flags, _Bool result) {
+static inline __attribute__((always_inline)) void farkas_compare(uint32_t site, uint64_t a, uint64_t b, int flags, _Bool result) {
   if (farkas_event_block != 0) {
     return;
   }
   if (farkas_fuzzing) {
-    farkas_pass_integers(farkas_caller, a, b, flags, result);
+    farkas_pass_integers(site, a, b, flags, result);
   }
   if (farkas_fuzzing || flags & farkas_no_branch) {
     return;
@@ -61,6 +61,16 @@ void __farkas_compare_integers(uint64_t a, uint64_t b, int flags, _Bool result) 
   }
   farkas_pending = kind == 0 && a != b ? apart : apart + 1;
   farkas_bytes_apart = 0;
+}
+
+void __farkas_compare_integers(uint64_t a, uint64_t b, int flags, _Bool result) {
+  farkas_compare(farkas_caller, a, b, flags, result);
+}
+
+/* For 32-bit x86, a call with wider arguments takes several times as long to compile. */
+void __farkas_compare_narrow(int32_t a, int32_t b, int flags, _Bool result) {
+  uint64_t bits = (flags & farkas_order) == 2 ? 0xffffffffu : ~(uint64_t)0;
+  farkas_compare(farkas_caller, (uint64_t)a & bits, (uint64_t)b & bits, flags, result);
 }
 
 void __farkas_compare_floats(double a, double b, int flags, _Bool result) {

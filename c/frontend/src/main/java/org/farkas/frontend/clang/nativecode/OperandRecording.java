@@ -141,15 +141,16 @@ record OperandRecording(Hooks hooks, NativeChecks checks, boolean marked) {
             && LLVM.LLVMGetOperand(next, 0).equals(comparison);
     int flags =
         order | (LLVM.LLVMIsConstant(right) != 0 ? LITERAL : 0) | (branches ? 0 : NO_BRANCH);
+    boolean narrow = integer && LLVM.LLVMGetIntTypeWidth(LLVM.LLVMTypeOf(left)) <= Integer.SIZE;
     UnaryOperator<LLVMValueRef> wide =
         value ->
             integer
-                ? hooks.widened(value, Long.SIZE, order != UNSIGNED)
+                ? hooks.widened(value, narrow ? Integer.SIZE : Long.SIZE, order != UNSIGNED)
                 : LLVM.LLVMBuildFPCast(
                     hooks.builder, value, LLVM.LLVMDoubleTypeInContext(hooks.context), "");
     hooks.after(comparison);
     hooks.call(
-        integer ? "__farkas_compare_integers" : "__farkas_compare_floats",
+        "__farkas_compare_" + (narrow ? "narrow" : integer ? "integers" : "floats"),
         wide.apply(left),
         wide.apply(right),
         hooks.integer(Integer.SIZE, flags),
