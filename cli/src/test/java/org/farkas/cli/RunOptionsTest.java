@@ -108,7 +108,7 @@ class RunOptionsTest {
                 List.of(),
                 List.of(),
                 new BuildRequest("", "", List.of(), false),
-                Callees.STUB));
+                Callees.VALUES));
     assertThat(c(source).module(source).sections().options().get("f").work().seed()).isEqualTo(7);
 
     assertThat(c(root).selection())

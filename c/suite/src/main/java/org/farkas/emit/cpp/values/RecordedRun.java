@@ -133,8 +133,10 @@ public final class RecordedRun {
     } else if (named.filter(it -> it.value().equals(path) || it.guards(presence(path))).isEmpty()) {
       if (!event.kind().equals("address")) {
         parts.put(path, new Value(path, event.kind(), event.hex()));
-      } else if (names.roots().get(new Root(textOf(event), event.number()))
-          instanceof Expression variable) {
+        return;
+      }
+      Expression variable = names.roots().get(new Root(textOf(event), event.number()));
+      if (variable != null) {
         parts.put(
             path,
             new Value(
@@ -181,7 +183,7 @@ public final class RecordedRun {
   /** A bit for each of these pointers whose block has leaked. */
   public long leakedAmong(Set<String> paths) {
     return leaked.stream()
-        .filter(each -> owned.get(each) instanceof Owned it && paths.contains(it.path()))
+        .filter(each -> owned.containsKey(each) && paths.contains(owned.get(each).path()))
         .mapToLong(each -> 1L << each)
         .sum();
   }
