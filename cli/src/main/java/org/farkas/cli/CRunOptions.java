@@ -196,6 +196,7 @@ record CRunOptions(
         general,
         settings.sections(options),
         settings.fingerprints(general.criterion()),
+        settings.formerFingerprints(),
         settings.fixedBudgets(),
         Optional.empty(),
         new RecordedCalls());

@@ -102,8 +102,7 @@ record FileSettings(
     List<String> general = new ArrayList<>(List.of(Version.text(), criterion.name()));
     for (Option<?> option : Options.declared()) {
       if (option.changesResults() && given.has(option)) {
-        general.add(
-            option.flag() + "=" + given.of(option).stream().map(FileSettings::value).toList());
+        general.add(givenText(option));
       }
     }
     texts(ofFile).forEach(general::add);
@@ -112,6 +111,15 @@ record FileSettings(
         (name, own) ->
             all.put(name, Stream.concat(general.stream(), texts(own)).sorted().toList()));
     return all;
+  }
+
+  /** What the released versions also counted among those texts. */
+  List<String> formerFingerprints() {
+    return given.has(Options.TOTAL_BUDGET) ? List.of(givenText(Options.TOTAL_BUDGET)) : List.of();
+  }
+
+  private String givenText(Option<?> option) {
+    return option.flag() + "=" + given.of(option).stream().map(FileSettings::value).toList();
   }
 
   private static Stream<String> texts(Settings section) {

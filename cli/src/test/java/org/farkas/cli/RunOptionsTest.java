@@ -119,7 +119,7 @@ class RunOptionsTest {
                 List.of(),
                 List.of(),
                 new BuildRequest("", "", List.of(), false),
-                Callees.STUB));
+                Callees.VALUES));
     assertThat(c(source, "--config=" + yaml).module(source).general().functions())
         .containsExactly("f");
   }

@@ -139,7 +139,7 @@ public final class Options {
               "With values (default), only the value classes of C++ run. With auto, only"
                   + " constructors, accessors and small helpers run. With real, all do.");
   public static final Option<Long> TOTAL_BUDGET =
-      declare("total-budget", "TIME", Values::millis, RUN, PROJECT)
+      declare("total-budget", "TIME", Values::millis, RUN, PROJECT, SAME_RESULTS)
           .help(
               "Time for the whole run (default for a project: 3s per function).",
               "For C and C++, the default is at least 30s.");

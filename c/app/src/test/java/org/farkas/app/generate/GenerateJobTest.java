@@ -83,6 +83,7 @@ class GenerateJobTest {
             options,
             FunctionSections.NONE,
             Map.of(),
+            List.of(),
             Map.of(),
             Optional.empty(),
             new RecordedCalls());

@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param general for the file and for functions without options of their own
  * @param settings by function, all options that change its results, as text; the file's under ""
+ * @param formerSettings further texts, with which a released version may have stored results
  * @param fixedBudgets with the same keys, whether the user gave a {@code --budget}
  * @param existing what the project's own tests cover; only the rest is searched
  * @param recorded the calls that those tests made
@@ -29,16 +30,19 @@ public record ModuleOptions(
     GenerateOptions general,
     FunctionSections sections,
     Map<String, List<String>> settings,
+    List<String> formerSettings,
     Map<String, Boolean> fixedBudgets,
     Optional<Measurement> existing,
     RecordedCalls recorded) {
 
   public ModuleOptions withExisting(Optional<Measurement> measurement, RecordedCalls calls) {
-    return new ModuleOptions(general, sections, settings, fixedBudgets, measurement, calls);
+    return new ModuleOptions(
+        general, sections, settings, formerSettings, fixedBudgets, measurement, calls);
   }
 
   public ModuleOptions withSettings(Map<String, List<String>> others) {
-    return new ModuleOptions(general, sections, others, fixedBudgets, existing, recorded);
+    return new ModuleOptions(
+        general, sections, others, formerSettings, fixedBudgets, existing, recorded);
   }
 
   /** The same with entries only for some C++ functions. */
@@ -48,6 +52,7 @@ public record ModuleOptions(
         general.withSource(source.withEntries(source.entries().only(functions))),
         sections,
         settings,
+        formerSettings,
         fixedBudgets,
         existing,
         recorded);
@@ -86,6 +91,7 @@ public record ModuleOptions(
         general.withSource(request),
         sections.in(source),
         FunctionSections.byUniqueName(source, settings),
+        formerSettings,
         FunctionSections.byUniqueName(source, fixedBudgets),
         existing,
         recorded);

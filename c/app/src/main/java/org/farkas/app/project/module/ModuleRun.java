@@ -280,7 +280,9 @@ public final class ModuleRun {
   private void shrink(List<FunctionSearch> due) {
     time.together(
         () -> {
-          if (!due(Stage.STRENGTHENING).isEmpty()) {
+          if (due(Stage.STRENGTHENING).stream()
+              .flatMap(each -> each.result().tests().stream())
+              .anyMatch(test -> test.clean() && !test.nativeOnly())) {
             new ModuleBuilds(module, time).makeMutants(STRENGTHENING_PART);
           }
         },
