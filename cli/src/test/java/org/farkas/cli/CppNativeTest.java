@@ -185,14 +185,14 @@ class CppNativeTest extends CppFixture {
   @InTier(Tier.ALL)
   void codeWithoutModelsIsCoveredAndItsTestsAreReused() throws IOException {
     // A run that kept the static list of an earlier one would hide `key == 77777` from the fuzzer.
-    assertThat(all(project(WITHOUT_MODELS, "1500ms"), "gaps", "/text", "/outcome"))
+    assertThat(all(project(WITHOUT_MODELS, "700ms"), "gaps", "/text", "/outcome"))
         .as(said())
         .containsExactly("calls.size() > 1 true");
     String suite = Files.readString(results().resolve("tests/test_unit.cpp"));
     assertThat(suite).contains("diamond(3000), 1", "remembers(77777), 7", "speed");
     assertThat(suite).doesNotContainPattern("stamped\\(\\d+\\), \"");
 
-    project(WITHOUT_MODELS, "1500ms");
+    project(WITHOUT_MODELS, "700ms");
     assertThat(results().resolve("tests/test_unit.cpp")).hasContent(suite);
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
     assertThat(farkas("explain", results().toString(), "unit.cpp:16")).as(said()).isZero();

@@ -265,7 +265,8 @@ public final class Confirmer {
    */
   public synchronized void keep(InputVector stored) {
     Candidate known = task.known().confirmed().get(stored);
-    if (known != null && crediting) {
+    // One run that the machine cannot follow is repeated, so that the fuzzer goes first.
+    if (known != null && crediting && (!known.nativeOnly() || nativeCheck.needed())) {
       credit(known.withNumber(candidates.size()));
       return;
     }
