@@ -280,7 +280,7 @@ public final class Ledger {
       }
     }
     List<Target> newlyCovered = new ArrayList<>();
-    for (Target target : index.satisfied(observations)) {
+    for (Target target : index.satisfied(observations, newRows)) {
       if (!covered(target)) {
         newlyCovered.add(target);
       }
@@ -311,7 +311,10 @@ public final class Ledger {
     for (Target target : index.satisfied(observations)) {
       covering.computeIfAbsent(target, _ -> new TreeSet<>()).add(test);
     }
-    undecided = Optional.empty();
+    undecided =
+        undecided
+            .filter(_ -> auxiliary.isEmpty())
+            .map(before -> before.stream().filter(target -> !covered(target)).toList());
     coveredCount += credit.newlyCovered().size();
     for (Target target : credit.newlyCovered()) {
       if (verdicts.get(target) instanceof Verdict.Infeasible infeasible) {
@@ -379,8 +382,8 @@ public final class Ledger {
   public synchronized int infeasibleCount() {
     return (int)
         targets.stream()
-            .filter(target -> !covered(target))
-            .filter(target -> verdicts.get(target) instanceof Verdict.Infeasible)
+            .filter(
+                target -> verdicts.get(target) instanceof Verdict.Infeasible && !covered(target))
             .count();
   }
 

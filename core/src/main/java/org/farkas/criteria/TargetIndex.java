@@ -40,8 +40,13 @@ final class TargetIndex {
   }
 
   SequencedSet<Target> satisfied(Observations observations) {
+    return satisfied(observations, observations.rows());
+  }
+
+  /** The same with only some of its rows. */
+  SequencedSet<Target> satisfied(Observations observations, Iterable<DecisionRow> rows) {
     SequencedSet<Target> result = new LinkedHashSet<>();
-    for (DecisionRow row : observations.rows()) {
+    for (DecisionRow row : rows) {
       result.addAll(byRow.computeIfAbsent(row, this::satisfied));
     }
     for (Observations.SwitchSelection selection : observations.selections()) {

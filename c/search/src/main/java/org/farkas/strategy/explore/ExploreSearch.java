@@ -57,6 +57,9 @@ public final class ExploreSearch implements Search {
   /** Beyond, a second program and its graphs take more memory and time than they are worth. */
   private static final int MAX_TARGETS_FOR_ROUNDS = 20_000;
 
+  /** Each target costs a walk through all code, which no budget can stop. */
+  private static final int MAX_TARGETS_FOR_GUESSES = 200;
+
   private final UnitTask task;
   private final SolverStatistics statistics;
   private final ShapeGuess firstGuess;
@@ -155,7 +158,10 @@ public final class ExploreSearch implements Search {
     boolean room =
         rounds.size() < MAX_ROUNDS && task.ledger().targets().size() <= MAX_TARGETS_FOR_ROUNDS;
     if (room && !grownFrom.contains(current)) {
-      SequencedSet<Assumption> blocking = current.obstacles(task).blockingGuesses(current.open());
+      SequencedSet<Assumption> blocking =
+          current
+              .obstacles(task)
+              .blockingGuesses(current.open().stream().limit(MAX_TARGETS_FOR_GUESSES).toList());
       if (!triedAnyStubs && rounds.size() > 1 && blocking.contains(Assumption.FAITHFUL_STUBS)) {
         return Optional.of(withAnyStubs(current));
       }
