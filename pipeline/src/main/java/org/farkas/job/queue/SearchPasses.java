@@ -65,7 +65,7 @@ public final class SearchPasses {
 
   private final QueuedFile file;
   private final TimeAccount account;
-  private final Map<Unit, Passes> passes = new IdentityHashMap<>();
+  private final IdentityHashMap<Unit, Passes> passes = new IdentityHashMap<>();
 
   /** By target, the number of passes that have looked for it. */
   private final Map<Target, Integer> tries = new ConcurrentHashMap<>();

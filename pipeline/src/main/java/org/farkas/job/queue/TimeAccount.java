@@ -1,7 +1,6 @@
 package org.farkas.job.queue;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.stream.LongStream;
 import org.farkas.base.Budget;
 import org.jspecify.annotations.NullMarked;
@@ -19,8 +18,8 @@ final class TimeAccount {
   private final Budget clock;
 
   private final int processors;
-  private final Map<Object, FileLoad> loads = new IdentityHashMap<>();
-  private final Map<Object, Long> deliveryStarts = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, FileLoad> loads = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Long> deliveryStarts = new IdentityHashMap<>();
   private long startMillis;
   private long endMillis;
 
