@@ -102,6 +102,8 @@ java_options=(
   --enable-native-access=ALL-UNNAMED -Dorg.bytedeco.javacpp.nopointergc=true
   # Moving the start cache to a random address would rewrite most of its pages at every start.
   -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
+  # Code for each reflective accessor would take longer to generate than it saves.
+  -Djdk.reflect.useNativeAccessorOnly=true
 )
 
 # With two processors the optimising compiler takes as much from the search as it gives back, and

@@ -9,22 +9,39 @@ import org.jspecify.annotations.NullMarked;
 public final class StartCacheTraining {
   private StartCacheTraining() {}
 
-  /** Takes the examples and a scratch folder. The last run reuses the results of the one before. */
+  /** Takes the examples and a scratch folder. */
   public static void main(String[] arguments) {
     Budget budget = Budget.ofMillis(Long.MAX_VALUE);
     Interrupts interrupts = Interrupts.cancelling(budget);
-    String file = arguments[0] + "/strings/setting.c";
-    // It has enough targets for a native sweep.
-    String large = arguments[0] + "/pump/pump.c";
-    List<String> project =
-        List.of(
-            "generate", file, large, "--total-budget", "6s", "--out", arguments[1] + "/project");
-    Main.run(
-        List.of("generate", file, "--all", "--budget", "3s", "--out", arguments[1] + "/all"),
-        budget);
-    Main.run(project, budget);
-    Main.run(project, budget);
+    commands(arguments[0], arguments[1]).forEach(each -> Main.run(each, budget));
     interrupts.finished();
     System.exit(0);
+  }
+
+  /**
+   * The pump has enough targets for a native sweep, and the greenhouse has state and stubs. The
+   * last run reuses the results of the one before.
+   */
+  static List<List<String>> commands(String examples, String out) {
+    List<String> pump =
+        List.of(
+            "generate",
+            examples + "/pump",
+            "--criterion=mcdc,condition,branch",
+            "--total-budget=10s",
+            "--out",
+            out + "/pump");
+    return List.of(
+        List.of(
+            "generate",
+            examples + "/strings/setting.c",
+            "--all",
+            "--budget=3s",
+            "--out",
+            out + "/all"),
+        List.of(
+            "generate", examples + "/greenhouse/src", "--budget=300ms", "--out", out + "/folder"),
+        pump,
+        pump);
   }
 }
