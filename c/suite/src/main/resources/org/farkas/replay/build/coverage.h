@@ -44,6 +44,8 @@ struct farkas_states {
   uint32_t entry, field; /* give the other inputs, and hold the events */
   uint32_t current, event, count, event_count;
   uint64_t events[farkas_most_events];
+  uint32_t scanned; /* the entries whose events are known */
+  uint32_t last_batch; /* that had a proposal */
   uint32_t first[farkas_state_queues], last[farkas_state_queues];
   uint32_t seen[farkas_most_states]; /* a Bloom filter */
   uint8_t similar[farkas_most_states];

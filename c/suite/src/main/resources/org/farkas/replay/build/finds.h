@@ -1,6 +1,7 @@
 /* A find is an image that reaches a wanted goal. It is trimmed first: a short test is cheap to
    confirm and easy to read. */
 static uint32_t farkas_needed_goals[farkas_list_size], farkas_needed_count, farkas_trimming_runs;
+static int farkas_image_is_short; /* so that trimming would be in vain */
 
 /* Marks the wanted goals of the last run, and counts them. A faulty run must be the first to reach one. */
 static uint32_t farkas_mark_needed_goals(void) {
@@ -17,7 +18,8 @@ static uint32_t farkas_mark_needed_goals(void) {
 
 static int farkas_runs_alike(enum farkas_ending ending, uint32_t mark_limit) {
   farkas_execute(mark_limit);
-  farkas_trimming_runs += 1 + farkas_marks / 2000;
+  /* With hundreds of finds, trimming their long runs would take most of the time. */
+  farkas_trimming_runs += 1 + farkas_marks * (1 + farkas_campaign->finder_count / 32) / 2000;
   uint32_t reached = 0;
   for (uint32_t i = 0; i < farkas_goal_count; i++) {
     reached += (farkas_campaign->goals[farkas_seen->goals[i]] & farkas_needed) != 0;
@@ -108,7 +110,7 @@ static void farkas_report(uint32_t mark_limit) {
   farkas_drop_unused_results();
   farkas_move(farkas_spare_images[1], farkas_image, farkas_image_size);
   farkas_trimming_runs = 0;
-  if (ending != farkas_too_long) {
+  if (ending != farkas_too_long && !farkas_image_is_short) {
     farkas_clear_fields(0, farkas_field_count, ending, mark_limit);
     for (uint32_t i = 0; i < farkas_field_count; i++) {
       farkas_shorten(&farkas_fields[i], ending, mark_limit);

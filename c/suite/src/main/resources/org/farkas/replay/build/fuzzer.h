@@ -321,7 +321,9 @@ static void farkas_fuzz_entry(const struct farkas_entry *entry, uint64_t work_li
       farkas_repair();
     }
   }
-  farkas_search_states(farkas_work - start < work_limit / 8 ? farkas_work - start : work_limit / 8);
+  uint64_t mutating = farkas_work - start < work_limit / 8 ? farkas_work - start : work_limit / 8;
+  uint32_t finds = farkas_campaign->states.finds;
+  farkas_search_states(mutating * (1 + (finds < farkas_leading_finds ? finds : farkas_leading_finds)) / 4);
 }
 
 /* A count, then so many items; returns the first. */
@@ -386,6 +388,7 @@ static void farkas_prepare_memory(void) {
     farkas_copy(pristine, farkas_variables[i].address, farkas_variables[i].size);
     pristine += farkas_padded(farkas_variables[i].size);
   }
+  farkas_state_size = (uint64_t)(pristine - farkas_pristine);
   farkas_seen = farkas_reserve(sizeof *farkas_seen);
   farkas_shadow = farkas_reserve(farkas_arena_size);
   for (uint64_t i = 0; i < farkas_read_count; i++) {
@@ -416,6 +419,9 @@ static __attribute__((noreturn)) void farkas_fuzz(void) {
   for (uint32_t i = 0; i < seed_count; i++) {
     farkas_move(farkas_image, seeds + i * farkas_padded(farkas_image_size), farkas_image_size);
     farkas_try(farkas_work < work_limit ? farkas_most_fuzzed_marks : campaign->most_marks);
+  }
+  if (farkas_states_lead()) {
+    farkas_search_states(work_limit);
   }
   while (campaign->entry_count > 0 && farkas_field_count > 0 && !farkas_batch_is_over(work_limit)) {
     farkas_fuzz_entry(&campaign->entries[farkas_choose_parent() % farkas_most_entries], work_limit);

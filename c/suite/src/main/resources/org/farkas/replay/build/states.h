@@ -7,7 +7,7 @@
  * proposes its sequence of events, which is then run from the start like any other image.
  */
 
-enum { farkas_most_state_bytes = 1024, farkas_most_wrong_proposals = 16 };
+enum { farkas_most_state_bytes = 1024, farkas_most_wrong_proposals = 16, farkas_leading_finds = 8 };
 
 static uint64_t farkas_state_size, farkas_state_work_limit;
 
@@ -92,11 +92,11 @@ static const void *farkas_next_event(uint64_t call) {
   return &all->events[all->event];
 }
 
-/* Adds the numbers after which the current image has gone on. Returns the new count, which may be too large. */
-static uint32_t farkas_collect_events(const struct farkas_field *field, uint64_t *events, uint32_t count) {
-  for (uint32_t at = 1; at < farkas_length(farkas_image, field) && count <= farkas_most_events; at++) {
+/* Adds the numbers after which an image has gone on. Returns the new count, which may be too large. */
+static uint32_t farkas_collect_events(unsigned char *image, const struct farkas_field *field, uint64_t *events, uint32_t count) {
+  for (uint32_t at = 1; at < farkas_length(image, field) && count <= farkas_most_events; at++) {
     uint32_t known = 0;
-    for (events[count] = farkas_get(farkas_image, field, at - 1); events[known] != events[count];) {
+    for (events[count] = farkas_get(image, field, at - 1); events[known] != events[count];) {
       known++;
     }
     count += known == count;
@@ -104,13 +104,22 @@ static uint32_t farkas_collect_events(const struct farkas_field *field, uint64_t
   return count;
 }
 
+/* Adds the neighbours of events after which the unit goes on too. Returns the new count. */
+static uint32_t farkas_probe_events(const struct farkas_field *field, uint64_t *events, uint32_t count) {
+  for (uint32_t i = 0; i < 2 * count && count < farkas_most_events / 2; i++) {
+    farkas_splice(field, 0, UINT32_MAX, 2);
+    farkas_set(field, 0, events[i / 2] + (i % 2 == 0 ? 1 : -1));
+    farkas_execute(farkas_campaign->most_marks);
+    if (farkas_recorder.stub_counts[farkas_blocks[field->block].address] > 1) {
+      count = farkas_collect_events(farkas_image, field, events, count);
+    }
+  }
+  return count;
+}
+
 /* Starts the search if the run of an entry has used up a sequence of events. More events start it again. */
 static void farkas_look_for_event_loop(uint32_t entry) {
   struct farkas_states *all = &farkas_campaign->states;
-  farkas_state_size = 0;
-  for (uint64_t i = 0; i < farkas_variable_count; i++) {
-    farkas_state_size += farkas_padded(farkas_variables[i].size);
-  }
   if (farkas_state_size == 0 || farkas_state_size > farkas_most_state_bytes || farkas_live_sequence_count != 1
       || farkas_precondition != 0 || all->too_many_events) {
     return;
@@ -122,8 +131,13 @@ static void farkas_look_for_event_loop(uint32_t entry) {
       && farkas_recorder.stub_counts[block->address] >= length) {
     uint64_t events[farkas_most_events + 1];
     farkas_move(events, all->events, sizeof all->events);
-    uint32_t count = farkas_collect_events(field, events, all->event_count);
+    uint32_t count = all->event_count;
+    for (; all->scanned < farkas_campaign->entry_count; all->scanned++) {
+      farkas_read_entry(&farkas_campaign->entries[all->scanned], farkas_spare_images[1]);
+      count = farkas_collect_events(farkas_spare_images[1], field, events, count);
+    }
     if (count > all->event_count && count > 1 && count <= farkas_most_events) {
+      count = farkas_probe_events(field, events, count);
       farkas_fill(all, 0, __builtin_offsetof(struct farkas_states, nodes));
       farkas_move(all->events, events, count * sizeof *events);
       all->event_count = count;
@@ -136,11 +150,18 @@ static void farkas_look_for_event_loop(uint32_t entry) {
   }
 }
 
-/* Goes on with the search. It gets a quarter of the time of the mutations, and more with each new goal. */
-static void farkas_search_states(uint64_t mutation_work) {
+/* Whether the search has found so much that it gets most batches for itself. */
+static int farkas_states_lead(void) {
+  const struct farkas_states *all = &farkas_campaign->states;
+  return all->active && all->finds >= farkas_leading_finds && farkas_campaign->batch % 16 != 0
+      && farkas_campaign->batch - all->last_batch < all->finds;
+}
+
+/* Goes on with the search for so much work. */
+static void farkas_search_states(uint64_t work) {
   struct farkas_states *all = &farkas_campaign->states;
   const struct farkas_field *field = &farkas_fields[all->field];
-  farkas_state_work_limit = farkas_work + mutation_work * (1 + (all->finds < 31 ? all->finds : 31)) / 4;
+  farkas_state_work_limit = farkas_work + work;
   while (all->active && !farkas_batch_is_over(farkas_state_work_limit)) {
     farkas_read_entry(&farkas_campaign->entries[all->entry], farkas_image);
     farkas_event_block = &farkas_blocks[field->block];
@@ -154,8 +175,11 @@ static void farkas_search_states(uint64_t mutation_work) {
         farkas_set(field, node->depth - 1u, all->events[node->event]);
       }
       uint32_t finders = farkas_campaign->finder_count;
+      farkas_image_is_short = 1;
       farkas_try(farkas_most_fuzzed_marks);
+      farkas_image_is_short = 0;
       ++*(farkas_campaign->finder_count > finders ? &all->finds : &all->wrong);
+      all->last_batch = farkas_campaign->batch;
     }
     all->active = all->current != 0 && all->wrong < farkas_most_wrong_proposals + all->finds;
   }
