@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXEvalResult;
 import org.bytedeco.llvm.clang.CXSourceLocation;
+import org.bytedeco.llvm.clang.CXSourceRange;
 import org.bytedeco.llvm.clang.CXType;
 
 /** A cursor in its tree; children are asked for when they are needed. */
@@ -23,6 +25,14 @@ public final class AstNode {
   private String spelling;
   private int start = -1;
   private int end = -1;
+
+  // Each answer of libclang is an allocation. The end of its scope makes it a null pointer.
+  private CXSourceRange range;
+  private CXSourceLocation rangeStart;
+  private CXSourceLocation rangeEnd;
+  private CXType type;
+  private CXType canonicalType;
+  private CXCursor referenced;
 
   public AstNode(TranslationUnit unit, CXCursor cursor, AstNode parent, int index) {
     this.unit = unit;
@@ -101,11 +111,19 @@ public final class AstNode {
   }
 
   CXSourceLocation rangeStart() {
-    return clang_getRangeStart(clang_getCursorExtent(cursor));
+    return isLive(rangeStart) ? rangeStart : (rangeStart = clang_getRangeStart(range()));
   }
 
   CXSourceLocation rangeEnd() {
-    return clang_getRangeEnd(clang_getCursorExtent(cursor));
+    return isLive(rangeEnd) ? rangeEnd : (rangeEnd = clang_getRangeEnd(range()));
+  }
+
+  private CXSourceRange range() {
+    return isLive(range) ? range : (range = clang_getCursorExtent(cursor));
+  }
+
+  private static boolean isLive(Pointer answer) {
+    return answer != null && !answer.isNull();
   }
 
   /** Of a declaration: its name's place. */
@@ -183,11 +201,11 @@ public final class AstNode {
   }
 
   public CXType type() {
-    return clang_getCursorType(cursor);
+    return isLive(type) ? type : (type = clang_getCursorType(cursor));
   }
 
   public CXType canonicalType() {
-    return clang_getCanonicalType(type());
+    return isLive(canonicalType) ? canonicalType : (canonicalType = clang_getCanonicalType(type()));
   }
 
   /** Kind of its type without typedefs and other sugar. */
@@ -205,7 +223,7 @@ public final class AstNode {
 
   /** What a name refers to; a cursor of an invalid kind if nothing. */
   public CXCursor referenced() {
-    return clang_getCursorReferenced(cursor);
+    return isLive(referenced) ? referenced : (referenced = clang_getCursorReferenced(cursor));
   }
 
   /** Its value if it folds to an integer of at most 64 bits (unsigned ones reinterpreted). */

@@ -26,6 +26,7 @@ public final class OriginalText {
 
   private final Map<AstNode, AstNode> topLevelTwins;
   private final Map<AstNode, Optional<AstNode>> twins = new HashMap<>();
+  private final Map<AstNode, Range> ranges = new HashMap<>();
   private final Map<String, String> contents = new HashMap<>();
 
   private final FileTexts texts;
@@ -58,6 +59,7 @@ public final class OriginalText {
   /** Forgets a declaration at file scope, and releases it and its twin. */
   public void release(AstNode topLevel) {
     twins.clear();
+    ranges.clear();
     topLevel.release();
     AstNode twin = topLevelTwins.get(topLevel);
     if (twin != null) {
@@ -187,13 +189,17 @@ public final class OriginalText {
   }
 
   private Range range(AstNode node) {
+    return ranges.computeIfAbsent(node, this::findRange);
+  }
+
+  private Range findRange(AstNode node) {
     TranslationUnit unit = node.unit();
     CXSourceLocation start = node.rangeStart();
     CXSourceLocation end = node.rangeEnd();
     Position fileStart = unit.fileLocation(start);
     Position fileEnd = unit.fileLocation(end);
-    Position useStart = unit.expansionLocation(start);
-    Position useEnd = unit.expansionLocation(end);
+    Position useStart = start.int_data() < 0 ? unit.expansionLocation(start) : fileStart;
+    Position useEnd = end.int_data() < 0 ? unit.expansionLocation(end) : fileEnd;
     // libclang leaves an end inside a macro only if it came through an argument
     boolean endInMacro = end.int_data() < 0;
     if (endInMacro && !fileStart.equals(useStart) && !fileEnd.equals(useEnd)) {
