@@ -22,6 +22,7 @@ import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,9 +37,19 @@ final class SolvedInputs implements AutoCloseable {
   private static final int ROOM = 8;
   private static final long ENTRY_BYTE_NANOS = 2_000;
 
+  /** Inputs on the path of a test may take its place. */
+  enum Way {
+    SAME_PATH,
+    OTHER_PATH
+  }
+
   /** The symbolic entry of some inputs, and their path. */
   private record Start(State entry, Assignment model, MutantPaths.Path path) {}
 
+  /** Variables are named by object and offset, so each layout needs terms of its own. */
+  private record Context(TermContext terms, Machine machine, State entry, Solver solver) {}
+
+  private final Map<InputLayout, Context> contexts = new HashMap<>();
   private final UnitTask task;
   private final Module mutated;
   private final Map<InputVector, Optional<Run>> runs = new HashMap<>();
@@ -49,9 +60,9 @@ final class SolvedInputs implements AutoCloseable {
   }
 
   /** Inputs that may kill the mutant; only a run can tell. */
-  Optional<InputVector> near(InputVector inputs, Entry entry, int mutant, Budget budget) {
+  Optional<InputVector> near(InputVector inputs, Entry entry, int mutant, Way way, Budget budget) {
     return runs.computeIfAbsent(inputs, _ -> open(UsedInputs.grown(inputs, ROOM), entry))
-        .flatMap(run -> run.solve(mutant, budget));
+        .flatMap(run -> run.solve(mutant, way, budget));
   }
 
   private Optional<Run> open(InputVector inputs, Entry entry) {
@@ -59,22 +70,32 @@ final class SolvedInputs implements AutoCloseable {
     if (bytes > MAX_INPUT_BYTES) {
       return Optional.empty();
     }
-    // Variables are named by object and offset, so each layout needs terms of its own.
-    TermContext terms = Simplifications.newContext();
-    Machine machine =
-        new Machine(mutated, task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    Context context = contexts.computeIfAbsent(inputs.layout(), layout -> context(layout, entry));
+    TermContext terms = context.terms();
+    Machine machine = context.machine();
     MutantPaths paths = new MutantPaths(machine);
-    State start = machine.start(inputs.layout(), entry.task.options(), Assignment.EMPTY);
+    State start = context.entry();
     Assignment model = InputModels.of(terms, inputs);
     task.budget().spend(bytes * ENTRY_BYTE_NANOS);
     return paths
         .follow(machine.restart(start, model), -1)
-        .map(path -> new Run(terms, machine, paths, new Start(start, model, path)));
+        .map(path -> new Run(context, paths, new Start(start, model, path)));
+  }
+
+  private Context context(InputLayout layout, Entry entry) {
+    TermContext terms = Simplifications.newContext();
+    Machine machine =
+        new Machine(mutated, task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    return new Context(
+        terms,
+        machine,
+        machine.start(layout, entry.task.options(), Assignment.EMPTY),
+        task.solvers().open(terms, new SolverStatistics()));
   }
 
   @Override
   public void close() {
-    runs.values().forEach(each -> each.ifPresent(run -> run.solver.close()));
+    contexts.values().forEach(each -> each.solver().close());
   }
 
   private final class Run {
@@ -84,15 +105,15 @@ final class SolvedInputs implements AutoCloseable {
     private final Start start;
     private final Solver solver;
 
-    Run(TermContext terms, Machine machine, MutantPaths paths, Start start) {
-      this.terms = terms;
-      this.machine = machine;
+    Run(Context context, MutantPaths paths, Start start) {
+      this.terms = context.terms();
+      this.machine = context.machine();
       this.paths = paths;
       this.start = start;
-      this.solver = task.solvers().open(terms, new SolverStatistics());
+      this.solver = context.solver();
     }
 
-    Optional<InputVector> solve(int mutant, Budget budget) {
+    Optional<InputVector> solve(int mutant, Way way, Budget budget) {
       MutantPaths.Path original = start.path();
       budget.spend(original.state().instructions() * Effort.INSTRUCTION_NANOS);
       return paths
@@ -100,10 +121,12 @@ final class SolvedInputs implements AutoCloseable {
           .flatMap(
               changed -> {
                 List<Term> own = MutantPaths.ownConditions(original, changed);
+                if (way == Way.OTHER_PATH) {
+                  return onAnotherPath(original, changed, own, budget);
+                }
                 Term leaves = terms.not(terms.all(own));
                 Term differs = terms.or(leaves, paths.resultsDiffer(original, changed));
-                return model(original.conditions(), differs, budget)
-                    .or(() -> onAnotherPath(original, changed, own, budget));
+                return model(original.conditions(), differs, budget);
               })
           .map(model -> original.state().inputs(start.model().overriddenBy(model)));
     }

@@ -2,6 +2,7 @@ package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,14 +101,17 @@ public final class SuiteStrengthener {
     List<Suite.Test> own = suite.tests().stream().filter(it -> !isStored(it, request)).toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, task.budget()::exhausted));
-    Set<Candidate> before =
-        suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
+    Map<Suite.Test, Judge.Baseline> before = new HashMap<>();
+    suite.tests().forEach(test -> before.put(test, test.baseline));
     killSurvivors(others, request);
     // A changed test may use other inputs than it did.
     for (Suite.Test test : suite.tests()) {
-      if (!before.contains(test.candidate)) {
+      Judge.Baseline old = before.get(test);
+      if (!test.baseline.equals(old)) {
         clear(test);
-        spread(test);
+        if (old == null || !old.original.accessed().equals(test.baseline.original.accessed())) {
+          spread(test);
+        }
         suite.measure(test, task.budget()::exhausted);
       }
     }

@@ -40,6 +40,8 @@ final class SurvivorSearch {
   private static final int MAX_MOVED_CELLS = 8;
   private static final int MAX_BISECTIONS = 34;
   private static final int TRIES_PER_QUERY = 30;
+  private static final int SHORT_INSTRUCTIONS = 500;
+  private static final int SHORT_PARENTS = 6;
 
   /**
    * Inputs that were run.
@@ -51,6 +53,7 @@ final class SurvivorSearch {
   private static final class Survivor {
     final int mutant;
     final List<Sample> parents = new ArrayList<>();
+    final Set<List<Object>> solved = new HashSet<>();
     int tries;
     int limit;
 
@@ -98,13 +101,15 @@ final class SurvivorSearch {
     }
     Budget filling = budget.slice(budget.remainingMillis() / 5);
     List.copyOf(suite.tests()).forEach(test -> fillPointers(test, filling));
+    Budget quickly = budget.slice(budget.remainingMillis() / 3);
+    List.copyOf(survivors.values()).forEach(each -> solveShortRuns(each, solver, quickly));
     Budget moving = budget.slice(budget.remainingMillis() / 5);
     List.copyOf(suite.tests()).forEach(test -> moveToLimits(test, moving));
     // The search for coverage has often found boundaries already.
     Budget seeding = budget.slice(budget.remainingMillis() / 4);
     others.forEach(
         (inputs, entry) -> {
-          if (!survivors.isEmpty() && !seeding.exhausted()) {
+          if (survivors.values().stream().anyMatch(this::isSought) && !seeding.exhausted()) {
             sample(entry, inputs, Optional.empty())
                 .ifPresent(each -> judge(each, Integer.MAX_VALUE));
           }
@@ -113,10 +118,40 @@ final class SurvivorSearch {
     Budget solving = budget.slice(budget.remainingMillis() * 3 / 4);
     for (int round = 0; round < Math.min(MAX_PARENTS, maxTries / TRIES_PER_QUERY); round++) {
       for (Survivor survivor : List.copyOf(survivors.values())) {
-        solve(survivor, round, solver, solving);
+        for (SolvedInputs.Way way : SolvedInputs.Way.values()) {
+          solve(survivor, round, way, solver, solving);
+        }
       }
     }
     varyAll(budget, maxTries);
+  }
+
+  /** On a short path, one query costs less than the variations that find the same inputs. */
+  private void solveShortRuns(Survivor survivor, SolvedInputs solver, Budget part) {
+    int parents =
+        (int)
+            survivor.parents.stream()
+                .limit(SHORT_PARENTS)
+                .takeWhile(each -> each.run().result().instructions() <= SHORT_INSTRUCTIONS)
+                .count();
+    for (SolvedInputs.Way way : SolvedInputs.Way.values()) {
+      for (int parent = 0; parent < parents && isSought(survivor); parent++) {
+        solve(survivor, parent, way, solver, part);
+      }
+    }
+    if (survivor.found) {
+      survivor.limit = 0;
+    }
+  }
+
+  private boolean isSought(Survivor survivor) {
+    return suite.isAlive(survivor.mutant) && survivor.tries < survivor.limit;
+  }
+
+  private boolean reachesSought(Baseline run) {
+    return suite.survivorsIn(run).stream()
+        .mapToObj(survivors::get)
+        .anyMatch(each -> each != null && isSought(each));
   }
 
   /** A test whose pointers are NULL cannot tell whether the code copies or clears them. */
@@ -146,7 +181,7 @@ final class SurvivorSearch {
    * same. That kills most mutants of comparisons in a few runs, and without a new test.
    */
   private void moveToLimits(Suite.Test test, Budget part) {
-    if (test.fixed || part.exhausted()) {
+    if (test.fixed || part.exhausted() || !reachesSought(test.baseline)) {
       return;
     }
     InputVector planned = test.baseline.original.planned();
@@ -154,7 +189,7 @@ final class SurvivorSearch {
         used.cells(test.baseline.original).stream().limit(MAX_MOVED_CELLS).toList()) {
       for (int sign = -1; sign <= 1; sign += 2) {
         Baseline start = test.baseline;
-        if (part.exhausted() || suite.survivorsIn(start).isEmpty()) {
+        if (part.exhausted() || !reachesSought(start)) {
           return;
         }
         if (!cell.floating()
@@ -206,20 +241,18 @@ final class SurvivorSearch {
     }
   }
 
-  private void solve(Survivor survivor, int parent, SolvedInputs solver, Budget part) {
+  private void solve(
+      Survivor survivor, int parent, SolvedInputs.Way way, SolvedInputs solver, Budget part) {
     if (parent < survivor.parents.size()
         && !survivor.found
         && suite.isAlive(survivor.mutant)
-        && !part.exhausted()) {
+        && !part.exhausted()
+        && survivor.solved.add(List.of(survivor.parents.get(parent).run(), way))) {
       Sample from = survivor.parents.get(parent);
       solver
-          .near(from.run().inputs, from.entry(), survivor.mutant, part)
+          .near(from.run().inputs, from.entry(), survivor.mutant, way, part)
           .flatMap(inputs -> sample(from.entry(), inputs, from.root()))
-          .ifPresent(
-              sample -> {
-                judge(sample, survivor);
-                judge(sample, BYSTANDERS);
-              });
+          .ifPresent(sample -> judge(sample, survivor));
     }
   }
 
