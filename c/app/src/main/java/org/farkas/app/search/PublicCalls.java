@@ -193,7 +193,9 @@ final class PublicCalls {
         preparation.handles().stream().map(Preparation.Handle::type).collect(Collectors.toSet());
     HandleTypes handles = entry.automatic() ? handles() : new HandleTypes(Set.of());
     Set<String> state =
-        entry.setup().isEmpty() && !entry.automatic() ? Set.of() : reach(unit.name()).variables();
+        entry.setup().isEmpty() && !entry.automatic()
+            ? Set.of()
+            : entry.automatic() ? variablesRead(unit) : reach(unit.name()).variables();
     Predicate<FunctionInfo> changes =
         each ->
             !isDestructor(each)
@@ -230,6 +232,14 @@ final class PublicCalls {
         .limit(entry.automatic() ? MAX_AUTOMATIC_OPERATIONS - operations.size() : MAX_OPERATIONS)
         .forEach(each -> operations.add(each.name()));
     return returns(entry.unit()) ? operations : List.of();
+  }
+
+  /** No earlier call matters to a unit that only assigns its variables. */
+  private Set<String> variablesRead(FunctionInfo unit) {
+    UnitReach reach = reach(unit.name());
+    return reach.variables().isEmpty() || reach.onlyAssigns(program.module())
+        ? Set.of()
+        : reach.variables();
   }
 
   private static boolean initialisesAgain(FunctionInfo function, Set<CType.Record> built) {
