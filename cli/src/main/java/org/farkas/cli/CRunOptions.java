@@ -29,6 +29,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
@@ -235,7 +236,7 @@ record CRunOptions(
             marks,
             GenerateArguments.postcondition(tested, functions),
             Stream.concat(Stream.of(general), own.values().stream())
-                .anyMatch(each -> !each.get(Options.STRENGTHEN).equals("off"))),
+                .anyMatch(RunOptions::strengthens)),
         new EntryRequest(
             Set.copyOf(functions),
             new CallCounts(general.get(Options.CALLS), calls),

@@ -1,6 +1,7 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -52,6 +52,8 @@ public final class Ledger {
       new OpenReason.Unsupported(
           "no run reaches it, but the compiler may do so in a constant expression");
 
+  private static final int FEW_TARGETS = 64;
+
   private final DecisionModel source;
   private final List<Target> targets;
   private final Set<Target> auxiliary;
@@ -61,8 +63,9 @@ public final class Ledger {
   private final TraceReader reader;
   private final TargetIndex index;
   private final Map<Target, Verdict> verdicts = new HashMap<>();
-  private final Map<Target, TreeSet<Integer>> covering = new HashMap<>();
-  private final SequencedMap<DecisionRow, TreeSet<Integer>> rows = new LinkedHashMap<>();
+  private final Map<Target, TestNumbers> covering = new HashMap<>();
+  private final Map<Integer, BitSet> positionsByTest = new HashMap<>();
+  private final SequencedMap<DecisionRow, TestNumbers> rows = new LinkedHashMap<>();
   private final SortedMap<Integer, Observations> tests = new TreeMap<>();
   private final Map<Integer, Coupling> couplings = new HashMap<>();
   private final Map<Target, Set<Integer>> preferred = new HashMap<>();
@@ -265,7 +268,7 @@ public final class Ledger {
 
   /** What a trace shows; the same one is often asked about several times in a row, and long. */
   private Observations observations(Trace trace) {
-    if (trace != lastTrace) {
+    if (!trace.equals(lastTrace)) {
       lastObservations = reader.read(trace);
       lastTrace = trace;
     }
@@ -306,15 +309,17 @@ public final class Ledger {
       throw new IllegalArgumentException("test " + test + " is credited already");
     }
     for (DecisionRow row : observations.rows()) {
-      rows.computeIfAbsent(row, _ -> new TreeSet<>()).add(test);
+      rows.computeIfAbsent(row, _ -> new TestNumbers()).insert(test);
     }
-    for (Target target : index.satisfied(observations)) {
-      covering.computeIfAbsent(target, _ -> new TreeSet<>()).add(test);
+    BitSet positions = index.positions(observations);
+    positionsByTest.put(test, positions);
+    for (int at = positions.nextSetBit(0); at >= 0; at = positions.nextSetBit(at + 1)) {
+      covering.computeIfAbsent(targets.get(at), _ -> new TestNumbers()).insert(test);
     }
     undecided =
         undecided
             .filter(_ -> auxiliary.isEmpty())
-            .map(before -> before.stream().filter(target -> !covered(target)).toList());
+            .map(before -> without(before, credit.newlyCovered()));
     coveredCount += credit.newlyCovered().size();
     for (Target target : credit.newlyCovered()) {
       if (verdicts.get(target) instanceof Verdict.Infeasible infeasible) {
@@ -322,6 +327,21 @@ public final class Ledger {
       }
     }
     return credit;
+  }
+
+  /** A test mostly covers a few of thousands of targets. */
+  private List<Target> without(List<Target> open, List<Target> covered) {
+    if (covered.size() > FEW_TARGETS) {
+      return open.stream().filter(target -> !covered(target)).toList();
+    }
+    List<Target> rest = new ArrayList<>(open);
+    for (Target each : covered) {
+      int at = Collections.binarySearch(rest, each, Comparator.comparingInt(index::order));
+      if (at >= 0) {
+        rest.remove(at);
+      }
+    }
+    return Collections.unmodifiableList(rest);
   }
 
   public synchronized boolean covered(Target target) {
@@ -380,18 +400,21 @@ public final class Ledger {
   }
 
   public synchronized int infeasibleCount() {
-    return (int)
-        targets.stream()
-            .filter(
-                target -> verdicts.get(target) instanceof Verdict.Infeasible && !covered(target))
-            .count();
+    return verdicts.isEmpty()
+        ? 0
+        : (int)
+            targets.stream()
+                .filter(
+                    target ->
+                        verdicts.get(target) instanceof Verdict.Infeasible && !covered(target))
+                .count();
   }
 
   /** The verdict at this moment. */
   public synchronized Verdict verdict(Target target) {
-    SortedSet<Integer> by = covering.get(target);
+    TestNumbers by = covering.get(target);
     if (by != null) {
-      return new Verdict.Covered(Collections.unmodifiableSortedSet(new TreeSet<>(by)));
+      return new Verdict.Covered(by.copy());
     }
     return verdicts.getOrDefault(target, NOT_TRIED);
   }
@@ -505,9 +528,7 @@ public final class Ledger {
 
   /** The rows seen, in order of first appearance, each with the tests that show it. */
   public synchronized SequencedMap<DecisionRow, SortedSet<Integer>> rows() {
-    SequencedMap<DecisionRow, SortedSet<Integer>> result = new LinkedHashMap<>();
-    rows.forEach((row, by) -> result.put(row, Collections.unmodifiableSortedSet(by)));
-    return result;
+    return new LinkedHashMap<>(rows);
   }
 
   /** The verdict on a label; "not tried" if nobody asked for it. */
@@ -526,12 +547,12 @@ public final class Ledger {
 
   /** The tests that showed a row. */
   synchronized SortedSet<Integer> testsOf(DecisionRow row) {
-    return Collections.unmodifiableSortedSet(rows.getOrDefault(row, new TreeSet<>()));
+    return rows.getOrDefault(row, new TestNumbers());
   }
 
   /** The tests that cover a target. */
   synchronized SortedSet<Integer> testsOf(Target target) {
-    return Collections.unmodifiableSortedSet(covering.getOrDefault(target, new TreeSet<>()));
+    return covering.getOrDefault(target, new TestNumbers());
   }
 
   /** What each credited test showed. */
@@ -546,14 +567,9 @@ public final class Ledger {
 
   /** The items that a credited test covers, in order. */
   public synchronized List<Target> coveredBy(int test) {
-    SortedMap<Integer, Target> byOrder = new TreeMap<>();
-    for (Target target : index.satisfied(tests.get(test))) {
-      if (auxiliary.contains(target)) {
-        continue;
-      }
-      byOrder.put(index.order(target), target);
-    }
-    return List.copyOf(byOrder.values());
+    return positionsByTest.get(test).get(0, targets.size() - auxiliary.size()).stream()
+        .mapToObj(targets::get)
+        .toList();
   }
 
   private static DiagnosticException contradiction(Target target, String certificate, int test) {

@@ -114,6 +114,9 @@ final class SuiteChoice {
 
   /** A test does not count for a target that a test with fewer drawbacks covers. */
   private void leaveToBetterTests(Map<Integer, Set<Object>> duties) {
+    if (duties.keySet().stream().map(this::drawback).distinct().count() <= 1) {
+      return;
+    }
     Map<Object, Integer> best = new HashMap<>();
     duties.forEach((test, own) -> own.forEach(duty -> best.merge(duty, drawback(test), Math::min)));
     duties.forEach(

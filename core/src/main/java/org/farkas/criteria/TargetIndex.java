@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.Function;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.trace.DecisionRow;
@@ -19,6 +20,9 @@ final class TargetIndex {
   private final Map<Target, Integer> order = new HashMap<>();
   private final Map<Integer, Masking> maskings = new HashMap<>();
   private final Map<DecisionRow, List<Target>> byRow = new HashMap<>();
+  private final Map<DecisionRow, int[]> positionsByRow = new HashMap<>();
+  private final Function<DecisionRow, int[]> positionsOfRow =
+      row -> byRow.computeIfAbsent(row, this::satisfied).stream().mapToInt(order::get).toArray();
 
   TargetIndex(DecisionModel source, List<Target> targets) {
     this.source = source;
@@ -33,6 +37,18 @@ final class TargetIndex {
 
   int order(Target target) {
     return order.get(target);
+  }
+
+  /** The positions of the satisfied targets. */
+  BitSet positions(Observations observations) {
+    BitSet result = new BitSet();
+    for (DecisionRow row : observations.rows()) {
+      for (int position : positionsByRow.computeIfAbsent(row, positionsOfRow)) {
+        result.set(position);
+      }
+    }
+    satisfied(observations, List.of()).forEach(target -> result.set(order.get(target)));
+    return result;
   }
 
   Optional<Target> target(Label label) {

@@ -74,6 +74,9 @@ public enum Language {
   /** The language of a file, by its name. */
   public static Language of(Path file) {
     String name = file.toString();
+    if (name.endsWith(".c")) {
+      return C;
+    }
     String suffix = name.substring(Math.max(0, name.lastIndexOf('.')));
     return CPP_SUFFIX.matcher(suffix).matches() ? CPP : C;
   }

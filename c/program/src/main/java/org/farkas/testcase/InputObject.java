@@ -103,7 +103,7 @@ public record InputObject(
    * as {@link StandardInput} does. Only the C library looks into it.
    */
   public boolean isStream() {
-    return elementType.equals(CType.Int.INPUT) && origin instanceof Pointee;
+    return origin instanceof Pointee && elementType.equals(CType.Int.INPUT);
   }
 
   /** Whether it is zeroed memory for a {@linkplain Preparation#STORAGE handle}, without cells. */

@@ -16,7 +16,10 @@ public final class ObjectValue {
 
   public ObjectValue(byte[] bytes, SortedMap<Long, PointerTarget> pointers) {
     this.bytes = bytes.clone();
-    this.pointers = Collections.unmodifiableSortedMap(new TreeMap<>(pointers));
+    this.pointers =
+        pointers.isEmpty()
+            ? Collections.emptySortedMap()
+            : Collections.unmodifiableSortedMap(new TreeMap<>(pointers));
   }
 
   /** All bytes zero, no pointers. */

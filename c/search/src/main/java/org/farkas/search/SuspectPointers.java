@@ -121,7 +121,22 @@ public final class SuspectPointers {
 
   /** A pointer of the inputs that leads into an object that is not its own. */
   static Optional<String> shared(InputVector inputs) {
-    return sharing(inputs).findFirst().map(each -> each.pointer().slot().path());
+    for (InputObject object : inputs.layout().objects()) {
+      for (PointerSlot slot : object.slots()) {
+        if (slot.in(inputs.values().get(object.id())) instanceof PointerTarget.Into into
+            && shares(inputs.layout(), object, slot, into)) {
+          return Optional.of(slot.path());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean shares(
+      InputLayout layout, InputObject owner, PointerSlot slot, PointerTarget.Into into) {
+    return into.object() < layout.objects().size()
+        && !leadsFirst(slot, into)
+        && !isOwn(layout, owner, slot, into);
   }
 
   /** Whether it is the place in one of the pointer's own objects that was laid out for it. */
@@ -151,9 +166,7 @@ public final class SuspectPointers {
         .mapMulti(
             (each, found) -> {
               if (each.in(inputs) instanceof PointerTarget.Into into
-                  && into.object() < inputs.layout().objects().size()
-                  && !leadsFirst(each.slot(), into)
-                  && !isOwn(inputs.layout(), inputs.object(each.object()), each.slot(), into)) {
+                  && shares(inputs.layout(), inputs.object(each.object()), each.slot(), into)) {
                 found.accept(new Sharing(each, into));
               }
             });

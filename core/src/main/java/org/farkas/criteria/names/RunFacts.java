@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RunFacts {
   private static final int MAX_LENGTH = 44;
+  private static final int MAX_ROWS = 200;
   private static final Set<Decision.Kind> LOOPS =
       Set.of(Decision.Kind.WHILE, Decision.Kind.DO, Decision.Kind.FOR);
 
@@ -56,12 +58,27 @@ final class RunFacts {
     Map<Integer, Long> rows =
         seen.rows().stream()
             .collect(Collectors.groupingBy(DecisionRow::decision, Collectors.counting()));
-    seen.rows().forEach(row -> add(row, rows.getOrDefault(row.decision(), 0L) == 1));
+    for (DecisionRow row : latest(seen.rows())) {
+      add(row, rows.getOrDefault(row.decision(), 0L) == 1);
+    }
     int next = 0;
     for (SwitchSelection selection : seen.selections()) {
       next = insert(branch(selection, seen), next) + 1;
     }
     ledger.coveredBy(test).forEach(this::addProbe);
+  }
+
+  /** Of a long run, only the unit's own rows and the last other ones can make a name. */
+  private List<DecisionRow> latest(SequencedSet<DecisionRow> rows) {
+    List<DecisionRow> kept = new ArrayList<>();
+    int left = rows.size();
+    for (DecisionRow row : rows) {
+      if (left-- <= MAX_ROWS
+          || source.decisions().get(row.decision()).function().equals(function)) {
+        kept.add(row);
+      }
+    }
+    return kept;
   }
 
   /**

@@ -51,7 +51,13 @@ public final class RunOptions {
         jobs,
         workers,
         minimisation(settings.get(Options.MINIMISE), budgetMillis),
-        isOn(settings, Options.STRENGTHEN));
+        strengthens(settings));
+  }
+
+  /** The tests of Test-Comp are only inputs, so no mutant can fail them. */
+  public static boolean strengthens(Settings settings) {
+    return isOn(settings, Options.STRENGTHEN)
+        && !settings.get(Options.FRAMEWORK).equals("test-comp");
   }
 
   /** Reads an option whose value is on or off. */

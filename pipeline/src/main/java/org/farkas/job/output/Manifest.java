@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collections;
 import java.util.Map;
@@ -38,18 +39,20 @@ public record Manifest(String unit, SortedMap<String, SortedSet<String>> hashes)
         .contains(ContentHash.ofBytes(content));
   }
 
-  Manifest with(String newUnit, Map<String, byte[]> files) {
+  Manifest with(Manifest other) {
     SortedMap<String, SortedSet<String>> copy = new TreeMap<>();
     hashes.forEach((path, each) -> copy.put(path, new TreeSet<>(each)));
-    files.forEach(
-        (path, content) ->
-            copy.computeIfAbsent(path, _ -> new TreeSet<>()).add(ContentHash.ofBytes(content)));
-    return new Manifest(newUnit, copy);
+    other.hashes.forEach(
+        (path, each) -> copy.computeIfAbsent(path, _ -> new TreeSet<>()).addAll(each));
+    return new Manifest(other.unit, copy);
   }
 
   /** The manifest for these files alone. */
   static Manifest of(String unit, Map<String, byte[]> files) {
-    return EMPTY.with(unit, files);
+    SortedMap<String, SortedSet<String>> hashes = new TreeMap<>();
+    files.forEach(
+        (path, content) -> hashes.put(path, new TreeSet<>(Set.of(ContentHash.ofBytes(content)))));
+    return new Manifest(unit, hashes);
   }
 
   Set<String> paths() {
@@ -57,7 +60,7 @@ public record Manifest(String unit, SortedMap<String, SortedSet<String>> hashes)
   }
 
   String write() {
-    ObjectNode root = new ObjectMapper().createObjectNode();
+    ObjectNode root = JsonNodeFactory.instance.objectNode();
     root.put("unit", unit);
     ObjectNode files = root.putObject("files");
     hashes.forEach(

@@ -95,7 +95,8 @@ public record OutputFolder(Path folder, String unit, boolean force) {
       requireUnedited(path, before);
     }
     try {
-      writeAtomically(Manifest.FILE_NAME, before.with(unit, contents).write());
+      Manifest after = Manifest.of(unit, contents);
+      writeAtomically(Manifest.FILE_NAME, before.with(after).write());
       List<Path> written = new ArrayList<>();
       for (OutputFile file : files) {
         written.add(writeAtomically(file.path(), file.content()));
@@ -105,7 +106,7 @@ public record OutputFolder(Path folder, String unit, boolean force) {
           Files.deleteIfExists(folder.resolve(path));
         }
       }
-      writeAtomically(Manifest.FILE_NAME, Manifest.of(unit, contents).write());
+      writeAtomically(Manifest.FILE_NAME, after.write());
       return written;
     } catch (IOException e) {
       throw notWritable(e);
@@ -118,7 +119,9 @@ public record OutputFolder(Path folder, String unit, boolean force) {
     files.forEach(file -> contents.put(file.path(), file.content()));
     Manifest before = manifest();
     contents.keySet().forEach(path -> requireUnedited(path, before));
-    store(OutputFile.text(Manifest.FILE_NAME, before.with(unit, contents).write(), false));
+    store(
+        OutputFile.text(
+            Manifest.FILE_NAME, before.with(Manifest.of(unit, contents)).write(), false));
     files.forEach(this::store);
   }
 

@@ -2,6 +2,7 @@ package org.farkas.report.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +45,9 @@ public final class LegacyResults {
 
   /** Reads a {@code state.json} or {@code module.json}; empty if it is missing or damaged. */
   public static <T extends Record> Optional<T> read(Path file, Class<T> type) {
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
     JsonNode root = RecordJson.tree(file);
     add(
         root.path("open"),

@@ -12,7 +12,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.farkas.base.NativeLibraries;
@@ -31,9 +30,10 @@ final class Cadical implements AutoCloseable {
 
   static final String FILE = "libbitwuzlaj.so";
 
-  private final Arena arena = Arena.ofShared();
+  /** A solver asks on the thread that has called it. */
+  private static final ThreadLocal<BooleanSupplier> STOP = new ThreadLocal<>();
+
   private final MemorySegment solver;
-  private BooleanSupplier stop = () -> false;
 
   /** The C library's stream that the proof goes to; NULL if nobody wants one. */
   private MemorySegment proof = MemorySegment.NULL;
@@ -59,6 +59,19 @@ final class Cadical implements AutoCloseable {
     static final MethodHandle CLOSE_PROOF = procedure("close_proof", ADDRESS);
     static final MethodHandle OPEN_FILE = library("fopen", ADDRESS, ADDRESS, ADDRESS);
     static final MethodHandle CLOSE_FILE = library("fclose", JAVA_INT, ADDRESS);
+
+    static final MemorySegment POLL = upcall();
+
+    private static MemorySegment upcall() {
+      FunctionDescriptor type = FunctionDescriptor.of(JAVA_INT, ADDRESS);
+      try {
+        MethodHandle poll =
+            MethodHandles.lookup().findStatic(Cadical.class, "poll", type.toMethodType());
+        return Linker.nativeLinker().upcallStub(poll, type, Arena.global());
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(e);
+      }
+    }
 
     /** A function of the C library. */
     private static MethodHandle library(String name, MemoryLayout result, MemoryLayout... types) {
@@ -109,14 +122,7 @@ final class Cadical implements AutoCloseable {
       solver = (MemorySegment) Functions.INIT.invokeExact();
       option("quiet", 1);
       option("inprocessing", 0); // on small queries it takes longer than it saves
-      MethodHandle poll =
-          MethodHandles.lookup()
-              .findVirtual(
-                  Cadical.class, "poll", MethodType.methodType(int.class, MemorySegment.class))
-              .bindTo(this);
-      MemorySegment stub =
-          Linker.nativeLinker().upcallStub(poll, FunctionDescriptor.of(JAVA_INT, ADDRESS), arena);
-      Functions.SET_TERMINATE.invokeExact(solver, MemorySegment.NULL, stub);
+      Functions.SET_TERMINATE.invokeExact(solver, MemorySegment.NULL, Functions.POLL);
     } catch (Throwable e) {
       throw failed(e);
     }
@@ -156,9 +162,10 @@ final class Cadical implements AutoCloseable {
 
   /** Called by the native solver now and then; must not throw. */
   @SuppressWarnings("unused") // through a method handle
-  private int poll(MemorySegment state) {
+  private static int poll(MemorySegment state) {
     try {
-      return stop.getAsBoolean() ? 1 : 0;
+      BooleanSupplier stop = STOP.get();
+      return stop != null && stop.getAsBoolean() ? 1 : 0;
     } catch (RuntimeException e) {
       return 1;
     }
@@ -196,7 +203,7 @@ final class Cadical implements AutoCloseable {
    * @param enough polled meanwhile, by this thread
    */
   Result solve(BooleanSupplier enough) {
-    stop = enough;
+    STOP.set(enough);
     try {
       int result = (int) Functions.SOLVE.invokeExact(solver);
       return switch (result) {
@@ -206,6 +213,8 @@ final class Cadical implements AutoCloseable {
       };
     } catch (Throwable e) {
       throw failed(e);
+    } finally {
+      STOP.remove();
     }
   }
 
@@ -257,8 +266,6 @@ final class Cadical implements AutoCloseable {
       }
     } catch (Throwable e) {
       throw failed(e);
-    } finally {
-      arena.close();
     }
   }
 }

@@ -1,8 +1,10 @@
 package org.farkas.app.c;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.farkas.base.Background;
+import org.farkas.base.json.RecordJson;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.replay.store.StoredJson;
@@ -29,6 +31,7 @@ final class WarmUp {
   private static Object load() {
     var _ = LibraryModels.names();
     var _ = StoredJson.mapper();
+    var _ = RecordJson.node(List.of());
     CadicalSolver.loadLibrary();
     return ReplayRuntime.WRAPPED;
   }

@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.names.TestNames;
@@ -38,6 +40,7 @@ import org.farkas.source.constants.ValueSlot;
 import org.farkas.source.tree.Expression.NotNull;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
@@ -62,6 +65,10 @@ public final class TestedCalls {
   private static final Pattern TELLING =
       Pattern.compile("-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*");
 
+  /** By run, and by whether it is clean. A test is named for its function, and for its module. */
+  private static final WeakIdentityCache<NativeRun, Map<Boolean, TestedCall>> CALLS =
+      new WeakIdentityCache<>(_ -> new ConcurrentHashMap<>());
+
   private final SourceModel source;
   private final Candidate test;
   private final FunctionInfo unit;
@@ -82,9 +89,13 @@ public final class TestedCalls {
     Map<Integer, Candidate> byNumber = new HashMap<>();
     tests.forEach(each -> byNumber.put(each.number(), each));
     return TestNames.described(
-        plan,
-        ledger,
-        number -> new TestedCalls(source, Objects.requireNonNull(byNumber.get(number))).call());
+        plan, ledger, number -> callOf(source, Objects.requireNonNull(byNumber.get(number))));
+  }
+
+  private static TestedCall callOf(SourceModel source, Candidate test) {
+    return CALLS
+        .get(test.run())
+        .computeIfAbsent(test.clean(), _ -> new TestedCalls(source, test).call());
   }
 
   private TestedCall call() {

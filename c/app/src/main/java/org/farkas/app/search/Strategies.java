@@ -49,6 +49,8 @@ public final class Strategies {
               DEFAULT,
               portfolio(IntervalSearch::new, FuzzSearch::new, false)));
 
+  private static final int PREPARATIONS_PER_PROOF = 16;
+
   private static final Strategy FUZZING =
       new Strategy("sweep", List.of(FuzzSearch::sweeping), Strategy.RandomUse.NEVER);
   private static final Strategy GUESSING =
@@ -99,8 +101,8 @@ public final class Strategies {
         LateSearch.after(400, RowSearch::new),
         second,
         third,
-        withoutHistories(LateSearch.after(150, InvariantSearch::new)),
-        withoutHistories(LateSearch.after(1_500, RefineSearch::new)),
+        whereUseful(LateSearch.after(150, InvariantSearch::new)),
+        whereUseful(LateSearch.after(1_500, RefineSearch::new)),
         PairSearch::new,
         NumeralSearch::new,
         EvolveSearch::assisting);
@@ -112,10 +114,15 @@ public final class Strategies {
         (task.function().cpp().isPresent() ? forCpp : forC).open(task, confirmer, statistics);
   }
 
-  /** The bound on an object's history leaves a prover nothing to prove. */
-  private static Search.Factory withoutHistories(Search.Factory prover) {
+  /**
+   * The bound on an object's history leaves a prover nothing to prove. For a huge function, a short
+   * budget cannot pay for the proof and its check.
+   */
+  private static Search.Factory whereUseful(Search.Factory prover) {
     return (task, confirmer, statistics) ->
         CallHistory.of(task.function()).isEmpty()
+                && task.budget().remainingMillis()
+                    >= PREPARATIONS_PER_PROOF * task.code().preparationMillis()
             ? prover.open(task, confirmer, statistics)
             : _ -> false;
   }

@@ -162,11 +162,15 @@ record AddressArithmetic(Execution x, Pointers pointers) {
 
   /** Comparison of pointers, or of integers one of which is an address. */
   void compare(Op.Compare op) {
+    boolean equality = op.predicate() == Predicate.EQ || op.predicate() == Predicate.NE;
+    if (equality && comparesObjectWithNull(op)) {
+      x.set(op.result(), x.terms.bool(op.predicate() == Predicate.NE));
+      return;
+    }
     pointers.comparable(op.left());
     pointers.comparable(op.right());
     FunctionsOfInputs.compared(x, x.reference(op.left()), x.reference(op.right()));
     x.sharing.compared(x.reference(op.left()), x.reference(op.right()));
-    boolean equality = op.predicate() == Predicate.EQ || op.predicate() == Predicate.NE;
     if (equality) {
       Term equal =
           equal(options(op.left(), op.width()), options(op.right(), op.width()), op.width());
@@ -200,6 +204,19 @@ record AddressArithmetic(Execution x, Pointers pointers) {
         op.result(),
         IntegerSemantics.compare(
             x.terms, op.predicate(), x.term(left, op.width()), x.term(right, op.width())));
+  }
+
+  /** The most frequent comparison, and one that needs no terms. */
+  private boolean comparesObjectWithNull(Op.Compare op) {
+    return x.reference(op.right()) == MemoryObject.ABSOLUTE
+        && x.bits(op.right()) == 0
+        && x.reference(op.left()) instanceof MemoryObject object
+        && (object.kind() == Kind.INPUT
+            || object.kind() == Kind.STACK
+            || object.kind() == Kind.HEAP)
+        && object.fixedAddress().isEmpty()
+        && x.bits(op.left()) >= 0
+        && x.bits(op.left()) < object.sizeBytes();
   }
 
   /** That two pointers of the inputs lead into different objects is only a guess. */

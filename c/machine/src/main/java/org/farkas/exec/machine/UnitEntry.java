@@ -37,7 +37,10 @@ record UnitEntry(Execution x) {
       next = 1;
     }
     List<InputObject> further = new ArrayList<>();
-    for (InputObject object : parameters(state)) {
+    for (InputObject object : state.inputState().layout().objects()) {
+      if (!(object.origin() instanceof InputObject.Parameter)) {
+        continue;
+      }
       if (function.variadic() && next == function.parameters().size() && object.sizeBytes() > 0) {
         further.add(object);
         continue;
@@ -92,12 +95,6 @@ record UnitEntry(Execution x) {
     return !function.parameterAttributes().isEmpty()
         && function.parameterAttributes().getFirst().kind()
             == ParameterAttribute.Kind.STRUCT_RETURN;
-  }
-
-  private static List<InputObject> parameters(State state) {
-    return state.inputState().layout().objects().stream()
-        .filter(object -> object.origin() instanceof InputObject.Parameter)
-        .toList();
   }
 
   /** Passes one C parameter; returns the next IR parameter's number. */

@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Label;
 import org.farkas.model.Decision;
@@ -83,8 +85,14 @@ public final class RowSearch implements Search {
   }
 
   private boolean takeUpDecision() {
+    Map<OptionalInt, List<Label>> byDecision =
+        OpenLabels.of(task.ledger()).stream()
+            .collect(Collectors.groupingBy(label -> OpenLabels.decision(task.source(), label)));
     for (Decision decision : wide) {
-      List<Label> open = begun.contains(decision.id()) ? List.of() : open(decision);
+      List<Label> open =
+          begun.contains(decision.id())
+              ? List.of()
+              : byDecision.getOrDefault(OptionalInt.of(decision.id()), List.of());
       current =
           open.isEmpty() ? List.of() : sites.of(decision, confirmer.candidates(), task.budget());
       if (!current.isEmpty()) {
@@ -101,14 +109,6 @@ public final class RowSearch implements Search {
 
   private static boolean isMcdc(Label label) {
     return label instanceof Label.ConditionOutcome outcome && outcome.unmasked();
-  }
-
-  private List<Label> open(Decision decision) {
-    return OpenLabels.of(task.ledger()).stream()
-        .filter(
-            label ->
-                OpenLabels.decision(task.source(), label).equals(OptionalInt.of(decision.id())))
-        .toList();
   }
 
   /** Pairs are no targets, so some may be open when the search ends. */

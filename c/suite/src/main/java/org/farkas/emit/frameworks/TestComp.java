@@ -113,10 +113,12 @@ public record TestComp() implements SuiteFormat {
   private static boolean coversError(SourceModel source, EmissionTest test) {
     return test.run().stubCalls().entrySet().stream()
             .anyMatch(each -> VerifierFunctions.ends(each.getKey()) && each.getValue() > 0)
-        || new TraceReader(source)
-            .read(test.run().trace()).rows().stream()
-                .map(row -> source.decisions().get(row.decision()))
-                .anyMatch(mark -> VerifierFunctions.ends(mark.function()));
+        || source.functions().stream()
+                .anyMatch(each -> each.defined() && VerifierFunctions.ends(each.name()))
+            && new TraceReader(source)
+                .read(test.run().trace()).rows().stream()
+                    .map(row -> source.decisions().get(row.decision()))
+                    .anyMatch(mark -> VerifierFunctions.ends(mark.function()));
   }
 
   private static String text(EmissionTest test, NondetInputs inputs, boolean error) {

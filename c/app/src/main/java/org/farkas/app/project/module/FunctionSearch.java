@@ -472,13 +472,18 @@ final class FunctionSearch implements SearchPasses.Unit {
     return Strategies.inModule(options.strategy(), module.isLarge());
   }
 
-  /** By default a short pass also has little time for tests that cover several targets at once. */
+  /**
+   * By default a short pass also has little time for tests that cover several targets at once. In a
+   * large module, a function that has needed no solver gets none.
+   */
   private UnitEngine.Task task(Ledger ledger, GenerateOptions own, Budget budget, int workers) {
     Work work = options.work();
     Minimisation minimisation = work.minimisation();
     if (minimisation.equals(Minimisation.DEFAULT) && fixedMillis().isEmpty()) {
+      boolean onlySwept = module.isLarge() && passes() == 0;
       minimisation =
-          new Minimisation(Math.min(minimisation.exactMillis(), budget.remainingMillis() / 4));
+          new Minimisation(
+              onlySwept ? 0 : Math.min(minimisation.exactMillis(), budget.remainingMillis() / 4));
     }
     Work ofPass = work.ofPass(work.seed() + passes() + (untried() ? 0 : 1), workers, minimisation);
     return new UnitEngine.Task(name, ledger, own.withWork(ofPass), budget, module.progress(name));
