@@ -200,7 +200,10 @@ final class CSuiteTrials {
   /** A constant may mean something else in the tests: a system header may define it anew. */
   private boolean prefersNumbers(
       EmissionRequest request, EmittedFile file, SuiteTrial.Result result) {
-    if (numbers || numbersTried || failures(result) == 0) {
+    if (numbers
+        || numbersTried
+        || failures(result) == 0
+        || result.failedTests().containsValue(SuiteTrial.TIMED_OUT)) {
       return false;
     }
     numbersTried = true;

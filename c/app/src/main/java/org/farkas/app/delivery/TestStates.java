@@ -15,6 +15,7 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.exec.observe.Observation;
+import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.report.Remark;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
@@ -59,7 +60,9 @@ final class TestStates {
    */
   void weaken(EmissionTest test, String reason) {
     String name = SuiteParts.test(test);
-    if (test.isObserved()) {
+    if (reason.equals(SuiteTrial.TIMED_OUT)) {
+      leaveOut(name, reason);
+    } else if (test.isObserved()) {
       DebugLog.log("%s loses the checks that the machine supplies: %s", name, reason);
       tests.put(name, test.unobserved());
     } else if (remarks.putIfAbsent(name, new Remark.NotCompared(reason)) == null) {

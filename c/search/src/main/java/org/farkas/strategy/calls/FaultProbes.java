@@ -1,7 +1,9 @@
 package org.farkas.strategy.calls;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.farkas.base.Budget;
@@ -47,6 +49,7 @@ public final class FaultProbes {
   private final Machine machine;
   private final Budget budget;
   private final FunctionInfo unit;
+  private final Map<Integer, Boolean> checksNull = new HashMap<>();
 
   /** By position, the input object of each argument of the unit; negative for a handle. */
   private final List<Integer> ids;
@@ -86,6 +89,7 @@ public final class FaultProbes {
           confirmer.candidates().reversed().stream()
               .filter(test -> test.clean() && test.inputs().stop().none())
               .map(Candidate::inputs)
+              .takeWhile(_ -> !probes.budget.exhausted())
               .forEach(probes::vary);
         });
   }
@@ -112,7 +116,7 @@ public final class FaultProbes {
       if (!paired && argument.elementType() instanceof CType.Pointer type && type.pointeeConst()) {
         lengthenString(test, id);
       }
-      if (NullChecks.exist(task.module(), unit, i)) {
+      if (checksNull.computeIfAbsent(i, at -> NullChecks.exist(task.module(), unit, at))) {
         for (PointerSlot slot : argument.slots()) {
           if (slot.choices().contains(new PointerTarget.Null())) {
             attempt(

@@ -22,6 +22,9 @@ import org.farkas.replay.build.NativeBuild;
  * {@code -Wall -Wextra} and pass, with the project's kind of compiler. It runs in the container.
  */
 public record SuiteTrial(TrialSource source) {
+  /** Why a test fails that has used up its time. Weaker checks or another compiler do not help. */
+  public static final String TIMED_OUT = "it does not end in the time that the suite gives a test";
+
   private static final long RUN_TIMEOUT_MILLIS = 120_000;
 
   /**
@@ -72,7 +75,9 @@ public record SuiteTrial(TrialSource source) {
 
     Function<String, Result> trial = compiler -> with(compiler, file, run, quiet);
     Result first = trial.apply(compilers.getFirst());
-    return compilers.size() == 1 || first.failedTests().isEmpty()
+    return compilers.size() == 1
+            || first.failedTests().isEmpty()
+            || first.failedTests().containsValue(TIMED_OUT)
         ? first
         : both(first, trial.apply(compilers.getLast()));
   }
@@ -193,6 +198,9 @@ public record SuiteTrial(TrialSource source) {
             .map(line -> line.replaceFirst("^# (line \\d+: )?", ""))
             .findFirst()
             .orElse("");
+    if (said.endsWith(": timed out")) {
+      return TIMED_OUT;
+    }
     return "when built with " + name + ", it fails" + (said.isEmpty() ? "" : ": " + said);
   }
 
