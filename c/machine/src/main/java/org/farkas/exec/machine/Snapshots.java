@@ -282,21 +282,18 @@ final class Snapshots {
       BitSet unknown,
       TreeMap<Long, PointerTarget> pointers) {
     pointers.put((long) offset, target(bits, reference));
-    if (dependsOnAddress(reference)) {
+    if (isUncertain(reference)) {
       unknown.set(offset, offset + x.program.pointerBits() / Byte.SIZE);
     }
   }
 
-  /** Whether an address decides which object a pointer points to, or where in it. */
-  private boolean dependsOnAddress(Object reference) {
+  /** Whether an address or an unknown value decides where a pointer points. */
+  private boolean isUncertain(Object reference) {
     return switch (reference) {
-      case SymbolicPointer pointer -> x.taints.of(pointer.offset()).addresses();
+      case SymbolicPointer pointer -> pointer.offset().tainted();
       case ChoicePointer choice ->
           choice.options().stream()
-              .anyMatch(
-                  option ->
-                      x.taints.of(option.guard()).addresses()
-                          || dependsOnAddress(option.reference()));
+              .anyMatch(option -> option.guard().tainted() || isUncertain(option.reference()));
       case null, default -> false;
     };
   }
