@@ -47,6 +47,22 @@ class CppDoublesTest extends CppFixture {
   }
 
   @Test
+  @InTier(Tier.GATE)
+  void aStubbedConstructorBindsAReferenceToASingleton() throws IOException {
+    String text =
+        """
+        class Texts { Texts(); ~Texts(); int count_; public: static const Texts &all(); };
+        class Error { const Texts &texts_; int code_; public: explicit Error(int code); };
+        int checked(int n) {
+          Error error(n);
+          return n > 3 ? 1 : 0;
+        }
+        """;
+
+    assertThat(suiteOfAllTargets("checked", text)).contains("Error::Error(");
+  }
+
+  @Test
   @InTier(Tier.ALL)
   void constructorsInOtherFilesBuildUsableObjects() throws IOException {
     String text =

@@ -13,6 +13,7 @@ import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isCopyConstructor;
 import static org.bytedeco.llvm.global.clang.clang_CXXConstructor_isMoveConstructor;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
 import java.util.ArrayList;
@@ -151,11 +152,18 @@ final class StubConstructor {
 
   private String fallback(CXType type) {
     if (CppTypes.isReference(type)) {
-      return zeros.expression(type, "").orElse("");
+      return zeros.expression(type, "").orElseGet(() -> blank(type));
     }
     return type.kind() == CXType_Record
         ? EigenTypes.zero(type).orElseGet(() -> arguments(type, false))
         : "";
+  }
+
+  /** A reference to an object that no stub can construct, such as a singleton, gets zeros. */
+  private static String blank(CXType reference) {
+    CXType target = CppTypes.referred(reference);
+    return "*[] { alignas(64) static char zeros[%d]; return reinterpret_cast<%s *>(zeros); }()"
+        .formatted(Math.max(1, clang_Type_getSizeOf(target)), CppNames.unqualified(target));
   }
 
   /** For the constructor of a base or member; a base gets as many own arguments as fit. */
