@@ -102,6 +102,75 @@ class RepeatedWorkTest extends CommandLineFixture {
     assertThat(passes(file)).isEqualTo("{PARSE=2, HEADER=1, BITCODE=1, MUTANTS=1, TRIAL=1}");
   }
 
+  @Test
+  @InTier(Tier.GATE)
+  void functionsThatOnlyAssignAVariableGetNoPreparedEntries() throws IOException {
+    Path file =
+        source(
+            """
+            static int last;
+            void store(int n) { if (n > 2) last = n; }
+            void forget(void) { last = 0; }
+            """);
+
+    assertThat(passes(file)).contains("TRIAL=1");
+    assertThat(processes("farkas-entries\\.c")).isEmpty();
+  }
+
+  @Test
+  @InTier(Tier.GATE)
+  void aLargeSuiteIsCompiledOnlyTwiceIfOneTestFails() throws IOException {
+    StringBuilder text =
+        new StringBuilder(
+            """
+            static int next(int *n) { return ++*n; }
+            static int minus(int a, int b) { return a - b; }
+            int ordered(void) { int n = 0; return minus(next(&n), next(&n)); }
+            int pick(int n) { switch (n) {
+            """);
+    for (int i = 0; i < 50; i++) {
+      text.append("case %d: return %d;\n".formatted(i, 3 * i));
+    }
+
+    passes(source(text + "} return -1; }"));
+
+    assertThat(log.toString().lines().filter(line -> line.contains("its output: 1..")))
+        .hasSizeGreaterThan(1)
+        .filteredOn(line -> !line.endsWith("1..1"))
+        .hasSize(1);
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void theRunsThatTrainTheStartCacheSucceed() {
+    for (List<String> command : StartCacheTraining.commands("../examples", folder.toString())) {
+      assertThat(farkasInRealTime(command)).as(said()).isLessThan(2);
+    }
+    assertThat(log.toString()).contains("the fuzzer ran");
+  }
+
+  @Test
+  @InTier(Tier.GATE)
+  void aCopyOfAnUninitialisedPointerIsNotComparedAndNeedsNoRepair() throws IOException {
+    Path file =
+        source(
+            """
+            struct state { int code; const char *place; };
+            static int parse(struct state *s, int n) { if (n > 3) return 10; s->place = 0; return 0; }
+            int f(int n, const char **place) {
+              struct state s;
+              int result = parse(&s, n);
+              if (result && place) *place = s.place;
+              return result;
+            }
+            """);
+
+    assertThat(passes(file)).contains("TRIAL=1");
+    assertThat(folder.resolve("out/tests/test_unit.c"))
+        .content()
+        .contains("expect_int(result, 10)");
+  }
+
   private String passes(Path file) {
     assertThat(
             farkas(

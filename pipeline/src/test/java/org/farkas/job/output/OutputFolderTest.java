@@ -103,7 +103,7 @@ class OutputFolderTest {
     folder("u", false).write(List.of(file("a", "1"), file("b", "1")));
     // the second run announced its files, wrote one of them and died
     Manifest before = Manifest.read(Files.readString(base.resolve("f/.farkas-manifest.json")));
-    Manifest both = before.with("u", Map.of("a", bytes("2"), "b", bytes("2")));
+    Manifest both = before.with(Manifest.of("u", Map.of("a", bytes("2"), "b", bytes("2"))));
     Files.writeString(base.resolve("f/.farkas-manifest.json"), both.write());
     Files.writeString(base.resolve("f/a"), "2");
     folder("u", false).check();

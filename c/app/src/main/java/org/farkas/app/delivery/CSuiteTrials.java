@@ -125,10 +125,11 @@ final class CSuiteTrials {
   private Attempt plain(Set<String> chosen, Set<String> omitted) {
     macrosKnown = false;
     return RepairRound.repeat(
-        () -> !tests.among(chosen).isEmpty(), () -> round(request(tests.among(chosen), omitted)));
+        () -> !tests.among(chosen).isEmpty(),
+        () -> round(request(tests.among(chosen), omitted), omitted));
   }
 
-  private RepairRound round(EmissionRequest request) {
+  private RepairRound round(EmissionRequest request, Set<String> omitted) {
     EmittedFile file;
     try {
       file = emit(request);
@@ -138,11 +139,13 @@ final class CSuiteTrials {
     if (undefinesMacros(file)) {
       return RepairRound.again();
     }
-    SuiteTrial.Result result = tried(file);
+    boolean large = request.tests().size() > TestStates.MANY_TESTS;
+    SuiteTrial.Result result = tried(file, large);
     return new RepairRound(
         List.of(
             () -> changesCompilers(result),
             () -> silences(result.warnings()),
+            () -> large && repairsApart(file.written(request.tests()), result, omitted),
             () -> prefersNumbers(request, file, result),
             () -> result.problem().isEmpty() && weakens(request, file, result)),
         () ->
@@ -151,9 +154,19 @@ final class CSuiteTrials {
                 : new Attempt.Passed(List.of(file)));
   }
 
-  private SuiteTrial.Result tried(EmittedFile file) {
-    return new SuiteTrial(source.suitedTo(whole.compilers()))
-        .of(file, file.kind() == EmittedFile.Kind.TESTS, whole.quiet());
+  private SuiteTrial.Result tried(EmittedFile file, boolean once) {
+    SuiteTrial trial = new SuiteTrial(source.suitedTo(whole.compilers()));
+    boolean run = file.kind() == EmittedFile.Kind.TESTS;
+    return once
+        ? trial.withFirstCompiler(file, run, whole.quiet())
+        : trial.of(file, run, whole.quiet());
+  }
+
+  private boolean repairsApart(
+      List<EmissionTest> numbered, SuiteTrial.Result result, Set<String> omitted) {
+    boolean hadNumbers = numbers;
+    return tests.repairsApart(numbered, result.failedTests(), failed -> plain(failed, omitted))
+        || numbers != hadNumbers;
   }
 
   private boolean undefinesMacros(EmittedFile file) {
@@ -211,7 +224,7 @@ final class CSuiteTrials {
     if (plain.content().equals(file.content())) {
       return false;
     }
-    SuiteTrial.Result other = tried(plain);
+    SuiteTrial.Result other = tried(plain, request.tests().size() > TestStates.MANY_TESTS);
     boolean ran = other.refusal().isEmpty() && other.warnings().equals(QuietWarnings.NONE);
     numbers = ran && failures(other) < failures(result);
     return numbers;

@@ -261,7 +261,7 @@ public final class CppDelivery {
     repairing |= !result.passed();
     if (result.problem().isEmpty()) {
       return new RepairRound(
-          List.of(() -> weakens(tests.among(chosen), result)),
+          List.of(() -> repairs(tests.among(chosen), result, omitted)),
           () -> passed(result.incomplete() ? suite(chosen, omitted, true).plain() : plain, result));
     }
     return new RepairRound(
@@ -288,6 +288,23 @@ public final class CppDelivery {
   private boolean dropsRecording(EmissionTest test, String reason) {
     bodies.remove(test);
     return recordings.weaken(test, reason);
+  }
+
+  /** The tests that fail in a large suite pass in a small one before all are compiled again. */
+  private boolean repairs(
+      List<EmissionTest> numbered, CppTrial.Result result, Set<String> omitted) {
+    boolean weakened = weakens(numbered, result);
+    if (weakened && numbered.size() > TestStates.MANY_TESTS) {
+      tests.repairsApart(
+          numbered,
+          result.failed(),
+          failed ->
+              RepairRound.repeat(
+                  () -> !tests.among(failed).isEmpty(),
+                  () -> plainRound(suite(failed, omitted, false), failed, omitted)));
+      repairing = false;
+    }
+    return weakened;
   }
 
   private boolean weakens(List<EmissionTest> numbered, CppTrial.Result result) {

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.criteria.SuitePlan;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.NullMarked;
 /** The tests of a suite during its trials, which weaken some and leave others out. */
 @NullMarked
 final class TestStates {
+  /** A suite with more tests takes long to compile. */
+  static final int MANY_TESTS = 40;
+
   /** Both by the names of {@link SuiteParts}. */
   private final Map<String, EmissionTest> tests = new LinkedHashMap<>();
 
@@ -70,6 +75,33 @@ final class TestStates {
     } else {
       leaveOut(name, reason);
     }
+  }
+
+  /**
+   * Repairs the failing tests of a large suite in a small one, because that may take several
+   * trials. Returns whether a test has changed.
+   *
+   * @param failed the reasons, by the numbers of the tests from 1
+   * @param repair tries the tests of some names until they pass
+   */
+  boolean repairsApart(
+      List<EmissionTest> numbered, Map<Integer, String> failed, Consumer<Set<String>> repair) {
+    if (failed.isEmpty() || 2 * failed.size() > numbered.size()) {
+      return false;
+    }
+    Set<String> names =
+        failed.keySet().stream()
+            .map(it -> SuiteParts.test(numbered.get(it - 1)))
+            .collect(Collectors.toSet());
+    List<EmissionTest> before = among(names);
+    failed.forEach(
+        (number, reason) -> {
+          if (reason.equals(SuiteTrial.TIMED_OUT)) {
+            weaken(numbered.get(number - 1), reason);
+          }
+        });
+    repair.accept(names);
+    return !among(names).equals(before);
   }
 
   /** Leaves a test out, unless it is left out already. It stays among the stored inputs. */

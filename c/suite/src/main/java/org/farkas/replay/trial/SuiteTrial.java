@@ -23,7 +23,7 @@ import org.farkas.replay.build.NativeBuild;
  */
 public record SuiteTrial(TrialSource source) {
   /** Why a test fails that has used up its time. Weaker checks or another compiler do not help. */
-  public static final String TIMED_OUT = "it does not end in the time that the suite gives a test";
+  public static final String TIMED_OUT = "it timed out in the trial of the suite";
 
   private static final long RUN_TIMEOUT_MILLIS = 120_000;
 
@@ -80,6 +80,11 @@ public record SuiteTrial(TrialSource source) {
             || first.failedTests().containsValue(TIMED_OUT)
         ? first
         : both(first, trial.apply(compilers.getLast()));
+  }
+
+  /** The same with the project's kind of compiler alone. */
+  public Result withFirstCompiler(EmittedFile file, boolean run, QuietWarnings quiet) {
+    return with(source.compilers().getFirst(), file, run, quiet);
   }
 
   /** What can be mended comes first: the file is then written and tried again. */
