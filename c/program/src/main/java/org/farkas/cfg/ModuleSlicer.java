@@ -1,14 +1,15 @@
 package org.farkas.cfg;
 
+import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.farkas.ir.Function;
 import org.farkas.ir.Module;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.NullMarked;
 public final class ModuleSlicer {
   private final Module module;
   private final CallGraph calls;
-  private final Set<String> alwaysKept;
+  private final List<Map.Entry<String, Function>> functions;
+  private final BitSet alwaysKept;
   private final Map<String, Integer> positions = new HashMap<>();
 
   /**
@@ -49,21 +51,29 @@ public final class ModuleSlicer {
     module.functions().keySet().forEach(name -> positions.put(name, positions.size()));
     this.module = module;
     this.calls = calls;
-    this.alwaysKept = calls.reachableFrom(roots);
+    this.functions = List.copyOf(module.functions().entrySet());
+    this.alwaysKept = positionsOf(calls.reachableFrom(roots));
+  }
+
+  private BitSet positionsOf(Set<String> names) {
+    BitSet all = new BitSet();
+    names.stream().map(positions::get).filter(Objects::nonNull).forEach(all::set);
+    return all;
   }
 
   /** Whether every slice has more than half of the module's functions. */
   public boolean keepsMost() {
-    return 2 * alwaysKept.size() > positions.size();
+    return 2 * alwaysKept.cardinality() > positions.size();
   }
 
   /** The module for runs that begin in these functions. */
   public Module slice(Collection<String> entries) {
     SequencedMap<String, Function> kept = new LinkedHashMap<>();
-    Stream.concat(alwaysKept.stream(), calls.reachableFrom(entries).stream())
-        .filter(positions::containsKey)
-        .sorted(Comparator.comparingInt(name -> positions.getOrDefault(name, 0)))
-        .forEach(name -> kept.put(name, module.functions().get(name)));
+    BitSet chosen = positionsOf(calls.reachableFrom(entries));
+    chosen.or(alwaysKept);
+    chosen.stream()
+        .mapToObj(functions::get)
+        .forEach(each -> kept.put(each.getKey(), each.getValue()));
     return new Module(kept, module.globals(), module.pointerBytes(), module.littleEndian());
   }
 }

@@ -45,6 +45,8 @@ public record UnitCode(
 
   private static final WeakIdentityCache<Module, Map<String, Long>> LARGE_FUNCTIONS =
       new WeakIdentityCache<>(UnitCode::largeFunctions);
+  private static final WeakIdentityCache<Function, Long> SIZES =
+      new WeakIdentityCache<>(UnitCode::size);
 
   /**
    * About how long a search takes to decode the unit's largest function and to build its graphs; 0
@@ -70,7 +72,7 @@ public record UnitCode(
 
   private static Map<String, Long> largeFunctions(Module module) {
     Map<String, Long> sizes = new HashMap<>();
-    module.functions().forEach((name, function) -> sizes.put(name, size(function)));
+    module.functions().forEach((name, function) -> sizes.put(name, SIZES.get(function)));
     sizes.values().removeIf(size -> size <= FEW_INSTRUCTIONS);
     return sizes;
   }

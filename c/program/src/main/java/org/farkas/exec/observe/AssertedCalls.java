@@ -1,6 +1,7 @@
 package org.farkas.exec.observe;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
@@ -32,6 +33,10 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
   private static final WeakIdentityCache<Module, AssertedCalls> IGNORED_RESULTS =
       new WeakIdentityCache<>(AssertedCalls::withIgnoredResults);
 
+  /** The slices of a module share their functions. */
+  private static final WeakIdentityCache<Function, List<Value>> IGNORED_CALLEES =
+      new WeakIdentityCache<>(AssertedCalls::ignoredCallees);
+
   /** The commands of a program. */
   public static AssertedCalls commandsOf(Module module, SourceModel source) {
     AssertedCalls ignored = IGNORED_RESULTS.get(module);
@@ -46,19 +51,27 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
     Set<String> commands = new HashSet<>();
     boolean indirect = false;
     for (Function function : module.functions().values()) {
-      Set<Value> used = usedValues(function);
-      for (Instruction instruction : function.instructions().toList()) {
-        if (instruction instanceof Instruction.Call call
-            && call.result().filter(result -> !used.contains(result)).isPresent()) {
-          if (call.callee() instanceof Value.FunctionAddress callee) {
-            commands.add(callee.name());
-          } else {
-            indirect = true;
-          }
+      for (Value callee : IGNORED_CALLEES.get(function)) {
+        if (callee instanceof Value.FunctionAddress named) {
+          commands.add(named.name());
+        } else {
+          indirect = true;
         }
       }
     }
     return new AssertedCalls(false, Set.copyOf(commands), indirect);
+  }
+
+  private static List<Value> ignoredCallees(Function function) {
+    Set<Value> used = usedValues(function);
+    return function
+        .instructions()
+        .filter(Instruction.Call.class::isInstance)
+        .map(Instruction.Call.class::cast)
+        .filter(call -> call.result().filter(result -> !used.contains(result)).isPresent())
+        .map(Instruction.Call::callee)
+        .distinct()
+        .toList();
   }
 
   private static Set<Value> usedValues(Function function) {
