@@ -34,6 +34,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.plan.TestPlanner;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceWords;
@@ -44,6 +45,12 @@ import org.jspecify.annotations.NullMarked;
 /** Turns the planned suite of a C++ function or file into a test program that has been tried. */
 @NullMarked
 public final class CppDelivery {
+  /**
+   * With more tests, one is likely to fail, and the plain program shows that in a fifth of the
+   * time.
+   */
+  private static final int TESTS_FOR_REHEARSAL = 150;
+
   private final Program program;
   private final SuiteOrder order;
   private final Form form;
@@ -218,6 +225,8 @@ public final class CppDelivery {
   }
 
   private Attempt attempt(Set<String> chosen, Set<String> omitted) {
+    // A file that had no time for mutants has none to compile a large suite for GoogleTest twice.
+    repairing |= chosen.size() > TESTS_FOR_REHEARSAL && !program.mutated().isBuilt();
     return RepairRound.repeat(() -> !tests.among(chosen).isEmpty(), () -> round(chosen, omitted));
   }
 
@@ -312,7 +321,8 @@ public final class CppDelivery {
         .failed()
         .forEach(
             (number, why) -> {
-              if (!dropsRecording(numbered.get(number - 1), why)) {
+              if (why.equals(SuiteTrial.TIMED_OUT)
+                  || !dropsRecording(numbered.get(number - 1), why)) {
                 tests.weaken(numbered.get(number - 1), why);
               }
             });

@@ -64,6 +64,10 @@ public final class MutatedProgram {
     }
   }
 
+  public synchronized boolean isBuilt() {
+    return module != null;
+  }
+
   /** The text with the entries. It lacks the switch's definition, and precompiled headers. */
   public Path file() {
     module();

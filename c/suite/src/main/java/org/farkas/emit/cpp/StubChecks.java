@@ -190,7 +190,9 @@ record StubChecks(
           part.number()
               .flatMap(type -> number(argument, part, type))
               .map(it -> new ExpectedArgument(Kind.NUMBER, it));
-      case CHARACTERS -> ifShort(Kind.TEXT, CppValues.text(argument.bytes()));
+      case CHARACTERS ->
+          ifShort(Kind.TEXT, CppValues.text(argument.bytes()))
+              .filter(_ -> !argument.namesSourceFile());
       case INTEGERS ->
           Optional.of(argument.numbers())
               .filter(all -> !all.isEmpty() && !all.contains(Long.MIN_VALUE))

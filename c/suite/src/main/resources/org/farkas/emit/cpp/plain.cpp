@@ -48,6 +48,7 @@ inline int farkas_run(int number, const char *name, void (*test)()) {
   }
   int status = 1;
   bool passed = child > 0 && waitpid(child, &status, 0) == child && status == 0;
+  if ((status & 0x7f) == 14) std::printf("\n# killed by signal 14: timed out");
   std::printf("\n%s %d - %s\n", passed ? "ok" : "not ok", number, name);
   return passed ? 0 : 1;
 }

@@ -24,7 +24,7 @@ public record ModuleCosts(
 
   public static ModuleCosts of(Language language) {
     return language.has(Language.Trait.SLOW_BUILDS)
-        ? new ModuleCosts(3_000, 10, 3_000, 45, 120)
+        ? new ModuleCosts(3_000, 10, 3_000, 65, 120)
         : new ModuleCosts(400, 25, 300, 12, 90);
   }
 

@@ -1,8 +1,10 @@
 package org.farkas.emit.cpp.values;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.farkas.source.CType;
@@ -12,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
 /** An argument of a stub in one run. Integers and real numbers have 64 bits. */
 @NullMarked
 public record RecordedArgument(Kind kind, String hex) {
+  private static final Pattern SOURCE_FILE = Pattern.compile("\\w\\.[ch](pp|c|xx)?\\b");
+
   public enum Kind {
     INTEGER,
     REAL,
@@ -26,6 +30,11 @@ public record RecordedArgument(Kind kind, String hex) {
 
   public byte[] bytes() {
     return HexFormat.of().parseHex(hex);
+  }
+
+  /** Whether a text seems to hold {@code __FILE__}, which differs between builds. */
+  public boolean namesSourceFile() {
+    return SOURCE_FILE.matcher(new String(bytes(), StandardCharsets.ISO_8859_1)).find();
   }
 
   public List<Long> numbers() {
