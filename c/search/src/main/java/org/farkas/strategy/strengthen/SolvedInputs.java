@@ -98,7 +98,7 @@ final class SolvedInputs implements AutoCloseable {
     contexts.values().forEach(each -> each.solver().close());
   }
 
-  private final class Run {
+  private static final class Run {
     private final TermContext terms;
     private final Machine machine;
     private final MutantPaths paths;
