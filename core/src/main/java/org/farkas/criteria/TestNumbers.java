@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A sorted set that only its ledger adds to. A ledger may hold millions of such numbers. */
 @NullMarked
+@SuppressWarnings("JdkObsolete") // verdicts hold a SortedSet, and need no navigation
 final class TestNumbers extends AbstractSet<Integer> implements SortedSet<Integer> {
   private int[] numbers = new int[2];
   private int size;
