@@ -20,7 +20,6 @@ public enum Activity {
   private static final Map<Thread, Activity> CURRENT = new HashMap<>();
   private static final Map<Activity, Long> NANOS = new EnumMap<>(Activity.class);
   private static long lastNanos;
-  private static final ScopedValue<Runnable> ON_COMPILING = ScopedValue.newInstance();
 
   /** Ends an activity, in the thread that started it. */
   public interface Span extends AutoCloseable {
@@ -29,16 +28,8 @@ public enum Activity {
   }
 
   public Span start() {
-    if (this == COMPILERS && ON_COMPILING.isBound()) {
-      ON_COMPILING.get().run();
-    }
     Activity outer = switchTo(this);
     return () -> switchTo(outer);
-  }
-
-  /** Does some work, and tells whenever its thread starts a compiler. */
-  public static void watchCompilers(Runnable work, Runnable onStart) {
-    ScopedValue.where(ON_COMPILING, onStart).run(work);
   }
 
   /** The time up to the last start or end of any activity. */

@@ -1,13 +1,11 @@
 package org.farkas.job.queue;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
-import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.jspecify.annotations.NullMarked;
@@ -150,23 +148,6 @@ public final class QueuedFile {
       work.run();
       beside.result();
     }
-  }
-
-  /** The same, but the other work starts only when the first waits for a compiler, or ends. */
-  public void whileCompiling(Runnable work, Runnable other) {
-    CompletableFuture<Boolean> waits = new CompletableFuture<>();
-    together(
-        () -> {
-          try {
-            Activity.watchCompilers(work, () -> waits.complete(true));
-          } finally {
-            waits.complete(true);
-          }
-        },
-        () -> {
-          waits.join();
-          other.run();
-        });
   }
 
   private record Once(Runnable work, double priority, Budget whole) implements Step {

@@ -49,7 +49,7 @@ public final class CppDelivery {
    * With more tests, one is likely to fail, and the plain program shows that in a fifth of the
    * time.
    */
-  private static final int TESTS_FOR_REHEARSAL = 150;
+  private static final int TESTS_FOR_PLAIN_TRIAL = 150;
 
   private final Program program;
   private final SuiteOrder order;
@@ -226,7 +226,7 @@ public final class CppDelivery {
 
   private Attempt attempt(Set<String> chosen, Set<String> omitted) {
     // A file that had no time for mutants has none to compile a large suite for GoogleTest twice.
-    repairing |= chosen.size() > TESTS_FOR_REHEARSAL && !program.mutated().isBuilt();
+    repairing |= chosen.size() > TESTS_FOR_PLAIN_TRIAL && !program.mutated().isBuilt();
     return RepairRound.repeat(() -> !tests.among(chosen).isEmpty(), () -> round(chosen, omitted));
   }
 

@@ -49,6 +49,7 @@ public final class Strategies {
               DEFAULT,
               portfolio(IntervalSearch::new, FuzzSearch::new, false)));
 
+  /** A prover starts only if so many times its preparation is left. */
   private static final int PREPARATIONS_PER_PROOF = 16;
 
   private static final Strategy FUZZING =

@@ -15,6 +15,7 @@ import org.farkas.emit.cpp.values.CheckStatements;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
+import org.farkas.emit.cpp.values.RecordedArgument;
 import org.farkas.emit.cpp.values.RecordedRun;
 import org.farkas.plan.CppCheck;
 import org.farkas.source.CppCall;
@@ -39,7 +40,8 @@ record SuiteStatements(CppScenario test) {
   private static final Pattern UNSTABLE_MESSAGE =
       Pattern.compile(
           "std::|::_|(basic_string\\w*|vector|map|array|bitset)::|^sto[a-z]+$|^bad"
-              + " |0x\\p{XDigit}{6}|\\w\\.[ch](pp|c|xx)?\\b");
+              + " |0x\\p{XDigit}{6}|"
+              + RecordedArgument.SOURCE_FILE.pattern());
 
   /**
    * The statements for a suite.

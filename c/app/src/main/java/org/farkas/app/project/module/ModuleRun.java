@@ -200,7 +200,7 @@ public final class ModuleRun {
   private void deliver(List<FunctionSearch> all) {
     module.status(time, "checking the suite");
     // One processor writes and tries the suite.
-    time.whileCompiling(
+    time.together(
         () -> delivered = Optional.of(judgedSuite()),
         () -> time.forEach(Rank.DELIVERY, all, FunctionSearch::save));
     boolean complete = isComplete();

@@ -14,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
 /** An argument of a stub in one run. Integers and real numbers have 64 bits. */
 @NullMarked
 public record RecordedArgument(Kind kind, String hex) {
-  private static final Pattern SOURCE_FILE = Pattern.compile("\\w\\.[ch](pp|c|xx)?\\b");
+  /** Finds the name of a C or C++ file in a text. */
+  public static final Pattern SOURCE_FILE = Pattern.compile("\\w\\.[ch](pp|c|xx)?\\b");
 
   public enum Kind {
     INTEGER,
