@@ -1,5 +1,11 @@
 package org.farkas.harness;
 
+import org.farkas.harness.script.Action;
+import org.farkas.harness.script.Operand;
+import org.farkas.harness.script.Passing;
+import org.farkas.harness.script.Script;
+import org.farkas.harness.script.Scripts;
+import org.farkas.harness.script.Thunk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +13,6 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.farkas.harness.Closure.Variable;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
@@ -16,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /** The expressions for the calls and arguments of one entry. */
 @NullMarked
 final class CallExpressions {
-  private final EntryFrame frame;
+  private final ScriptFrame frame;
 
   /** By the id of an instance, the class that its call asks for. */
   private final Map<Integer, String> declared = new HashMap<>();
@@ -24,7 +29,7 @@ final class CallExpressions {
   /** By that id, the class of the recipe that is being written. */
   private final Map<Integer, String> built = new HashMap<>();
 
-  CallExpressions(EntryFrame frame, List<Instance> instances) {
+  CallExpressions(ScriptFrame frame, List<Instance> instances) {
     this.frame = frame;
     instances.forEach(each -> declared.put(each.id(), each.type()));
   }
@@ -101,8 +106,10 @@ final class CallExpressions {
 
   /** The address of an instance, as that of the class that its call asks for; or null. */
   String address(int instance) {
-    return frame.pointer("__farkas_object" + instance);
-  }
+    return frame.pointer(slot(instance));
+}
+
+Operand.Slot slot(int instance) { return frame.slot("object " + instance); }
 
   /** The name of the storage for the smart pointer that is passed in place of an instance. */
   static String ownerName(Instance object) {
@@ -112,23 +119,21 @@ final class CallExpressions {
   String owner(Instance object) {
     return at(
         object.passing().owner(),
-        "(void *)" + frame.scope().use(new Variable(ownerName(object), "void *")));
+        "(void *)" + frame.storage(ownerName(object)));
   }
 
   /** Declares the {@link #self} of a recipe. */
   void declareSelf(Instance object, CppArgument.Recipe recipe) {
     built.put(object.id(), recipe.type());
-    frame.line("void *" + frame.scope().declare(selfOf(object.id())) + " = nullptr;");
+    
   }
 
   /** The address of the object that is being prepared, as that of its own class. */
   String self(int instance) {
-    return frame.scope().use(selfOf(instance));
+    return frame.pointer(selfSlot(instance));
   }
 
-  private static Variable selfOf(int instance) {
-    return new Variable("self " + instance, "void *");
-  }
+  Operand.Slot selfSlot(int instance) { return frame.slot("self " + instance); }
 
   /** The object at an address without a type. */
   static String at(String type, String address) {

@@ -1,103 +1,62 @@
 package org.farkas.harness;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.StringJoiner;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.farkas.harness.script.Passing;
+import org.farkas.harness.script.Script;
+import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
-
+import java.util.List;
+import org.farkas.harness.script.Operand;
 /**
- * A function that is being written. What it uses of its caller becomes a parameter. Names and
- * numbers count from their first use, so the same code gets the same text in every entry.
+ * A routine or thunk that is being written. What it uses of its caller becomes a parameter. Slots
+ * and ids count from their first use, so the same code is equal in every script.
  */
 @NullMarked
 final class Closure {
-  enum Kind {
-    ENTRY,
-    BUILDER,
-    /** An expression in a function of its own. */
-    THUNK,
-    /** The operand of {@code decltype}. */
-    UNEVALUATED
-  }
+  final List<Passing> parameters = new ArrayList<>();
+  final List<Operand> arguments = new ArrayList<>();
 
-  /**
-   * A variable of an entry or builder.
-   *
-   * @param name in an entry
-   * @param type of a parameter that takes it
-   */
-  record Variable(String name, String type) {}
-
-  /** The entry's array with the addresses of the objects that builders make. */
-  static final String TABLE = "__farkas_objects";
-
-  final Kind kind;
-  final StringBuilder text = new StringBuilder();
-  final StringJoiner parameters = new StringJoiner(", ", "(", ")");
-  final StringJoiner arguments = new StringJoiner(", ", "(", ")");
-
+  /** Null for the script itself. */
   private final @Nullable Closure caller;
-  private final Map<Variable, String> locals = new HashMap<>();
-
-  /** By the caller's expression, the name of the parameter. */
-  private final Map<String, String> captured = new HashMap<>();
 
   private int firstId = -1;
-  private int firstCell = -1;
+  private int firstSlot = -1;
 
-  Closure(Kind kind, @Nullable Closure caller) {
-    this.kind = kind;
+  Closure(@Nullable Closure caller) {
     this.caller = caller;
   }
 
-  /** The name for a variable that this function declares. */
-  String declare(Variable variable) {
-    return locals.computeIfAbsent(variable, _ -> "__fl" + locals.size());
+  /** Its own operand for a parameter of the script. */
+  Operand.Parameter use(Operand.Parameter ofScript, Passing passing) {
+    return caller == null ? ofScript : capture(caller.use(ofScript, passing), passing);
   }
 
-  String use(Variable variable) {
-    String local = locals.get(variable);
-    if (local != null) {
-      return local;
-    }
-    return caller == null ? variable.name() : capture(variable.type(), it -> it.use(variable));
-  }
-
-  /** The expression for the id of a call or an instance. */
-  String id(int id) {
+  /** The id of a call or an instance. */
+  Operand id(int id) {
     if (caller == null) {
-      return Integer.toString(id);
+      return new Operand.Constant(id);
     }
     firstId = firstId < 0 ? id : firstId;
-    return capture("int", it -> it.id(firstId)) + (id == firstId ? "" : " + " + (id - firstId));
+    return capture(caller.id(firstId), Passing.INT).shifted(id - firstId);
   }
 
-  /** An element of the {@link #TABLE}. A thunk gets only its value. */
-  String cell(int index) {
+  Operand.Slot slot(int index) {
     if (caller == null) {
-      return TABLE + "[" + index + "]";
+      return new Operand.Slot(Script.SLOTS.shifted(Operand.Slot.BYTES * index));
     }
-    if (kind != Kind.BUILDER) {
-      return capture("void *", it -> it.cell(index));
-    }
-    firstCell = firstCell < 0 ? index : firstCell;
-    return capture("void **", it -> "&" + it.cell(firstCell)) + "[" + (index - firstCell) + "]";
+    firstSlot = firstSlot < 0 ? index : firstSlot;
+    Operand.Parameter first = capture(caller.slot(firstSlot).address(), Passing.ADDRESS);
+    return new Operand.Slot(first.shifted(Operand.Slot.BYTES * (index - firstSlot)));
   }
 
-  private String capture(String type, Function<Closure, String> expression) {
-    if (kind == Kind.UNEVALUATED) {
-      return "__farkas_any<" + type + ">()";
+  /** Its own operand for one of its caller. */
+  Operand.Parameter capture(Operand argument, Passing passing) {
+    int index = arguments.indexOf(argument);
+    if (index < 0) {
+      index = arguments.size();
+      arguments.add(argument);
+      parameters.add(passing);
     }
-    return captured.computeIfAbsent(
-        expression.apply(Objects.requireNonNull(caller)),
-        argument -> {
-          String name = "__fc" + captured.size();
-          parameters.add(type + " " + name);
-          arguments.add(argument);
-          return name;
-        });
+    return new Operand.Parameter(index, 0);
   }
 }

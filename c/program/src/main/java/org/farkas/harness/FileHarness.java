@@ -1,5 +1,15 @@
 package org.farkas.harness;
 
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.SequencedMap;
+import java.util.Locale;
+import org.farkas.harness.script.Action;
+import org.farkas.harness.script.Operand;
+import org.farkas.harness.script.Passing;
+import org.farkas.harness.script.Script;
+import org.farkas.harness.script.Scripts;
+import org.farkas.harness.script.Thunk;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,9 +27,9 @@ import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The harness of a C++ file. A <em>thunk</em> makes one call. A <em>builder</em> chooses the thunks
- * for one object. Each is defined once, however many entries need it. Its name is a hash of its
- * text, so an entry does not depend on the others.
+ * The harness of a C++ file: the text of its thunks, and the scripts that call them. A thunk or
+ * routine is defined once, however many scripts need it. Its name is a hash of its contents, so a
+ * script does not depend on the others.
  */
 @NullMarked
 public final class FileHarness implements EntryWriter {
@@ -41,12 +51,20 @@ public final class FileHarness implements EntryWriter {
   private final Map<String, Set<Place>> users = new HashMap<>();
   private final StringBuilder pending = new StringBuilder();
 
-  /**
-   * The text around the name of a shared definition.
-   *
-   * @param kind a word for that name
-   */
-  record Definition(String kind, String start, String rest) {}
+  private final List<Script> scripts = new ArrayList<>();
+private final Map<Scripts.Routine, String> routines = new LinkedHashMap<>();
+
+enum Kind {
+THUNK,
+/** The thunk that calls the unit of a script. */
+UNIT,
+/** The size and alignment of the type in its head. */
+LAYOUT,
+OUTCOME
+}
+
+/** A definition without its name. */
+record Definition(Kind kind, String head, String body) {}
 
   public FileHarness(boolean forMutants, Optional<ObserverText> observers) {
     this.observers = observers;
@@ -61,35 +79,49 @@ public final class FileHarness implements EntryWriter {
 
   @Override
   public String write(FunctionInfo function, CppEntry entry) {
-    String own = new EntryFunction(function, entry, new EntryFrame(this, function)).text();
-    String text = pending + own;
+    scripts.add(new ScriptWriter(function, entry, new ScriptFrame(this, function)).script());
+String text = pending.toString();
     pending.setLength(0);
     return text;
   }
 
-  @Override
+  /** The scripts of the functions that it has written. */
+public Scripts scripts() {
+ SequencedMap<String, Scripts.Routine> byName = new LinkedHashMap<>();
+ routines.forEach((routine, name) -> byName.put(name, routine));
+ return new Scripts(List.copyOf(scripts), byName, observers.isPresent());
+}
+
+/** The name of the thunk that calls a function as the unit of its tests. */
+public static String unitThunk(String function) { return "__farkas_unit_" + hash(function); }
+
+@Override
   public List<Place> blamedFor(Place marker) {
     return List.copyOf(users.getOrDefault(marker.entry(), Set.of(marker)));
   }
 
   /** The name of a definition. If that does not compile, all its users are dropped at once. */
   String define(Definition definition, Place user) {
-    String name = names.computeIfAbsent(definition, this::add);
+    String name = names.computeIfAbsent(definition, _ -> add(definition, user));
     users.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(user);
     return name;
   }
 
-  private String add(Definition definition) {
-    String name =
-        "__farkas_" + definition.kind() + "_" + hash(definition.start() + definition.rest());
-    pending
-        .append(marker(MARKER + name))
-        .append(definition.start())
-        .append(name)
-        .append(definition.rest())
-        .append('\n');
-    return name;
-  }
+  String define(Scripts.Routine routine) {
+ return routines.computeIfAbsent(routine, _ -> "__farkas_routine_" + hash(routine.toString()));
+}
+
+private String add(Definition it, Place user) {
+ String name = it.kind() == Kind.UNIT ? unitThunk(user.entry())
+   : "__farkas_" + it.kind().name().toLowerCase(Locale.ROOT) + "_" + hash(it.head() + it.body());
+ String arguments = "(" + name + ", " + quoted(Thunk.symbol(name)) + ", " + it.head() + ")";
+ pending.append(marker(MARKER + name)).append(switch (it.kind()) {
+   case THUNK, UNIT -> "FARKAS_THUNK" + arguments + " { " + it.body() + " }\n";
+   case LAYOUT -> "FARKAS_LAYOUT" + arguments + "\n";
+   case OUTCOME -> "struct " + name + " { " + it.body() + " };\n";
+ });
+ return name;
+}
 
   static String hash(String text) {
     return new ContentHash().add(text).toString().substring(0, HASH_DIGITS);

@@ -1,120 +1,63 @@
 package org.farkas.harness;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import org.farkas.source.CallHistory;
-import org.farkas.source.CppCall;
-import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
+import org.farkas.source.observers.ObserverText;
+import java.util.function.Consumer;
+import org.farkas.source.CallHistory;
+import java.util.Optional;
+import org.farkas.source.CppCall;
+import java.util.ArrayList;
+import java.util.List;
+import org.farkas.source.CppEntry;
+import java.util.function.Predicate;
+import org.farkas.harness.script.Action;
+import org.farkas.harness.script.Operand;
+import org.farkas.harness.script.Passing;
+import org.farkas.harness.script.Script;
+import org.farkas.harness.script.Scripts;
+import org.farkas.harness.script.Thunk;
 
-/** Writes the loops that follow the rows of a {@link CallHistory}. */
+/** Writes the actions that follow the rows of a {@link CallHistory}. */
 @NullMarked
-record HistoryLoops(SetUp setUp, EntryFrame frame, CallHistory history) {
-  private static final String FIRST_USE =
-      "if (!(__farkas_used >> __farkas_call & 1)) { __farkas_used |= 1u << __farkas_call;";
-
+record HistoryLoops(SetUp setUp, ScriptFrame frame, CallHistory history) {
   /** Builds the arguments of each chosen call once, in the order of the first occurrences. */
   void buildArguments() {
-    frame.builder(
-        true,
-        () -> {
-          openLoop();
-          frame.line(FIRST_USE);
-          choose(SetUp::needsStatements, setUp::buildArguments);
-          frame.line("} }");
-        });
+    frame.routine(() -> follow(Optional.empty(), _ -> true, setUp::buildArguments));
   }
 
   void makeCalls() {
-    frame.builder(
-        true,
-        () -> {
-          openLoop();
-          openRepetitions();
-          choose(_ -> true, this::makeCall);
-          frame.line("} }");
-        });
+    frame.routine(() -> follow(Optional.of(frame.element(history.times())), CallHistory::isSingleUse, this::makeCall));
   }
 
-  private void openLoop() {
-    frame.line(
-        """
-        for (unsigned __farkas_at = 0, __farkas_used = 0, __farkas_total = 0; __farkas_at < %d; __farkas_at++) {
-        unsigned __farkas_call = %s;
-        if (__farkas_call - 1 >= %d) break;\
-        """
-            .formatted(
-                history.length(), element(history.calls()), history.step().choices().size()));
-  }
-
-  private void openRepetitions() {
-    frame.line(
-        """
-        int __farkas_given = %s;
-        unsigned __farkas_times = __farkas_given < 0 ? -__farkas_given : __farkas_given;
-        if (!__farkas_times || __farkas_total + __farkas_times > %d) __farkas_times = 1;
-        __farkas_total += __farkas_times;
-        for (unsigned __farkas_round = 0; __farkas_round < __farkas_times; __farkas_round++) {
-        unsigned __farkas_place = __farkas_at << %d | __farkas_round << %d;\
-        """
-            .formatted(
-                element(history.times()),
-                CallHistory.MOST_CALLS,
-                CallHistory.POSITION_SHIFT,
-                CallHistory.ROUND_SHIFT));
+  private void follow(Optional<Operand.Element> times, Predicate<CppCall> once, Consumer<CppCall> writer) {
+    List<Action.Choice> choices = new ArrayList<>();
+    for (CppCall call : history.step().choices()) {
+      List<Action> actions =
+          setUp.entry().omitted().contains(call.id())
+              ? List.of()
+              : frame.block(() -> frame.blaming(call, () -> writer.accept(call)));
+      choices.add(new Action.Choice(once.test(call), actions));
+    }
+    frame.add(new Action.History(frame.element(history.calls()), times, history.length(), choices));
   }
 
   private void makeCall(CppCall call) {
-    boolean once = CallHistory.isSingleUse(call);
-    if (once) {
-      frame.line(FIRST_USE);
-    }
-    for (int row : history.rowsOf(call)) {
-      frame.line("auto " + frame.scope().declare(frame.element(row)) + " = " + element(row) + ";");
-    }
-    history
-        .counter(call)
-        .ifPresent(
-            row ->
-                frame.line(
-                    "if (__farkas_given < 0 && __farkas_times > 1) "
-                        + frame.input(row)
-                        + " = __farkas_round;"));
-    String step = "(" + frame.scope().id(call.id()) + ") | __farkas_place";
-    setUp.begin(step);
+    setUp.begin(call);
+    frame.counting(history.counter(call).orElse(-1), () -> frame.call(() -> statements(call)));
+  }
+
+  /** Tests check the last call that is not repeated. */
+  private String statements(CppCall call) {
     Optional<String> result = setUp.resultOf(call);
     if (result.isEmpty()) {
-      frame.line(setUp.preparation(call) + ";");
-    } else { // tests check the last call that is not repeated
-      frame.line("auto __farkas_value = " + setUp.preparation(call) + ";");
-      frame.observe(_ -> ObserverText.earlier(step, "__farkas_value"));
-      frame.line(
-          (once ? "" : "if (__farkas_times == 1) ")
-              + frame.output(result.get())
-              + " = __farkas_value;");
+      return setUp.preparation(call) + ";";
     }
-    if (once) {
-      frame.line("}");
-    }
-  }
-
-  private void choose(Predicate<CppCall> wanted, Consumer<CppCall> writer) {
-    frame.line("switch (__farkas_call) {");
-    List<CppCall> choices = history.step().choices();
-    for (int i = 0; i < choices.size(); i++) {
-      CppCall call = choices.get(i);
-      if (wanted.test(call) && !setUp.entry().omitted().contains(call.id())) {
-        frame.line("case " + (i + 1) + ": {");
-        frame.blaming(call, () -> writer.accept(call));
-        frame.line("} break;");
-      }
-    }
-    frame.line("}");
-  }
-
-  private String element(int row) {
-    return frame.scope().use(frame.parameter(row)) + "." + CallHistory.ELEMENTS + "[__farkas_at]";
+    return "auto __farkas_value = "
+        + setUp.preparation(call)
+        + "; "
+        + frame.hook(_ -> ObserverText.earlier(frame.output(CppEntry.STEP), "__farkas_value"))
+        + (CallHistory.isSingleUse(call) ? "" : "if (" + frame.number(new Operand.Times()) + " == 1) ")
+        + frame.output(result.get())
+        + " = __farkas_value;";
   }
 }

@@ -1,12 +1,17 @@
 package org.farkas.harness;
 
+import org.farkas.harness.script.Action;
+import org.farkas.harness.script.Operand;
+import org.farkas.harness.script.Passing;
+import org.farkas.harness.script.Script;
+import org.farkas.harness.script.Scripts;
+import org.farkas.harness.script.Thunk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.farkas.harness.Closure.Variable;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -16,20 +21,16 @@ import org.jspecify.annotations.NullMarked;
 /** Writes the construction and destruction of the objects of one entry. */
 @NullMarked
 final class ObjectLifetimes {
-  private final EntryFrame frame;
+  private final ScriptFrame frame;
   private final CallExpressions expressions;
 
   /** By the id of an instance, the storage that it may use. */
   private final Map<Integer, List<Storage>> storage = new HashMap<>();
 
-  /**
-   * The place of one object.
-   *
-   * @param destructor the name of its thunk
-   */
-  record Storage(Variable bytes, String destructor) {}
+  /** The place of one object. */
+record Storage(String name, Thunk destructor) {}
 
-  ObjectLifetimes(EntryFrame frame, CallExpressions expressions) {
+  ObjectLifetimes(ScriptFrame frame, CallExpressions expressions) {
     this.frame = frame;
     this.expressions = expressions;
   }
@@ -46,10 +47,11 @@ final class ObjectLifetimes {
   /**
    * Shows the variable of an instance to recordings. Tests ignore one that they have moved from.
    */
-  private void observe(Instance object, String type, String address) {
-    if (object.passing().use() != CppArgument.Use.MOVED) {
-      frame.observe(it -> it.object(type, frame.scope().id(object.id()), address));
-    }
+  private void observe(Instance object, String type, Operand.Slot slot) {
+if (object.passing().use() != CppArgument.Use.MOVED && frame.harness.observers.isPresent()) {
+ Supplier<String> hook = () -> frame.hook(it -> it.object(type, frame.number(frame.id(object.id())), frame.pointer(slot)));
+ frame.add(new Action.Observe(frame.thunk(FileHarness.Kind.THUNK, hook, Optional.empty())));
+}
   }
 
   /** The storage that the constructors of a recipe share, if they need any. */
@@ -62,14 +64,10 @@ final class ObjectLifetimes {
   }
 
   private Storage reserve(Instance object, String type, String name) {
-    String destructor =
-        frame.define(
-            "thunk",
-            "static void ",
-            "(void *__fc0) noexcept { using __farkas_type = "
-                + type
-                + "; ((__farkas_type *)__fc0)->~__farkas_type(); }");
-    Storage reserved = new Storage(frame.storage(type, name), destructor);
+    frame.reserve(type, name);
+String body = "using __farkas_type = " + type + "; ((__farkas_type *)__fc0)->~__farkas_type();";
+String destructor = frame.define(FileHarness.Kind.THUNK, "void, (void *__fc0) noexcept", body);
+Storage reserved = new Storage(name, new Thunk(destructor, List.of(Passing.ADDRESS), false));
     storage.computeIfAbsent(object.id(), _ -> new ArrayList<>()).add(reserved);
     return reserved;
   }
@@ -80,36 +78,21 @@ final class ObjectLifetimes {
     CppCall.Yield yields = call.form().yields();
     Supplier<String> result = () -> expressions.text(call);
     Supplier<String> created = () -> type + call.initialiser(expressions.values(call));
-    String self = expressions.self(object.id());
+    Operand.Slot self = expressions.selfSlot(object.id());
     boolean owned = !object.passing().owner().isEmpty();
     if (owned && yields != CppCall.Yield.OWNER) {
-      frame.line(self + " = " + address(type, () -> "new " + created.get()) + ";");
-      frame.line(
-          frame.thunk(
-                  "void",
-                  () ->
-                      expressions.owner(object)
-                          + ".reset("
-                          + CallExpressions.typed(type, expressions.self(object.id()))
-                          + ")")
-              + ";");
-      return;
-    }
-    String address =
-        switch (yields) {
-          case OBJECT -> place(own.orElseThrow(), created);
-          case REFERENCE -> address(type, () -> "__builtin_addressof(" + result.get() + ")");
-          case POINTER -> address(type, result);
-          case OWNER ->
-              address(
-                  type,
-                  owned
-                      ? () -> "(" + expressions.owner(object) + " = " + result.get() + ").get()"
-                      : hold(object, call));
-        };
-    frame.line(self + " = " + address + ";");
+      keep(self, type, () -> "new " + created.get());
+frame.call(() -> expressions.owner(object) + ".reset(" + CallExpressions.typed(type, frame.pointer(self)) + ");");
+return;
+}
+switch (yields) {
+case OBJECT -> frame.add(new Action.Copy(place(own.orElseThrow(), created), self));
+case REFERENCE -> keep(self, type, () -> "__builtin_addressof(" + result.get() + ")");
+case POINTER -> keep(self, type, result);
+case OWNER -> keep(self, type, owned ? () -> "(" + expressions.owner(object) + " = " + result.get() + ").get()" : hold(object, call));
+}
     if (yields == CppCall.Yield.POINTER || yields == CppCall.Yield.OWNER) {
-      frame.bound("!" + self, "an object from a call that returns null", "nullptr");
+      frame.bound(self, 0, "an object from a call that returns null");
     }
     if (!owned) {
       observe(object, type, self);
@@ -118,39 +101,29 @@ final class ObjectLifetimes {
 
   /** Keeps the smart pointer that a call returns, and gives the expression for its object. */
   private Supplier<String> hold(Instance object, CppCall call) {
-    String type = frame.declaredType(() -> expressions.text(call));
+    String type = "decltype(" + expressions.text(call) + ")";
     Storage holder = reserve(object, type, "owner_" + call.id());
     place(holder, () -> "auto(" + expressions.text(call) + ")");
-    return () -> CallExpressions.at(type, built(holder)) + ".get()";
+    return () -> CallExpressions.at(type, frame.pointer(built(holder))) + ".get()";
   }
 
-  /** The address that a pointer has after its conversion to a class. */
-  String address(String type, Supplier<String> pointer) {
-    return frame.thunk("void *", () -> CallExpressions.typed(type, pointer.get()));
-  }
+  /** Keeps the address that a pointer has after its conversion to a class. */
+void keep(Operand.Slot slot, String type, Supplier<String> pointer) { frame.assign(slot, () -> CallExpressions.typed(type, pointer.get())); }
 
-  /** Builds an object in its storage, and gives its address. */
-  private String place(Storage place, Supplier<String> created) {
-    String address = built(place);
-    frame.line(
-        address
-            + " = "
-            + frame.thunk(
-                "void *",
-                () -> "::new ((void *)" + frame.scope().use(place.bytes()) + ") " + created.get())
-            + ";");
-    return address;
-  }
+/** Builds an object in its storage, and gives the slot with its address. */
+private Operand.Slot place(Storage place, Supplier<String> created) {
+ frame.assign(built(place), () -> "::new ((void *)" + frame.storage(place.name()) + ") " + created.get());
+ return built(place);
+}
 
-  private String built(Storage place) {
-    return frame.pointer("__farkas_built_" + place.bytes().name());
-  }
+private Operand.Slot built(Storage place) { return frame.slot("built " + place.name()); }
 
-  /** Destroys the objects that were built for an argument, each before those that it needs. */
+/** Destroys the objects that were built for an argument, each before those that it needs. */
   void destroy(CppArgument argument) {
     for (Instance object : argument.instances().toList().reversed()) {
       for (Storage each : storage.getOrDefault(object.id(), List.of()).reversed()) {
-        frame.line("if (" + built(each) + ") " + each.destructor() + "(" + built(each) + ");");
+        Action call = new Action.Call(each.destructor(), List.of(built(each)), Optional.empty());
+frame.add(new Action.Choose(built(each), List.of(new Action.Case(List.of(0), List.of())), List.of(call)));
       }
     }
   }

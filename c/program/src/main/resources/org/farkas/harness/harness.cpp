@@ -1,10 +1,14 @@
-/* Starts the definition of an entry. */
-#define FARKAS_ENTRY(outcome, identifier, symbol, ...)    \
-  static outcome identifier(__VA_ARGS__) __asm__(symbol); \
-  __attribute__((used)) static outcome identifier(__VA_ARGS__)
+/* Only scripts name thunks and layouts, so the compiler must keep them. */
+#define FARKAS_THUNK(name, symbol, result, parameters) \
+  static result name parameters __asm__(symbol);       \
+  __attribute__((used)) static result name parameters
 
-/* A builder only chooses thunks and passes values on, so it needs no lines and no checks. */
-#define FARKAS_BUILDER __attribute__((nodebug, no_sanitize("address", "undefined"))) static
+#define FARKAS_LAYOUT(name, symbol, ...) \
+  __attribute__((used)) static const unsigned name[2] __asm__(symbol) = {sizeof(__VA_ARGS__), alignof(__VA_ARGS__)};
+
+/* The native run-time runs the test in it. For the machine, the test has run already. */
+extern "C" void __farkas_guarded();
+extern "C" void __farkas_cxx___farkas_guarded() {}
 
 #ifdef __cpp_exceptions
 #define FARKAS_TRY try

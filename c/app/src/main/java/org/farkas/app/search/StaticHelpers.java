@@ -1,5 +1,7 @@
 package org.farkas.app.search;
 
+import org.farkas.harness.FileHarness;
+import org.farkas.harness.script.Thunk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +140,7 @@ public final class StaticHelpers {
         && (cpp.symbol().isEmpty()
             || !function.callable()
             || calls.addressTaken().contains(cpp.symbol()) // a virtual method
-            || calls.directCallees(function.name()).contains(cpp.symbol()));
+            || calls.directCallees(Thunk.symbol(FileHarness.unitThunk(function.name()))).contains(cpp.symbol()));
   }
 
   private static Set<String> reached(String entry, Set<String> candidates, CallGraph calls) {

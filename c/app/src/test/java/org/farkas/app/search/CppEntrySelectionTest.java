@@ -87,7 +87,7 @@ class CppEntrySelectionTest {
 
   private static Set<String> shared(Program program, String entry) {
     return CallGraph.of(program.module()).reachableFrom(List.of(entry)).stream()
-        .filter(name -> name.contains("__farkas_builder_") || name.contains("__farkas_thunk_"))
+        .filter(name -> name.contains("__farkas_routine_") || name.contains("__farkas_thunk_"))
         .collect(Collectors.toSet());
   }
 

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang;
 
+import org.farkas.harness.script.Scripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -279,7 +280,7 @@ public final class ClangFrontEnd {
         flags.forSuites(),
         flags.preprocessed(),
         sources.flags().toolchain(),
-        new Program.Bitcode(own, bitcodeFiles),
+        new Program.Bitcode(own, bitcodeFiles, Scripts.NONE),
         module,
         sources.notes(),
         sources.clangRefusal(),

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang;
 
+import org.farkas.harness.script.ScriptFunctions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -135,7 +136,7 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
                       missing -> LibraryBitcode.files(tools, given.original(), missing))
                   .module();
           return new Startup(
-              lowered, source.model(file), source.doubles().variables().keySet(), initialisers);
+              ScriptFunctions.addTo(lowered, source.scripts(!own.equals(bitcode))), source.model(file), source.doubles().variables().keySet(), initialisers);
         };
     List<String> notes = new ArrayList<>(sources.notes());
     notes.addAll(source.notes());
@@ -159,7 +160,7 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
                   e instanceof DiagnosticException it
                       ? it.diagnostic().message()
                       : "this is a bug in Farkas; please report it"));
-      module = BitcodeOutline.read(bitcode, source.columns());
+      module = ScriptFunctions.addTo(BitcodeOutline.read(bitcode, source.columns()), source.scripts(false));
     }
     Set<String> otherFiles = new HashSet<>(others.usersFiles());
     if (!joined.included().isEmpty()) {
@@ -173,7 +174,7 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
         sources.flags().forSuites(),
         flags,
         sources.flags().toolchain(),
-        new Program.Bitcode(List.of(bitcode), others.bitcode()),
+        new Program.Bitcode(List.of(bitcode), others.bitcode(), source.scripts(false)),
         module,
         notes,
         sources.clangRefusal(),

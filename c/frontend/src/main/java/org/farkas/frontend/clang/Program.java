@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang;
 
+import org.farkas.harness.script.Scripts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,9 +115,10 @@ public record Program(
    * What clang has made of the instrumented texts.
    *
    * @param own of the tested file, and then of the entries that were compiled apart from it
-   */
-  public record Bitcode(List<Path> own, List<Path> companions) {
-    public static final Bitcode NONE = new Bitcode(List.of(), List.of());
+   * @param scripts call the thunks of a C++ file
+*/
+public record Bitcode(List<Path> own, List<Path> companions, Scripts scripts) {
+    public static final Bitcode NONE = new Bitcode(List.of(), List.of(), Scripts.NONE);
   }
 
   /** The words of the user's files, as far as they can still be read. */

@@ -54,10 +54,7 @@ public final class ObserverText {
     return "# 1 \"" + TEMPLATES + "\"\n" + Resources.text(ObserverText.class, "observers.cpp");
   }
 
-  /** The hook before a call. Its value says that emitted tests lack this idle assignment. */
-  public static String step(String step, boolean idle) {
-    return "__farkas_observe_step(" + step + (idle ? ", 1)" : ", 0)");
-  }
+  
 
   /** The hook for the variable with the result of a preparing call. */
   public static String earlier(String step, String variable) {

@@ -1,5 +1,6 @@
 package org.farkas.replay.build;
 
+import org.farkas.harness.script.Scripts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -67,15 +68,15 @@ final class HarnessWriter {
    * @param standalone whether it must compile without the file's text
    */
   static Harness write(
-      SourceModel source,
+      SourceModel source, Scripts scripts,
       SortedSet<String> stubNames,
       SortedSet<String> endingStubs,
       Map<String, String> omitted,
       boolean standalone) {
-    return new HarnessWriter(source, endingStubs, omitted, standalone).write(stubNames);
+    return new HarnessWriter(source, endingStubs, omitted, standalone).write(scripts, stubNames);
   }
 
-  private Harness write(SortedSet<String> stubNames) {
+  private Harness write(Scripts scripts, SortedSet<String> stubNames) {
     text.append(
         """
 
@@ -89,7 +90,8 @@ final class HarnessWriter {
     if (declarations.isEmpty()) {
       text.append(RecordDefinitions.of(source.imports()));
     }
-    for (FunctionInfo function : source.functions()) {
+    text.append(ScriptTable.text(scripts, declarations.isPresent()));
+for (FunctionInfo function : source.functions()) {
       if (function.defined() && !function.fromSystemHeader()) {
         writeCall(function);
       }
@@ -152,9 +154,10 @@ final class HarnessWriter {
           "%s can't be tested: %s".formatted(function.signature(), cpp.get().obstacle()));
       return;
     }
-    String name = Program.nativeName(function.name());
-    String callee =
-        cpp.isPresent() || declarations.isPresent() ? CppEntry.identifier(function.name()) : name;
+    if (cpp.isPresent()) {
+return; // it has a script
+}
+String name = Program.nativeName(function.name()); String callee = declarations.isPresent() ? CppEntry.identifier(function.name()) : name;
     StringBuilder call = new StringBuilder(callee).append('(');
     List<CType> parameters = CallSequence.parameterTypes(function);
     for (int i = 0; i < parameters.size(); i++) {
@@ -179,11 +182,11 @@ final class HarnessWriter {
     if (declarations.isPresent()) {
       text.append(
           "%s __asm__(\"%s\");\n".formatted(declarations.get().prototype(function, callee), name));
-    } else if (!function.fileLocal() && cpp.isEmpty()) {
+    } else if (!function.fileLocal()) {
       // makes an inline definition an external one (C11 6.7.4p7), so that the call links
       text.append("extern __typeof__(%s) %s;\n".formatted(name, name));
     }
-    if (entry || cpp.isPresent()) {
+    if (entry) {
       text.append("__attribute__((no_sanitize(\"undefined\"))) "); // checks would triple its size
     }
     text.append("void %s%s(void **farkas_arguments) {".formatted(Harness.CALL_PREFIX, name));

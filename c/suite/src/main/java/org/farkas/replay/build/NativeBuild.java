@@ -131,14 +131,14 @@ public final class NativeBuild {
   private List<String> runtimeFlags() {
     List<String> flags = new ArrayList<>(targetFlags(replaySource.flags()));
     if (purpose == Purpose.SANITIZERS) {
-      flags.addAll(List.of("-DFARKAS_SANITIZE", "-D_GNU_SOURCE", "-funwind-tables"));
+      flags.addAll(List.of("-DFARKAS_SANITIZE", "-D_GNU_SOURCE"));
     } else if (purpose == Purpose.SEARCHES) {
       flags.add("-DFARKAS_SEARCH");
       if (replaySource.source().language().has(Trait.CLASS_LIBRARY)) {
         flags.addAll(List.of("-DFARKAS_CPP", "-D_GNU_SOURCE"));
       }
     } else if (replaySource.source().language().has(Trait.CLASS_LIBRARY)) {
-      flags.addAll(List.of("-DFARKAS_OBSERVE", "-funwind-tables"));
+      flags.add("-DFARKAS_OBSERVE");
     }
     return flags;
   }
@@ -159,7 +159,7 @@ public final class NativeBuild {
 
   private Harness harness(boolean standalone) {
     return HarnessWriter.write(
-        replaySource.source(), stubs, replaySource.endingStubs(), omitted, standalone);
+        replaySource.source(), replaySource.bitcode().scripts(), stubs, replaySource.endingStubs(), omitted, standalone);
   }
 
   private NativeProgram moveTo(Path kept, Path folder, NativeProgram program) {

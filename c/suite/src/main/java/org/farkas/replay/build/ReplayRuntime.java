@@ -58,7 +58,7 @@ public final class ReplayRuntime {
           "recording.h",
           "observer.h",
           "stubs.h",
-          "streams.h",
+          "streams.h", "scripts.h",
           "server.h");
 
   private static final List<String> FLAGS =
@@ -67,6 +67,7 @@ public final class ReplayRuntime {
           "-O1",
           "-w",
           "-ffreestanding",
+"-funwind-tables",
           "-fno-stack-protector",
           "-fno-pic",
           "-fno-pie",

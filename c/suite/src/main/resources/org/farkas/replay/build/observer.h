@@ -213,9 +213,8 @@ void __farkas_observe_root(const char *kind, int number, void *value, size_t siz
   }
 }
 
-/* Precedes each call of a test. Returns whether the emitted test lacks that call. */
-int __farkas_observe_step(int step, int idle) {
-  if (!farkas_test_runs) return 0;
+/* Precedes each call of a test. */
+static void farkas_observe_step(int step) {
   if ((uint64_t)step == farkas_recording->last_step) {
     if (farkas_recording->pass == farkas_pass_before) {
       farkas_see_roots();
@@ -224,8 +223,6 @@ int __farkas_observe_step(int step, int idle) {
     for (int i = 0; i < farkas_seen->stub_count; i++) farkas_seen->stubs[i].earlier = farkas_seen->stubs[i].calls;
     farkas_log_calls("calls before");
   }
-  farkas_paint_stack(2048);
-  return idle && farkas_recording->skips_idle;
 }
 
 /* The result of a preparing call. Tests make more than two repetitions in a loop, without checks. */

@@ -48,3 +48,4 @@
 #include "streams.h"
 
 #include "server.h"
+#include "scripts.h"

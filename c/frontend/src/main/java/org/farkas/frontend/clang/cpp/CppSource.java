@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
+import org.farkas.harness.script.Scripts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,6 +110,8 @@ public final class CppSource {
 
   /** That of the last {@link #text}. */
   private EntryWriter writer = new FileHarness(false, Optional.empty());
+
+private Scripts scriptsForMutants = Scripts.NONE;
 
   /**
    * Reads a preprocessed text; the result does not need the tree any more.
@@ -273,7 +276,7 @@ public final class CppSource {
    */
   public List<String> entriesForMutants() {
     FileHarness harness = new FileHarness(true, Optional.empty());
-    String entries = entries(harness);
+    String entries = entries(harness); scriptsForMutants = harness.scripts();
     return Stream.of(observed.state(), Map.<String, List<CppEntry.DataMember>>of())
         .distinct()
         .map(
@@ -284,7 +287,12 @@ public final class CppSource {
         .toList();
   }
 
-  private String entries(EntryWriter harness) {
+  /** The scripts of the last {@link #text}, or of the {@link #entriesForMutants}. */
+public Scripts scripts(boolean forMutants) {
+ return forMutants ? scriptsForMutants : writer instanceof FileHarness it ? it.scripts() : Scripts.NONE;
+}
+
+private String entries(EntryWriter harness) {
     StringBuilder text = new StringBuilder("\n" + CallHistory.DEFINITION + "\n");
     for (FunctionInfo function : units.functions()) {
       function

@@ -1,0 +1,19 @@
+package org.farkas.harness.script;
+
+import org.jspecify.annotations.NullMarked;
+import java.util.List;
+/**
+ * A small compiled function that makes one call.
+ *
+ * @param givesAddress whether it has a result
+ */
+@NullMarked
+public record Thunk(String name, List<Passing> parameters, boolean givesAddress) {
+  /**
+   * The symbol of a generated definition. It has the form of a static C++ function, because provers
+   * take all symbols that start with {@code __farkas_} for marks without effects.
+   */
+  public static String symbol(String name) {
+    return "_ZL" + name.length() + name + "v";
+  }
+}
