@@ -116,6 +116,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-classfile,-path,-processing,-restricted,-serial,-this-escape</arg>
               <arg>-Werror</arg>
+              <!-- Linking a concatenation at run time costs more than it saves in a short run. -->
+              <arg>-XDstringConcat=inline</arg>
               <!-- For a javac that Maven starts: it ends before optimised code pays. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>

@@ -112,7 +112,8 @@ few_processors() {
   [ "$processors" -le 2 ]
 }
 if few_processors; then
-  java_options+=(-XX:TieredStopAtLevel=1)
+  # That alone would shrink the code cache, which then causes full collections.
+  java_options+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m)
 fi
 
 # libclang's crash recovery would take over SIGSEGV, which the JVM needs.

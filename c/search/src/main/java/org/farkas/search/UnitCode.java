@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.base.Budget;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
@@ -43,6 +44,8 @@ public record UnitCode(
 
   private static final long INSTRUCTIONS_PER_MILLI = 50;
 
+  private static final int PREPARATIONS_PER_PROOF = 16;
+
   private static final WeakIdentityCache<Module, Map<String, Long>> LARGE_FUNCTIONS =
       new WeakIdentityCache<>(UnitCode::largeFunctions);
   private static final WeakIdentityCache<Function, Long> SIZES =
@@ -60,6 +63,11 @@ public record UnitCode(
             .max()
             .orElse(0);
     return largest / INSTRUCTIONS_PER_MILLI;
+  }
+
+  /** Whether what is left of a budget pays for a prover, or for a further round of exploring. */
+  public boolean affordsProof(Budget budget) {
+    return budget.remainingMillis() >= PREPARATIONS_PER_PROOF * preparationMillis();
   }
 
   private static long size(Function function) {

@@ -47,6 +47,8 @@ public final class Simplifications implements Simplifier {
           new FloatDifferences(),
           new FloatFacts());
 
+  private static final Simplifications STANDARD = new Simplifications(RULES);
+
   private final Rule[][] rulesByOperator;
 
   Simplifications(List<Rule> rules) {
@@ -64,7 +66,7 @@ public final class Simplifications implements Simplifier {
 
   /** A context that simplifies by the standard rules. */
   public static TermContext newContext() {
-    return new TermContext(new Simplifications(RULES));
+    return new TermContext(STANDARD);
   }
 
   @Override

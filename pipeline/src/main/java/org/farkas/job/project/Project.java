@@ -118,6 +118,14 @@ public interface Project {
      * @return the rest of the work, which may run beside that of other modules
      */
     Opened open();
+
+    /**
+     * Does the part of {@link #open} that depends on no other source, while earlier ones are read.
+     * Returns what releases its work if it is never opened.
+     */
+    default Runnable readAhead() {
+      return () -> {};
+    }
   }
 
   /** A module that is ready to be searched. */

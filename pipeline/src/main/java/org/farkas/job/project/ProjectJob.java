@@ -163,7 +163,8 @@ public final class ProjectJob {
         new Semaphore(together ? MAX_QUEUED_MODULES : isComplete() ? alone : sources.size());
     List<CompletableFuture<Project.Done>> running = new ArrayList<>();
     boolean compiledAny = false;
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+    try (ExecutorService threads = Executors.newCachedThreadPool();
+        ReadAhead ahead = new ReadAhead(sources, files, together ? options.cores() : 1)) {
       try {
         for (Project.Source source : sources) {
           if (together && (slots.availablePermits() == 0 || HeapWatch.isCrowded())) {
@@ -183,6 +184,7 @@ public final class ProjectJob {
           if (isComplete()) {
             user.status(source.file(), queue.status("reading " + source.file()));
           }
+          ahead.reach(running.size());
           boolean waits = compiledAny && source.mayWait() && file.spareMillis() < 0;
           compiledAny |= source.mayWait();
           Project.Opened opened = waits ? leftToLaterRun(source) : open(source, time, file);

@@ -143,10 +143,16 @@ final class VariableRanges {
 
   private static ValueRanges byTrying(Term constraint, Term variable) {
     ValueRanges result = ValueRanges.empty(variable.widthBits());
-    for (long value = 0; value <= Bits.mask(variable.widthBits()); value++) {
-      Assignment assignment = new Assignment(Map.of(variable, BigInteger.valueOf(value)), Map.of());
-      if (new Evaluator(assignment).holds(constraint)) {
-        result = result.union(ValueRanges.cyclic(variable.widthBits(), value, value));
+    long last = Bits.mask(variable.widthBits());
+    long start = 0;
+    for (long value = 0; value <= last + 1; value++) {
+      if (value > last
+          || !new Evaluator(new Assignment(Map.of(variable, BigInteger.valueOf(value)), Map.of()))
+              .holds(constraint)) {
+        if (start < value) {
+          result = result.union(ValueRanges.cyclic(variable.widthBits(), start, value - 1));
+        }
+        start = value + 1;
       }
     }
     return result;

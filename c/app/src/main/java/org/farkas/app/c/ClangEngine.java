@@ -291,7 +291,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public BiPredicate<String, Set<String>> allCallers() {
-    return new StaticHelpers(program)::areAllCallers;
+    return StaticHelpers.of(program)::areAllCallers;
   }
 
   @Override

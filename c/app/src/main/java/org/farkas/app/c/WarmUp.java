@@ -6,20 +6,23 @@ import java.util.function.Supplier;
 import org.farkas.base.Background;
 import org.farkas.base.json.RecordJson;
 import org.farkas.exec.library.LibraryModels;
+import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.solve.sat.CadicalSolver;
 import org.jspecify.annotations.NullMarked;
 
-/** Loads what nearly every run needs later, while the first file waits for clang. */
+/**
+ * Loads what nearly every run needs later, while the first file is prepared and waits for clang.
+ */
 @NullMarked
-final class WarmUp {
+public final class WarmUp {
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   private WarmUp() {}
 
   /** Does some work. A failure to load is ignored here; it shows again at the first real use. */
-  static <T> T during(Supplier<T> work) {
+  public static <T> T during(Supplier<T> work) {
     if (STARTED.getAndSet(true)) {
       return work.get();
     }
@@ -29,6 +32,8 @@ final class WarmUp {
   }
 
   private static Object load() {
+    var _ = ClangTools.unpacked();
+    ClangTools.loadLibraries();
     var _ = LibraryModels.names();
     var _ = StoredJson.mapper();
     var _ = RecordJson.node(List.of());

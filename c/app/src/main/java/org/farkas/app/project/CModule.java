@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -28,6 +29,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.frontend.clang.driver.BuildToolchain;
@@ -42,6 +44,7 @@ import org.farkas.source.Edition;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One C or C++ file of a project: reused if nothing has changed, else opened, searched and written.
@@ -63,6 +66,16 @@ final class CModule implements Project.Source {
 
   /** Present once the committed suite has run. */
   private volatile Optional<ModuleJudge> judge = Optional.empty();
+
+  private final AtomicReference<@Nullable Read> ahead = new AtomicReference<>();
+
+  /**
+   * The file before it has claimed any function.
+   *
+   * @param before the hash of its text; an edit during the run is thus noticed by the next one
+   */
+  private record Read(
+      ModuleOptions options, Map<String, String> before, Optional<LinkedFiles.Opened> opened) {}
 
   CModule(CProject project, ModuleSource source) {
     this.project = project;
@@ -225,11 +238,27 @@ final class CModule implements Project.Source {
     return function -> known.computeIfAbsent(function.name(), _ -> now.test(function));
   }
 
-  private Project.Opened compile(ModuleOptions given, String settings) {
+  @Override
+  public Runnable readAhead() {
+    if (hasChanged()) {
+      DebugLog.log("reading %s ahead", file());
+      ahead.set(read(options()));
+    }
+    return () ->
+        Optional.ofNullable(ahead.getAndSet(null))
+            .flatMap(Read::opened)
+            .ifPresent(LinkedFiles.Opened::close);
+  }
+
+  private Read read(ModuleOptions given) {
     ModuleOptions options = given.only(claimable());
-    // Hashed first, so that an edit during the run is noticed by the next one.
-    Map<String, String> before = ModuleState.hashes(List.of(file()), layout.root());
-    Optional<LinkedFiles.Opened> opened = linked(options);
+    return new Read(options, ModuleState.hashes(List.of(file()), layout.root()), linked(options));
+  }
+
+  private Project.Opened compile(ModuleOptions given, String settings) {
+    Read read = Optional.ofNullable(ahead.getAndSet(null)).orElseGet(() -> read(given));
+    ModuleOptions options = read.options();
+    Optional<LinkedFiles.Opened> opened = read.opened();
     if (opened.isEmpty()) {
       return withoutFunctions();
     }
@@ -240,7 +269,7 @@ final class CModule implements Project.Source {
       DecisionModel model = linked.engine().source();
       Set<String> executed =
           options.existing().map(each -> each.of(model).functions(model)).orElse(Set.of());
-      Claim claim = claim(survey, before, settings, executed);
+      Claim claim = claim(survey, read.before(), settings, executed);
       OpenModule module =
           ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
       judge.ifPresent(each -> each.compare(linked.program()));

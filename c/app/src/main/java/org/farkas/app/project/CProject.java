@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.c.WarmUp;
 import org.farkas.app.project.build.CMakeLists;
 import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.buildsystem.BuildRequest;
@@ -85,7 +86,7 @@ public final class CProject implements Project, AutoCloseable {
   final HeaderOwners headerOwners;
 
   /** The functions of headers that a module has claimed, by place and name. */
-  final Set<String> headerFunctions = new HashSet<>();
+  final Set<String> headerFunctions = ConcurrentHashMap.newKeySet();
 
   private final ProjectInventory inventory;
 
@@ -248,6 +249,11 @@ public final class CProject implements Project, AutoCloseable {
   /** Runs the project. */
   public ProjectJob.Outcome run(Budget whole) {
     ConflictMarkers.requireNone(options.out());
+    boolean isFirst = modules.stream().anyMatch(CModule::mayWait);
+    return isFirst ? WarmUp.during(() -> runModules(whole)) : runModules(whole);
+  }
+
+  private ProjectJob.Outcome runModules(Budget whole) {
     nameModules();
     if (options.onlyMeasures()) {
       return new ProjectJob(this, options, user, whole).run();

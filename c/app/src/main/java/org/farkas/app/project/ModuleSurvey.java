@@ -90,7 +90,7 @@ record ModuleSurvey(
       LinkedFiles.Opened module, GenerateOptions options, Path root, UnaryOperator<Path> original) {
     Program program = module.engine().program();
     SourceModel source = program.source();
-    StaticHelpers helpers = new StaticHelpers(program);
+    StaticHelpers helpers = StaticHelpers.of(program);
     Set<String> preconditions = options.source().entries().preconditions();
     UnaryOperator<SourceSpan> placed =
         where ->

@@ -126,7 +126,7 @@ record StubFallback(
     Optional<StaticHelpers> helpers =
         Optional.of(program)
             .filter(_ -> source.language().has(Language.Trait.GENERATED_ENTRIES))
-            .map(StaticHelpers::new);
+            .map(StaticHelpers::of);
     List<String> uncovered =
         source.functions().stream()
             .filter(each -> shown.contains(source.shownName(each.name())))

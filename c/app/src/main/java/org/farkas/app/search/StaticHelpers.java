@@ -1,7 +1,5 @@
 package org.farkas.app.search;
 
-import org.farkas.harness.FileHarness;
-import org.farkas.harness.script.Thunk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Reachable;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
+import org.farkas.harness.FileHarness;
+import org.farkas.harness.script.Thunk;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
@@ -47,7 +48,14 @@ public final class StaticHelpers {
   /** By C++ template, its instances, if their entries call all that the file makes. */
   private final Map<String, Set<String>> instances = new HashMap<>();
 
-  public StaticHelpers(Program program) {
+  private static final WeakIdentityCache<Program, StaticHelpers> KNOWN =
+      new WeakIdentityCache<>(StaticHelpers::new);
+
+  public static StaticHelpers of(Program program) {
+    return KNOWN.get(program);
+  }
+
+  private StaticHelpers(Program program) {
     CallGraph calls = CallGraph.of(program.module());
     Path file = program.originalFile().normalize();
     List<FunctionInfo> defined =
@@ -140,7 +148,9 @@ public final class StaticHelpers {
         && (cpp.symbol().isEmpty()
             || !function.callable()
             || calls.addressTaken().contains(cpp.symbol()) // a virtual method
-            || calls.directCallees(Thunk.symbol(FileHarness.unitThunk(function.name()))).contains(cpp.symbol()));
+            || calls
+                .directCallees(Thunk.symbol(FileHarness.unitThunk(function.name())))
+                .contains(cpp.symbol()));
   }
 
   private static Set<String> reached(String entry, Set<String> candidates, CallGraph calls) {
@@ -190,6 +200,8 @@ public final class StaticHelpers {
     if (instances.containsKey(helper)) {
       return entryPoints.containsAll(instances(helper));
     }
-    return allCallersKnown && isHelper(helper) && entryPoints.containsAll(callers(helper));
+    return allCallersKnown
+        && isHelper(helper)
+        && (entryPoints.equals(callers(helper)) || entryPoints.containsAll(callers(helper)));
   }
 }

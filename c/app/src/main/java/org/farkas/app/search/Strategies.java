@@ -49,9 +49,6 @@ public final class Strategies {
               DEFAULT,
               portfolio(IntervalSearch::new, FuzzSearch::new, false)));
 
-  /** A prover starts only if so many times its preparation is left. */
-  private static final int PREPARATIONS_PER_PROOF = 16;
-
   private static final Strategy FUZZING =
       new Strategy("sweep", List.of(FuzzSearch::sweeping), Strategy.RandomUse.NEVER);
   private static final Strategy GUESSING =
@@ -121,9 +118,7 @@ public final class Strategies {
    */
   private static Search.Factory whereUseful(Search.Factory prover) {
     return (task, confirmer, statistics) ->
-        CallHistory.of(task.function()).isEmpty()
-                && task.budget().remainingMillis()
-                    >= PREPARATIONS_PER_PROOF * task.code().preparationMillis()
+        CallHistory.of(task.function()).isEmpty() && task.code().affordsProof(task.budget())
             ? prover.open(task, confirmer, statistics)
             : _ -> false;
   }

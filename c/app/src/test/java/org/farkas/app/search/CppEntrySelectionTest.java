@@ -117,7 +117,7 @@ class CppEntrySelectionTest {
   @Test
   void aPrivateMethodIsSearchedOnlyThroughEntriesThatBuildItsClass() throws IOException {
     StaticHelpers helpers =
-        new StaticHelpers(
+        StaticHelpers.of(
             load(
                 TEXT + "extern \"C\" int getpid();\nint third() { return getpid(); }\n",
                 EntryRequest.DIRECT));

@@ -96,6 +96,8 @@ public final class Portfolio {
       }
       boolean complete =
           scheduler.run(use == Strategy.RandomUse.NEVER ? List.of() : List.of(random));
+      // Searches that lacked the time to start would have work in a longer pass.
+      complete &= done() || task.code().affordsProof(task.budget());
       DebugLog.log(
           "searches of %s end%s", task.function().name(), complete ? "" : " with work left");
       if (scheduler.hasTimeToPrepare()) {

@@ -60,9 +60,6 @@ public final class ExploreSearch implements Search {
   /** Each target costs a walk through all code, which no budget can stop. */
   private static final int MAX_TARGETS_FOR_GUESSES = 200;
 
-  /** In a huge function, another round pays only with so many times its preparation left. */
-  private static final int PREPARATIONS_PER_ROUND = 16;
-
   private final UnitTask task;
   private final SolverStatistics statistics;
   private final ShapeGuess firstGuess;
@@ -160,8 +157,7 @@ public final class ExploreSearch implements Search {
     interrupted = Optional.empty();
     boolean room =
         rounds.size() < MAX_ROUNDS
-            && task.budget().remainingMillis()
-                >= PREPARATIONS_PER_ROUND * task.code().preparationMillis()
+            && task.code().affordsProof(task.budget())
             && task.ledger().targets().size() <= MAX_TARGETS_FOR_ROUNDS;
     if (room && !grownFrom.contains(current)) {
       SequencedSet<Assumption> blocking =

@@ -153,13 +153,18 @@ public final class NativeBuild {
     for (Path companion : replaySource.companions()) {
       hash.add(Files.readAllBytes(companion));
     }
-    ReplayRuntime.sources().values().forEach(hash::add);
+    hash.add(ReplayRuntime.HASH);
     return hash.add(harness(false).text()).toString();
   }
 
   private Harness harness(boolean standalone) {
     return HarnessWriter.write(
-        replaySource.source(), replaySource.bitcode().scripts(), stubs, replaySource.endingStubs(), omitted, standalone);
+        replaySource.source(),
+        replaySource.bitcode().scripts(),
+        stubs,
+        replaySource.endingStubs(),
+        omitted,
+        standalone);
   }
 
   private NativeProgram moveTo(Path kept, Path folder, NativeProgram program) {

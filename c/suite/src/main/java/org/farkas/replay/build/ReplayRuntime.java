@@ -58,7 +58,8 @@ public final class ReplayRuntime {
           "recording.h",
           "observer.h",
           "stubs.h",
-          "streams.h", "scripts.h",
+          "streams.h",
+          "scripts.h",
           "server.h");
 
   private static final List<String> FLAGS =
@@ -67,7 +68,7 @@ public final class ReplayRuntime {
           "-O1",
           "-w",
           "-ffreestanding",
-"-funwind-tables",
+          "-funwind-tables",
           "-fno-stack-protector",
           "-fno-pic",
           "-fno-pie",
@@ -78,6 +79,11 @@ public final class ReplayRuntime {
           "\\b__wrap_(\\w+)\\(|^FARKAS_(?:PRINT|PRINT_LIST|CHARACTER)\\((\\w+),",
           Pattern.MULTILINE);
 
+  private static final Map<String, String> SOURCES = sources();
+
+  /** Of the text of all source files. */
+  static final String HASH = new ContentHash().add(List.copyOf(SOURCES.values())).toString();
+
   /**
    * Functions of the C library that the run-time replaces by {@code --wrap}: its {@code __wrap_}s.
    */
@@ -87,7 +93,7 @@ public final class ReplayRuntime {
 
   private static List<String> wrapped() {
     SortedSet<String> names = new TreeSet<>();
-    for (String text : sources().values()) {
+    for (String text : SOURCES.values()) {
       Matcher matcher = WRAPPER.matcher(text);
       while (matcher.find()) {
         names.add(matcher.group(1) == null ? matcher.group(2) : matcher.group(1));
@@ -97,7 +103,7 @@ public final class ReplayRuntime {
   }
 
   /** The text of all source files, by name. */
-  static Map<String, String> sources() {
+  private static Map<String, String> sources() {
     Map<String, String> sources = new LinkedHashMap<>();
     for (String file : FILES) {
       sources.put(
@@ -119,17 +125,15 @@ public final class ReplayRuntime {
    * @param scratch used for the compiler's output, and for everything if the cache can't be written
    */
   public static Path object(String mainFile, Path clang, List<String> targetFlags, Path scratch) {
-    Map<String, String> sources = sources();
     ContentHash hash =
-        new ContentHash().add(mainFile).add(FLAGS).add(targetFlags).add(clang.toString());
-    sources.values().forEach(hash::add);
+        new ContentHash().add(mainFile).add(FLAGS).add(targetFlags).add(clang.toString()).add(HASH);
     Path cached = NativeLibraries.cacheDirectory().resolve("replay").resolve(hash + ".o");
     if (Files.isRegularFile(cached)) {
       return cached;
     }
     try {
       Path folder = Files.createTempDirectory(scratch, "runtime");
-      for (Map.Entry<String, String> source : sources.entrySet()) {
+      for (Map.Entry<String, String> source : SOURCES.entrySet()) {
         Files.writeString(folder.resolve(source.getKey()), source.getValue());
       }
       Path object = folder.resolve("runtime.o");

@@ -70,7 +70,8 @@ public final class ValueClasses {
    * @param ownFiles the module's file, and those that the user links with it
    * @param refused gets the reason why a value class stays a stub
    */
-  public LinkWrappers of(ModuleSource module, Set<Path> ownFiles, Consumer<String> refused) {
+  public synchronized LinkWrappers of(
+      ModuleSource module, Set<Path> ownFiles, Consumer<String> refused) {
     if (code.files().size() < 2 || !IncludedSource.canInclude(scans.path(module).toString())) {
       return LinkWrappers.NONE;
     }

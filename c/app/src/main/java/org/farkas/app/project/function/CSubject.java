@@ -154,7 +154,9 @@ public final class CSubject implements Subject, AutoCloseable {
     }
     engine.prepare(); // before the budget starts
     engine.uncontainedNote().ifPresent(user::note);
-    return new NamedFunctionRun(own, engine, user, unit).run();
+    return new NamedFunctionRun(
+            own.withWork(own.work().forTargets(unit.ledger().targets().size())), engine, user, unit)
+        .run();
   }
 
   /**

@@ -57,8 +57,8 @@ final class ModuleVerdicts {
           .filter(_ -> instances(function).size() == module.helpers.instances(function).size());
     }
     Set<String> callers = module.helpers.callers(function);
-    return callers.stream().allMatch(each -> proof(each, target).isPresent())
-            && module.helpers.areAllCallers(function, callers)
+    return module.helpers.areAllCallers(function, callers)
+            && callers.stream().allMatch(each -> proof(each, target).isPresent())
         ? Optional.of(joined(List.copyOf(callers), target, List.of()))
         : Optional.empty();
   }

@@ -96,7 +96,7 @@ public final class OpenModule {
     this.user = user;
     this.committed = new CommittedTests(layout.resolve(ProjectLayout.module(name)));
     this.existing = options.existing().map(each -> each.of(engine.source()));
-    this.helpers = new StaticHelpers(engine.program());
+    this.helpers = StaticHelpers.of(engine.program());
     this.coverage =
         new ModuleCoverage(
             ledger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));

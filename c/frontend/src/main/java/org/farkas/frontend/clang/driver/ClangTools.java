@@ -27,6 +27,7 @@ import org.farkas.base.NativeLibraries;
 public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
   private static final String FOLDER = "/org/bytedeco/llvm/linux-x86_64/";
   private static final String CACHE_PROPERTY = "org.bytedeco.javacpp.cachedir";
+  private static final Object LOADING = new Object();
   private static ClangTools tools;
   private static boolean librariesLoaded;
 
@@ -42,17 +43,25 @@ public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
    * Loads libclang and LLVM-C into this process from the same cache. To be called before the first
    * use of a class of {@code org.bytedeco.llvm}.
    */
-  public static synchronized void loadLibraries() {
-    if (!librariesLoaded) {
+  public static void loadLibraries() {
+    prepareCacheOnce();
+    synchronized (LOADING) {
+      if (!librariesLoaded) {
+        Loader.load(clang.class);
+        Loader.load(LLVM.class);
+        // Otherwise LLVM verifies each module that it parses, and ends the process after an error.
+        LLVM.LLVMParseCommandLineOptions(
+            2,
+            new PointerPointer<BytePointer>("farkas", "-disable-auto-upgrade-debug-info"),
+            new BytePointer(""));
+        librariesLoaded = true;
+      }
+    }
+  }
+
+  private static synchronized void prepareCacheOnce() {
+    if (tools == null) {
       prepareCache();
-      Loader.load(clang.class);
-      Loader.load(LLVM.class);
-      // Otherwise LLVM verifies each module that it parses, and ends the process after an error.
-      LLVM.LLVMParseCommandLineOptions(
-          2,
-          new PointerPointer<BytePointer>("farkas", "-disable-auto-upgrade-debug-info"),
-          new BytePointer(""));
-      librariesLoaded = true;
     }
   }
 

@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.cpp.declared;
 import static org.bytedeco.llvm.global.clang.CXCursor_ClassDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplatePartialSpecialization;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
@@ -65,6 +66,10 @@ public final class CppNames {
 
   /** How a call names a method after the dot. */
   public static String member(CXCursor function) {
+    if (function.kind() == CXCursor_ConversionFunction && Cursors.name(function).contains("*)(")) {
+      // A pointer to a function cannot be spelled after the word operator.
+      return "operator __typeof__(" + of(CppTypes.result(function)) + ")";
+    }
     return Cursors.name(function) + TemplateArguments.of(function);
   }
 
