@@ -114,6 +114,15 @@ few_processors() {
 if few_processors; then
   # That alone would shrink the code cache, which then causes full collections.
   java_options+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m)
+  # Code that runs only a few hundred times is quicker to interpret than to compile.
+  java_options+=(-XX:Tier3InvocationThreshold=600 -XX:Tier3MinInvocationThreshold=300)
+  java_options+=(-XX:Tier3CompileThreshold=3500)
+fi
+
+# Large pages save most page faults of a short run. Java warns where the kernel has none.
+large_pages=/sys/kernel/mm/transparent_hugepage/enabled
+if [ -r $large_pages ] && [[ $(<$large_pages) == *'[madvise]'* ]]; then
+  java_options+=(-XX:+UseTransparentHugePages)
 fi
 
 # libclang's crash recovery would take over SIGSEGV, which the JVM needs.
@@ -182,7 +191,20 @@ package_jar() {
   # On this JDK Maven compiles all modules in its own process, instead of starting javac for each.
   JAVA_HOME=$jdk MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}" \
     maven -Dmaven.test.skip=true "$@" package || return
+  prelink && rm -f "$jar" "${jar%/*}"/lib/farkas-*.jar || return 5
+  maven -q -Dmaven.test.skip=true -Dmaven.main.skip "$@" package || return
   printf '%s\n' "$sources" >"$stamp"
+}
+
+# prelink: rewrites the compiled classes, so the tests run what the jars hold. Those of jvm stay,
+# because some are copied into other processes by name.
+prelink() {
+  local module folders=()
+  for module in "${product_modules[@]}"; do
+    [ "$module" = jvm ] || folders+=("$root/$module/target/classes")
+  done
+  "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jar" \
+    org.farkas.cli.prelink.Prelinker "${folders[@]}"
 }
 
 # The Spark module is built apart from the tool, so that only campaigns download Spark.

@@ -167,8 +167,10 @@ public final class QueuedFile {
 
   /** Writes and tries the suite, which uses up the time that is reserved for that. */
   public <T> T deliver(Supplier<T> work) {
-    return call(
-        Rank.DELIVERY,
+    // It goes before the other work of its file, which can use the time of the trial.
+    return queue.processors.call(
+        queue.effective(Rank.DELIVERY),
+        priority(Rank.DELIVERY) + (queue.deterministic ? 0 : 1),
         () -> {
           account.startDelivery(this);
           return work.get();

@@ -113,7 +113,7 @@ public record SuiteCompiler(
     String object = work.resolve("tests.o").toString();
     List<String> command = command();
     command.addAll(more);
-    command.addAll(List.of("-c", "-", "-o", object));
+    command.addAll(List.of("-pipe", "-c", "-", "-o", object));
     Path input = Files.writeString(work.resolve("input"), text);
     long millis = build.cpp() ? NativeBuild.CPP_TIMEOUT_MILLIS : NativeBuild.TIMEOUT_MILLIS;
     try (var _ = Activity.COMPILERS.start()) {
