@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.farkas.app.c.CResult;
 import org.farkas.app.c.IncludedFiles;
-import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
 import org.farkas.app.jvm.JavaResult;
@@ -55,13 +54,7 @@ final class ResultArguments {
   static ResultLanguage.Choice languages(Session session, boolean checked) {
     Function<Path, Optional<CertifyResult>> certify =
         checked ? certify(session) : _ -> Optional.empty();
-    IncludedFiles included = new IncludedFiles(session.engines());
-    return (language, folder, result) -> {
-      CertificateChecks checks = new CertificateChecks(folder, certify);
-      return language.equals("java")
-          ? new JavaResult(folder, checks)
-          : new CResult(folder, result, checks, included);
-    };
+    return CResult.unlessJava(JavaResult::new, certify, new IncludedFiles(session.engines()));
   }
 
   /** Runs {@code certify} with its defaults on the folder of one result. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.farkas.base.FrontEndPass;
 import org.junit.jupiter.api.Test;
 
 /** What a project run does with too little time, and with more. */
@@ -40,6 +41,30 @@ class ProjectBudgetTest extends ProjectFixture {
 
     assertThat(farkasInRealTime(command)).as(said()).isZero();
     assertThat(searched()).containsExactly("b");
+  }
+
+  @Test
+  @Unstrengthened
+  void filesThatAreReadAheadClaimInOrderAndReportTheirErrorsOnce() throws IOException {
+    file("shared.h", "static inline int sign(int x) { return x < 0 ? -1 : 1; }\n");
+    for (String name : List.of("a", "b", "d")) {
+      file(name + ".c", "#include \"shared.h\"\nint " + name + "(int x) { return sign(x); }\n");
+    }
+    file("c.c", "int c(void) { return missing; }\n");
+
+    assertThat(
+            farkasInRealTime(
+                List.of("generate", root().toString(), "--out=" + output(), "--jobs=7")))
+        .as(said())
+        .isEqualTo(2);
+
+    assertThat(
+            said().lines().filter(line -> line.startsWith("farkas:") && line.contains("'missing'")))
+        .hasSize(1);
+    assertThat(searched()).containsExactlyInAnyOrder("a", "b", "d", "sign");
+    assertThat(output().resolve("modules/a/sign")).exists();
+    assertThat(FrontEndPass.counts().get(root().resolve("d.c")))
+        .containsEntry(FrontEndPass.BITCODE, 1);
   }
 
   @Test

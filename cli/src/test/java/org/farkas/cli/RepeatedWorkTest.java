@@ -96,6 +96,8 @@ class RepeatedWorkTest extends CommandLineFixture {
              public:
               void set(std::uint8_t level) { level_ = level; }
               int full() const { return level_ > 9 ? 1 : 0; }
+              typedef void (*Truth)(Gauge ***);
+              operator Truth() const { return nullptr; }
             };
             """);
 

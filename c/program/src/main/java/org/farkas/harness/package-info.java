@@ -1,2 +1,2 @@
-/** Writes the harness of a C++ file: its thunks, builders and entries. */
+/** Writes the harness of a C++ file: its thunks and scripts. */
 package org.farkas.harness;

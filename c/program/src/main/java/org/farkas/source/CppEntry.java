@@ -10,9 +10,9 @@ import org.farkas.source.tree.Expression;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The calls that a test of a C++ function makes. The front end appends them to the program as a
- * function with C linkage, which searches, checker and replay take for the unit. The emitter writes
- * the calls that an input vector selects.
+ * The calls that a test of a C++ function makes. They become a script with the parameters of a C
+ * function, which searches, checker and replay take for the unit. The emitter writes the calls that
+ * an input vector selects.
  *
  * <p>The function returns a structure: {@link #STEP}, {@link #THROWN}, and the members of views.
  *

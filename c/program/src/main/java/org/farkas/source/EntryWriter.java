@@ -19,7 +19,7 @@ public interface EntryWriter {
   /** What all its entries need. It precedes the stubs. */
   String prelude();
 
-  /** An entry, after the definitions that it needs and that no earlier entry has needed. */
+  /** The definitions that an entry needs and that no earlier entry has needed. */
   String write(FunctionInfo function, CppEntry entry);
 
   /** The places in entries that an error under a line marker is about. */

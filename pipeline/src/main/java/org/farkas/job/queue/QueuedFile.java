@@ -1,11 +1,13 @@
 package org.farkas.job.queue;
 
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
+import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.jspecify.annotations.NullMarked;
@@ -150,6 +152,25 @@ public final class QueuedFile {
     }
   }
 
+  /**
+   * The same, but the other work starts when the first waits for a compiler, or else at its end.
+   */
+  public void whileCompiling(Runnable work, Runnable other) {
+    Semaphore turn = new Semaphore(0);
+    together(
+        () -> {
+          try {
+            Activity.COMPILERS.watch(work, turn::release);
+          } finally {
+            turn.release();
+          }
+        },
+        () -> {
+          turn.acquireUninterruptibly();
+          other.run();
+        });
+  }
+
   private record Once(Runnable work, double priority, Budget whole) implements Step {
     @Override
     public boolean run() {
@@ -167,10 +188,8 @@ public final class QueuedFile {
 
   /** Writes and tries the suite, which uses up the time that is reserved for that. */
   public <T> T deliver(Supplier<T> work) {
-    // It goes before the other work of its file, which can use the time of the trial.
-    return queue.processors.call(
-        queue.effective(Rank.DELIVERY),
-        priority(Rank.DELIVERY) + (queue.deterministic ? 0 : 1),
+    return call(
+        Rank.DELIVERY,
         () -> {
           account.startDelivery(this);
           return work.get();

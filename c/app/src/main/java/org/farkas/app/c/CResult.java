@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.certify.CertificateChecks;
+import org.farkas.app.certify.CertifyResult;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.report.ResultLanguage;
 import org.farkas.base.DiagnosticException;
@@ -55,6 +58,19 @@ public final class CResult implements ResultLanguage {
     this.inputs = RecordJson.tree(inputsFolder.resolve(InputsFile.PATH));
     this.module = result.at("/unit/function").asText().isEmpty();
     this.plainC = !result.path("language").asText().equals("c++");
+  }
+
+  /** Reads each result as one of C or C++, unless it is one of Java. */
+  public static Choice unlessJava(
+      BiFunction<Path, CertificateChecks, ResultLanguage> java,
+      Function<Path, Optional<CertifyResult>> certify,
+      IncludedFiles included) {
+    return (language, folder, result) -> {
+      CertificateChecks checks = new CertificateChecks(folder, certify);
+      return language.equals("java")
+          ? java.apply(folder, checks)
+          : new CResult(folder, result, checks, included);
+    };
   }
 
   @Override

@@ -1,7 +1,6 @@
 package org.farkas.app.delivery;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,10 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.criteria.Ledger;
@@ -25,10 +21,8 @@ import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.InputSpellings;
 import org.farkas.search.Candidate;
-import org.farkas.search.shrink.EntryParameters;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
-import org.farkas.source.CallSequence;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
@@ -42,29 +36,14 @@ import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.ScalarCell;
-import org.farkas.testcase.StubCall;
 import org.jspecify.annotations.NullMarked;
 
-/** Says what the unit does in a test of C or C++, and with which inputs, for the test's name. */
+/** Says what the unit does in a test of C or C++, for the test's name. */
 @NullMarked
 public final class TestedCalls {
-  /** Larger objects are buffers and tables, whose single elements say little. */
-  private static final int MAX_OBJECT_BYTES = 2_048;
-
-  private static final int MAX_ELEMENTS = 16;
-
-  /** Objects beyond these many facts lie deep behind pointers. */
-  private static final int ENOUGH_FACTS = 200;
-
-  /** Longer numbers say nothing in a name. */
-  private static final Pattern TELLING =
-      Pattern.compile("-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*");
-
   /** By run, and by whether it is clean. A test is named for its function, and for its module. */
   private static final WeakIdentityCache<NativeRun, Map<Boolean, TestedCall>> CALLS =
       new WeakIdentityCache<>(_ -> new ConcurrentHashMap<>());
@@ -72,14 +51,15 @@ public final class TestedCalls {
   private final SourceModel source;
   private final Candidate test;
   private final FunctionInfo unit;
-  private final InputSpellings spellings;
+  private final InputFacts facts;
   private final SkippedBytes skipped;
 
   private TestedCalls(SourceModel source, Candidate test) {
     this.source = source;
     this.test = test;
     this.unit = source.function(test.inputs().kind().unit()).orElseThrow();
-    this.spellings = new InputSpellings(source, source.constants(), test.inputs());
+    this.facts =
+        new InputFacts(source, test, new InputSpellings(source, source.constants(), test.inputs()));
     this.skipped = Masks.of(test.unknown());
   }
 
@@ -100,7 +80,7 @@ public final class TestedCalls {
 
   private TestedCall call() {
     String behaviour = test.clean() ? behaviour() : "fails";
-    return new TestedCall(unit.name(), unit.qualifiedName(), behaviour, inputs());
+    return new TestedCall(unit.name(), unit.qualifiedName(), behaviour, facts.inputs());
   }
 
   private String behaviour() {
@@ -130,7 +110,7 @@ public final class TestedCalls {
     while (last > 0 && Repetitions.times(test.inputs(), last) == 0) {
       last--;
     }
-    return returns(type, returned, last * type.sizeBytes(), spellings.ofResult(unit));
+    return returns(type, returned, last * type.sizeBytes(), facts.spellings().ofResult(unit));
   }
 
   private Optional<String> result(CppEntry entry, ObjectValue returned) {
@@ -173,7 +153,7 @@ public final class TestedCalls {
       PointerTarget target = returned.targetAt(offset);
       return Optional.of(target instanceof PointerTarget.Null ? "returns NULL" : "returns pointer");
     }
-    return spelled(type, returned, offset * Byte.SIZE, bitsOf(type), spelling)
+    return InputFacts.spelled(type, returned, offset * Byte.SIZE, bitsOf(type), spelling)
         .map(value -> "returns " + value);
   }
 
@@ -181,20 +161,10 @@ public final class TestedCalls {
     return (int) type.sizeBytes() * Byte.SIZE;
   }
 
-  private static Optional<String> spelled(
-      CType type, ObjectValue value, long bitOffset, int bitWidth, ValueSpelling spelling) {
-    boolean scalar =
-        type.isInteger() || (type instanceof CType.Floating it && ScalarCell.varies(it));
-    return Optional.of(type)
-        .filter(_ -> scalar)
-        .map(_ -> spelling.scalar(type, value, bitOffset, bitWidth))
-        .filter(text -> TELLING.matcher(text).matches() && !text.contains("("));
-  }
-
   /** The first scalar that the call changes; one whose new value has a name is preferred. */
   private Optional<String> change() {
     List<String> changes = new ArrayList<>();
-    for (InputObject object : smallObjects().toList()) {
+    for (InputObject object : facts.smallObjects().toList()) {
       ObjectValue before = test.inputs().values().get(object.id());
       if (object.id() >= test.run().after().size()
           || !(object.origin() instanceof InputObject.Pointee
@@ -207,10 +177,12 @@ public final class TestedCalls {
             && cell.get(before) != cell.get(after)
             && !skipped.ofObject(object.id()).touches(cell.bitOffset() / Byte.SIZE, 1)) {
           String name =
-              label(cell.path())
+              facts
+                  .label(cell.path())
                   .replaceAll("\\[\\d+]|\\{\\d+}|.*(\\.|->)|\\*|\\w*_(new|call)\\d_", "");
           Optional<String> value =
-              spelled(cell, after, object)
+              facts
+                  .spelled(cell, after, object)
                   .filter(text -> text.matches("-?[A-Za-z].*") && !cell.path().endsWith("]"));
           changes.add("sets " + name + value.map(text -> " to " + text).orElse(""));
         }
@@ -332,77 +304,5 @@ public final class TestedCalls {
             .findFirst()
             .map(made -> "after " + made.call().callee())
             .orElse("on a new object"));
-  }
-
-  private List<String> inputs() {
-    List<String> facts = new ArrayList<>();
-    for (InputObject object : smallObjects().sorted(Comparator.comparingInt(this::rank)).toList()) {
-      if (facts.size() >= ENOUGH_FACTS) {
-        break;
-      }
-      ObjectValue value = test.inputs().values().get(object.id());
-      ValueSpelling spelling = spellings.of(object.id());
-      List<ScalarCell> cells = ScalarCell.of(object);
-      for (ScalarCell cell :
-          object.elementType().isNumber()
-              ? cells.subList(0, Math.min(cells.size(), MAX_ELEMENTS))
-              : cells) {
-        spelled(cell.type(), value, cell.bitOffset(), cell.bitWidth(), spelling)
-            .ifPresent(it -> facts.add(label(object, cell) + " == " + it));
-      }
-      for (PointerSlot slot : object.slots()) {
-        boolean none = slot.in(value) instanceof PointerTarget.Null;
-        facts.add(label(slot.path()) + (none ? " == NULL" : " != NULL"));
-      }
-    }
-    facts.removeIf(fact -> fact.contains("__"));
-    return facts;
-  }
-
-  /** The last result of a stub is the likeliest cause, and what the call overwrites the least. */
-  private int rank(InputObject object) {
-    List<StubCall> calls = test.inputs().stubCalls();
-    List<ObjectValue> after = test.run().after();
-    if (!calls.isEmpty() && calls.getLast().result().equals(Optional.of(object.id()))) {
-      return 0;
-    }
-    boolean changed =
-        object.id() < after.size()
-            && !Arrays.equals(
-                after.get(object.id()).bytes(), test.inputs().values().get(object.id()).bytes());
-    return changed ? 2 : 1;
-  }
-
-  private Optional<String> spelled(ScalarCell cell, ObjectValue value, InputObject object) {
-    return spelled(
-        cell.type(), value, cell.bitOffset(), cell.bitWidth(), spellings.of(object.id()));
-  }
-
-  private Stream<InputObject> smallObjects() {
-    return IntStream.range(0, test.inputs().objectCount())
-        .boxed()
-        .filter(Predicate.not(PreparedInputs.unused(test.inputs())::contains))
-        .map(test.inputs()::object)
-        .filter(new EntryParameters(source, test.inputs())::isArgument)
-        .filter(object -> object.sizeBytes() <= MAX_OBJECT_BYTES && !object.holdsInput());
-  }
-
-  /** What a stub writes is known by its parameter, as in the conditions that test it. */
-  private String label(InputObject object, ScalarCell cell) {
-    if (object.origin() instanceof InputObject.StubOutput output
-        && output.parameter() >= 0
-        && cell.path().equals(object.name())) {
-      return source.function(output.function()).stream()
-          .flatMap(stub -> stub.parameters().stream().skip(output.parameter()).limit(1))
-          .map(FunctionInfo.Parameter::name)
-          .filter(name -> !name.isEmpty())
-          .findFirst()
-          .orElse(object.name());
-    }
-    return label(cell.path());
-  }
-
-  private String label(String path) {
-    return PreparedInputs.label(test.inputs(), CallSequence.spoken(path));
   }
 }
