@@ -32,10 +32,10 @@ public record Work(
 
   private static final double STRENGTHENING_SHARE = 0.07;
 
-  /** A function with more targets takes seconds to read, build and deliver. */
-  private static final int MANY_TARGETS = 2_000;
+  /** A function with more conditions takes seconds to read, build and deliver. */
+  private static final int MANY_CONDITIONS = 2_000;
 
-  private static final double FIXED_MILLIS_PER_TARGET = 1.5;
+  private static final double FIXED_MILLIS_PER_CONDITION = 2.5;
   private static final double LEAST_SEARCH_SHARE = 0.4;
 
   /** With the default minimisation, and without strengthening. */
@@ -60,9 +60,9 @@ public record Work(
   }
 
   /** The same, less the fixed costs of a huge function, so that its run ends near the budget. */
-  public Work forTargets(int targets) {
+  public Work forConditions(int conditions) {
     double fixed =
-        deterministic ? 0 : FIXED_MILLIS_PER_TARGET * Math.max(0, targets - MANY_TARGETS);
+        deterministic ? 0 : FIXED_MILLIS_PER_CONDITION * Math.max(0, conditions - MANY_CONDITIONS);
     return withBudget(
         Math.max(budgetMillis - (long) fixed, (long) (LEAST_SEARCH_SHARE * budgetMillis)));
   }

@@ -8,10 +8,10 @@ class WorkTest {
   @Test
   void onlyAHugeFunctionPaysItsFixedCostsFromABudgetInRealTime() {
     Work work = Work.ofMillis(10_000);
-    assertThat(work.forTargets(2_000)).isEqualTo(work);
-    assertThat(work.forTargets(4_000).budgetMillis()).isEqualTo(7_000);
-    assertThat(work.forTargets(90_000).budgetMillis()).isEqualTo(4_000);
+    assertThat(work.forConditions(2_000)).isEqualTo(work);
+    assertThat(work.forConditions(4_000).budgetMillis()).isEqualTo(5_000);
+    assertThat(work.forConditions(90_000).budgetMillis()).isEqualTo(4_000);
     Work counted = new Work(10_000, true, 1, 1, 1);
-    assertThat(counted.forTargets(90_000)).isEqualTo(counted);
+    assertThat(counted.forConditions(90_000)).isEqualTo(counted);
   }
 }

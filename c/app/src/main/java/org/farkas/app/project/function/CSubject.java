@@ -154,8 +154,9 @@ public final class CSubject implements Subject, AutoCloseable {
     }
     engine.prepare(); // before the budget starts
     engine.uncontainedNote().ifPresent(user::note);
+    int conditions = unit.decisions().stream().mapToInt(each -> each.conditions().size()).sum();
     return new NamedFunctionRun(
-            own.withWork(own.work().forTargets(unit.ledger().targets().size())), engine, user, unit)
+            own.withWork(own.work().forConditions(conditions)), engine, user, unit)
         .run();
   }
 
