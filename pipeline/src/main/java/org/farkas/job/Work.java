@@ -32,12 +32,6 @@ public record Work(
 
   private static final double STRENGTHENING_SHARE = 0.07;
 
-  /** A function with more conditions takes seconds to read, build and deliver. */
-  private static final int MANY_CONDITIONS = 2_000;
-
-  private static final double FIXED_MILLIS_PER_CONDITION = 2.5;
-  private static final double LEAST_SEARCH_SHARE = 0.4;
-
   /** With the default minimisation, and without strengthening. */
   public Work(long budgetMillis, boolean deterministic, long seed, int jobs, int workers) {
     this(budgetMillis, deterministic, seed, jobs, workers, Minimisation.DEFAULT, false);
@@ -57,14 +51,6 @@ public record Work(
   /** The same with another budget. */
   public Work withBudget(long millis) {
     return new Work(millis, deterministic, seed, jobs, workers, minimisation, strengthen);
-  }
-
-  /** The same, less the fixed costs of a huge function, so that its run ends near the budget. */
-  public Work forConditions(int conditions) {
-    double fixed =
-        deterministic ? 0 : FIXED_MILLIS_PER_CONDITION * Math.max(0, conditions - MANY_CONDITIONS);
-    return withBudget(
-        Math.max(budgetMillis - (long) fixed, (long) (LEAST_SEARCH_SHARE * budgetMillis)));
   }
 
   /** The budget of a unit, starting now, as a part of the budget of the whole run. */

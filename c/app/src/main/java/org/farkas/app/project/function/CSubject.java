@@ -154,10 +154,7 @@ public final class CSubject implements Subject, AutoCloseable {
     }
     engine.prepare(); // before the budget starts
     engine.uncontainedNote().ifPresent(user::note);
-    int conditions = unit.decisions().stream().mapToInt(each -> each.conditions().size()).sum();
-    return new NamedFunctionRun(
-            own.withWork(own.work().forConditions(conditions)), engine, user, unit)
-        .run();
+    return new NamedFunctionRun(own, engine, user, unit).run();
   }
 
   /**
