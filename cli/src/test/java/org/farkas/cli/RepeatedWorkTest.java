@@ -17,6 +17,8 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the compiler processes of a run. */
 class RepeatedWorkTest extends CommandLineFixture {
@@ -119,9 +121,10 @@ class RepeatedWorkTest extends CommandLineFixture {
     assertThat(processes("farkas-entries\\.c")).isEmpty();
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"unit.c", "unit.cpp"})
   @InTier(Tier.GATE)
-  void aLargeSuiteIsCompiledOnlyTwiceIfOneTestFails() throws IOException {
+  void aLargeSuiteIsCompiledOnlyTwiceIfOneTestFails(String name) throws IOException {
     StringBuilder text =
         new StringBuilder(
             """
@@ -134,7 +137,7 @@ class RepeatedWorkTest extends CommandLineFixture {
       text.append("case %d: return %d;\n".formatted(i, 3 * i));
     }
 
-    passes(source(text + "} return -1; }"));
+    passes(Files.writeString(folder.resolve(name), text + "} return -1; }"));
 
     assertThat(log.toString().lines().filter(line -> line.contains("its output: 1..")))
         .hasSizeGreaterThan(1)

@@ -1,9 +1,6 @@
 package org.farkas.app.delivery;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,30 +12,20 @@ import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
-import org.farkas.emit.cpp.CppTestBody;
-import org.farkas.emit.cpp.StubVariables;
-import org.farkas.emit.cpp.values.CppRecording;
-import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
-import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
-import org.farkas.frontend.clang.lowering.UsedDoubles;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
-import org.farkas.plan.TestPlanner;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteTrial;
-import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceWords;
-import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,19 +41,9 @@ public final class CppDelivery {
   private final Program program;
   private final SuiteOrder order;
   private final Form form;
-  private final CppDoubles doubles;
-  private final StubVariables variables;
-  private final Set<String> sourceMacros;
-  private final Map<String, Boolean> enumerations;
+  private final CppBodies bodies;
   private final CppTrial trial;
   private final TestStates tests;
-  private final CppRecordings recordings;
-
-  private final TestPlanner planner;
-
-  /** The tests as they were last written. A suite is printed several times. */
-  private final IdentityHashMap<EmissionTest, CppTestBody> bodies = new IdentityHashMap<>();
-
   // What the trials have shown so far.
   private final SortedSet<String> quiet = new TreeSet<>();
   private SortedSet<String> hidden = new TreeSet<>();
@@ -80,8 +57,6 @@ public final class CppDelivery {
    * Whether the plain program has failed. It compiles several times faster, so it then goes first.
    */
   private boolean repairing;
-
-  private NamedConstants constants;
 
   /** Those of the last program that has passed. */
   private List<String> libraries = List.of();
@@ -111,38 +86,8 @@ public final class CppDelivery {
     this.order = order;
     this.gcc = program.toolchain().gcc().map(Path::toString);
     this.form = form;
-    this.doubles = UsedDoubles.of(program.doubles(), program.module());
-    SourceWords words = program.words();
-    this.variables = new StubVariables(doubles.stubs(), words.all());
-    this.sourceMacros = words.macros();
-    this.enumerations = words.enumerations();
-
+    this.bodies = new CppBodies(program, form.allCalls(), recordings);
     this.trial = new CppTrial(program.toolchain(), order.folder(), order.cppBuild(program), builds);
-    this.recordings = recordings;
-
-    this.planner =
-        new TestPlanner(
-            program.source(),
-            form.allCalls()
-                ? AssertedCalls.ALL
-                : AssertedCalls.commandsOf(program.module(), program.source()),
-            doubles.stubs());
-
-    this.constants =
-        program
-            .source()
-            .constants()
-            .without(
-                CppSuite.OWN_MACRO
-                    .asMatchPredicate()
-                    .or(words.undefined()::contains)
-                    .or(
-                        name ->
-                            doubles.included().stream()
-                                .anyMatch(
-                                    it ->
-                                        it.undefined().contains(name)
-                                            || it.renamed().contains(name))));
     this.tests =
         new TestStates(
             order.tests().stream()
@@ -152,20 +97,17 @@ public final class CppDelivery {
 
   /** The tests that cannot be written, or in which the recording finds undefined behaviour. */
   public Delivered draft() {
-    writableTests();
+    bodies.writable(tests);
     return new Delivered(List.of(), tests.remarks(order.plan()), Optional.empty());
   }
 
   /** The tests that can be written, with what they need. */
   private Map<String, Set<String>> prepared() {
-    Map<String, Set<String>> needs = writableTests();
+    Map<String, Set<String>> needs = bodies.writable(tests);
     if (!needs.isEmpty()) {
       EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain().file();
-      hidden = trial.hiddenNames(draft, sourceMacros);
-      constants = constants.without(Set.copyOf(hidden)::contains);
-      if (!hidden.isEmpty()) {
-        bodies.clear();
-      }
+      hidden = trial.hiddenNames(draft, bodies.macros);
+      bodies.hide(hidden);
     }
     return needs;
   }
@@ -191,37 +133,6 @@ public final class CppDelivery {
                     libraries,
                     gccRefusal.isPresent())
                 .with(program.toolchain()));
-  }
-
-  /**
-   * Leaves out the tests that cannot be written, or whose recording has undefined behaviour.
-   * Returns the others with what they need.
-   */
-  private Map<String, Set<String>> writableTests() {
-    Map<String, Set<String>> needs = new LinkedHashMap<>();
-    List<CppTestBody> writable = new ArrayList<>();
-    for (EmissionTest test : tests.matching(_ -> true)) {
-      try {
-        CppTestBody body = body(test, CppRecording.NONE);
-        body.obstacle()
-            .ifPresentOrElse(
-                reason -> tests.leaveOut(SuiteParts.test(test), reason), () -> writable.add(body));
-      } catch (RuntimeException e) {
-        tests.leaveOut(SuiteParts.test(test), Attempt.unwritable(e));
-      }
-    }
-    recordings.record(writable);
-    for (CppTestBody body : writable) {
-      String name = SuiteParts.test(body.test());
-      recordings
-          .of(body.test())
-          .undefinedBehaviour()
-          .ifPresentOrElse(
-              what ->
-                  tests.leaveOut(name, "it has undefined behaviour that UBSan reports: " + what),
-              () -> needs.put(name, body.needs()));
-    }
-    return needs;
   }
 
   private Attempt attempt(Set<String> chosen, Set<String> omitted) {
@@ -294,11 +205,6 @@ public final class CppDelivery {
     return drops;
   }
 
-  private boolean dropsRecording(EmissionTest test, String reason) {
-    bodies.remove(test);
-    return recordings.weaken(test, reason);
-  }
-
   /** The tests that fail in a large suite pass in a small one before all are compiled again. */
   private boolean repairs(
       List<EmissionTest> numbered, CppTrial.Result result, Set<String> omitted) {
@@ -322,7 +228,7 @@ public final class CppDelivery {
         .forEach(
             (number, why) -> {
               if (why.equals(SuiteTrial.TIMED_OUT)
-                  || !dropsRecording(numbered.get(number - 1), why)) {
+                  || !bodies.dropsRecording(numbered.get(number - 1), why)) {
                 tests.weaken(numbered.get(number - 1), why);
               }
             });
@@ -336,7 +242,7 @@ public final class CppDelivery {
     boolean weakened = false;
     for (EmissionTest test : tests.among(chosen)) {
       String reason = parts.getOrDefault(SuiteParts.test(test), parts.get(CppSuite.ACCESSORS));
-      weakened |= reason != null && dropsRecording(test, reason);
+      weakened |= reason != null && bodies.dropsRecording(test, reason);
     }
     return weakened;
   }
@@ -382,7 +288,7 @@ public final class CppDelivery {
             title,
             form.stateful(),
             order.folder().relativize(source()).toString(),
-            sourceMacros),
+            bodies.macros),
         new CppSuite.Build(
             flags(),
             linkFlags(incomplete),
@@ -390,24 +296,10 @@ public final class CppDelivery {
             renamed,
             trial.build().otherParts().stream().map(SuiteBuild.Part::argumentsForCpp).toList(),
             gccRefusal),
-        doubles,
-        variables,
+        bodies.doubles,
+        bodies.variables,
         new Workarounds(omitted, hidden),
-        tests.among(chosen).stream()
-            .map(each -> bodies.computeIfAbsent(each, it -> body(it, recordings.of(it))))
-            .toList());
-  }
-
-  private CppTestBody body(EmissionTest test, CppRecording recording) {
-    CppTestBody.Context context =
-        new CppTestBody.Context(
-            program.source(),
-            doubles.stubs(),
-            variables,
-            new CppValues(constants, enumerations),
-            planner,
-            form.allCalls());
-    return new CppTestBody(test, context, recording);
+        tests.among(chosen).stream().map(bodies::of).toList());
   }
 
   private static List<String> linkFlags(boolean incomplete) {

@@ -34,6 +34,8 @@ import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ShapeGuess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who gets a turn, and how long it is. */
 class PortfolioTest {
@@ -208,6 +210,25 @@ class PortfolioTest {
           return new Portfolio(task, List.of(), 1).run(Strategy.RandomUse.NEVER);
         });
     return complete[0];
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, false", "60000, true"})
+  void aHugeFunctionIsFinishedOnlyIfItsProversHadTimeToStart(long millis, boolean complete) {
+    String huge =
+        "int unit(unsigned x) {" + "x = x * 3 ^ 1;\n".repeat(6_000) + "return x ? 1 : 2; }";
+
+    SearchedUnit unit =
+        SearchedUnit.of(
+            scratch,
+            huge,
+            new BranchCriterion(),
+            millis,
+            false,
+            task ->
+                new Portfolio(task, List.of(scripted("a", 1)), 1).run(Strategy.RandomUse.NEVER));
+
+    assertThat(unit.result().complete()).isEqualTo(complete);
   }
 
   @Test

@@ -15,17 +15,24 @@ import org.jspecify.annotations.NullMarked;
  * @param suiteMillis to compile and try the smallest suite
  * @param testMillis to store, write, compile and try one more test
  * @param polishingMillis to shrink and strengthen one test
+ * @param distinctTests beyond so many tests, the set-ups of a file cover much of each other, and
+ *     its suite drops about half
  */
 @NullMarked
 public record ModuleCosts(
-    long fileMillis, long bytesPerMilli, long suiteMillis, long testMillis, long polishingMillis) {
+    long fileMillis,
+    long bytesPerMilli,
+    long suiteMillis,
+    long testMillis,
+    long polishingMillis,
+    long distinctTests) {
   /** In bytes of inputs and words of the trace. */
   private static final int LARGE_TEST = 24 << 10;
 
   public static ModuleCosts of(Language language) {
     return language.has(Language.Trait.SLOW_BUILDS)
-        ? new ModuleCosts(3_000, 10, 3_000, 65, 120)
-        : new ModuleCosts(400, 25, 300, 12, 90);
+        ? new ModuleCosts(3_000, 10, 3_000, 65, 120, 400)
+        : new ModuleCosts(400, 25, 300, 12, 90, Integer.MAX_VALUE);
   }
 
   /** The time to compile a source of this size, and a small suite. */
@@ -46,7 +53,8 @@ public record ModuleCosts(
   }
 
   FileLoad load(int targets, int decided, long tests) {
+    long delivered = tests - Math.max(0, tests - distinctTests) / 2;
     return new FileLoad(
-        targets, decided, polishingMillis * (tests + 1), suiteMillis + testMillis * tests);
+        targets, decided, polishingMillis * (tests + 1), suiteMillis + testMillis * delivered);
   }
 }
