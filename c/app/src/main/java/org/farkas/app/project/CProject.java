@@ -193,7 +193,10 @@ public final class CProject implements Project, AutoCloseable {
     noteRenamed(chosen);
   }
 
-  /** The build takes its time from the total budget, but leaves half of it, and a minute. */
+  /**
+   * A build, also that of the committed suites, takes its time from the total budget, but leaves
+   * half of it, and a minute.
+   */
   private static ProjectOptions afterBuild(ProjectOptions options, long buildMillis) {
     long total = options.totalMillis().orElse(0);
     long left = Math.max(total - buildMillis, Math.max(total / 2, LEAST_MILLIS_AFTER_BUILD));
@@ -258,11 +261,13 @@ public final class CProject implements Project, AutoCloseable {
     if (options.onlyMeasures()) {
       return new ProjectJob(this, options, user, whole).run();
     }
+    long startMillis = whole.nowMillis();
     runCommittedSuites(whole);
+    ProjectOptions left = afterBuild(options, whole.nowMillis() - startMillis);
     // Suites are tried in the tests folder, so the header must be there first.
     ExitStatus header =
         write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
-    ProjectJob.Outcome outcome = new ProjectJob(this, options, user, whole).run();
+    ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);
     if (outcome.report().failures().isEmpty() && !whole.cancelled()) {
       UnusedRequests.noteUnknownAllocators(this, sources);

@@ -141,7 +141,8 @@ final class ModuleVerdicts {
                 proof -> ledger.markInfeasible(target, proof.certificate(), proof.assumptions()),
                 () -> {
                   Verdict.Open open = open(target, untried);
-                  ledger.markOpen(target, open.reason(), open.where());
+                  boolean inThunk = open.where().file().startsWith(EntryWriter.MARKER);
+                  ledger.markOpen(target, open.reason(), inThunk ? target.where() : open.where());
                 });
       }
     }
