@@ -44,7 +44,8 @@ final class NonLocalJumps {
         }
       }
     }
-    return new NonLocalJumps(new TargetCosts(reaching, jumps), landings);
+    return new NonLocalJumps(
+        new TargetCosts(reaching, landings.isEmpty() ? Set.of() : jumps), landings);
   }
 
   /**

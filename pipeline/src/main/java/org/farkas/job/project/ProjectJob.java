@@ -185,7 +185,7 @@ public final class ProjectJob {
             user.status(source.file(), queue.status("reading " + source.file()));
           }
           ahead.reach(running.size());
-          boolean waits = compiledAny && source.mayWait() && file.spareMillis() < 0;
+          boolean waits = compiledAny && source.mayWait() && file.isTooLateToOpen();
           compiledAny |= source.mayWait();
           Project.Opened opened = waits ? leftToLaterRun(source) : open(source, time, file);
           running.add(

@@ -102,6 +102,13 @@ public final class QueuedFile {
     return spareMillis() < -queue.toleranceMillis();
   }
 
+  /**
+   * The reserve is only an estimate, so a file's first tests are worth the risk of a small overrun.
+   */
+  public boolean isTooLateToOpen() {
+    return spareMillis() < Math.min(0, compileMillis - 3 * queue.toleranceMillis());
+  }
+
   /** The processor time that is left for a part of its polishing; very long without a limit. */
   public long polishingMillis(double part) {
     return queue.isLimited()

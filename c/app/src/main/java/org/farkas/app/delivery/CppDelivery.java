@@ -38,6 +38,9 @@ public final class CppDelivery {
    */
   private static final int TESTS_FOR_PLAIN_TRIAL = 150;
 
+  /** A larger suite nearly always needs a repair. */
+  private static final int TESTS_FOR_SURE_REPAIR = 500;
+
   private final Program program;
   private final SuiteOrder order;
   private final Form form;
@@ -138,6 +141,7 @@ public final class CppDelivery {
   private Attempt attempt(Set<String> chosen, Set<String> omitted) {
     // A file that had no time for mutants has none to compile a large suite for GoogleTest twice.
     repairing |= chosen.size() > TESTS_FOR_PLAIN_TRIAL && !program.mutated().isBuilt();
+    repairing |= chosen.size() > TESTS_FOR_SURE_REPAIR;
     return RepairRound.repeat(() -> !tests.among(chosen).isEmpty(), () -> round(chosen, omitted));
   }
 

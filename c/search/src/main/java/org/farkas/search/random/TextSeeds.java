@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
 
@@ -35,6 +36,7 @@ public final class TextSeeds {
           function ->
               function
                   .instructions()
+                  .filter(it -> !isFailedAssertion(it))
                   .flatMap(instruction -> Operands.of(instruction).stream())
                   .flatMap(Operands::variablesIn)
                   .distinct()
@@ -84,6 +86,12 @@ public final class TextSeeds {
       }
     }
     return List.copyOf(literals);
+  }
+
+  /** The text of an assertion and the name of its file are no words of the input. */
+  private static boolean isFailedAssertion(Instruction instruction) {
+    return instruction instanceof Instruction.Call call
+        && call.calleeName().contains("_assert_fail");
   }
 
   /** A constant that is a string of printable characters. */

@@ -32,7 +32,7 @@ public record ModuleCosts(
   public static ModuleCosts of(Language language) {
     return language.has(Language.Trait.SLOW_BUILDS)
         ? new ModuleCosts(3_000, 10, 3_000, 65, 120, 400)
-        : new ModuleCosts(400, 25, 300, 12, 90, Integer.MAX_VALUE);
+        : new ModuleCosts(400, 25, 150, 12, 90, Integer.MAX_VALUE);
   }
 
   /** The time to compile a source of this size, and a small suite. */
