@@ -61,9 +61,9 @@ public final class ModuleSlicer {
     return all;
   }
 
-  /** Whether every slice has more than a quarter of the module's functions. */
-  public boolean keepsMuch() {
-    return 4 * alwaysKept.cardinality() > positions.size();
+  /** Whether every slice has more than half of the module's functions. */
+  public boolean keepsMost() {
+    return 2 * alwaysKept.cardinality() > positions.size();
   }
 
   /** The module for runs that begin in these functions. */

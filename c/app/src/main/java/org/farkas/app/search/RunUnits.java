@@ -82,7 +82,7 @@ public final class RunUnits {
 
   /** Large slices of C++ are replaced by the whole module, whose analyses are cached. */
   private Module slice(ModuleSlicer parts, Module whole, Collection<String> entries) {
-    return source().language().has(Language.Trait.CLASS_LIBRARY) && parts.keepsMuch()
+    return source().language().has(Language.Trait.CLASS_LIBRARY) && parts.keepsMost()
         ? whole
         : parts.slice(entries);
   }
