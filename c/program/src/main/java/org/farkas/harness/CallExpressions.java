@@ -1,11 +1,5 @@
 package org.farkas.harness;
 
-import org.farkas.harness.script.Action;
-import org.farkas.harness.script.Operand;
-import org.farkas.harness.script.Passing;
-import org.farkas.harness.script.Script;
-import org.farkas.harness.script.Scripts;
-import org.farkas.harness.script.Thunk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +7,7 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.harness.script.Operand;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
@@ -107,9 +102,11 @@ final class CallExpressions {
   /** The address of an instance, as that of the class that its call asks for; or null. */
   String address(int instance) {
     return frame.pointer(slot(instance));
-}
+  }
 
-Operand.Slot slot(int instance) { return frame.slot("object " + instance); }
+  Operand.Slot slot(int instance) {
+    return frame.slot("object " + instance);
+  }
 
   /** The name of the storage for the smart pointer that is passed in place of an instance. */
   static String ownerName(Instance object) {
@@ -117,15 +114,12 @@ Operand.Slot slot(int instance) { return frame.slot("object " + instance); }
   }
 
   String owner(Instance object) {
-    return at(
-        object.passing().owner(),
-        "(void *)" + frame.storage(ownerName(object)));
+    return at(object.passing().owner(), "(void *)" + frame.storage(ownerName(object)));
   }
 
   /** Declares the {@link #self} of a recipe. */
   void declareSelf(Instance object, CppArgument.Recipe recipe) {
     built.put(object.id(), recipe.type());
-    
   }
 
   /** The address of the object that is being prepared, as that of its own class. */
@@ -133,7 +127,9 @@ Operand.Slot slot(int instance) { return frame.slot("object " + instance); }
     return frame.pointer(selfSlot(instance));
   }
 
-  Operand.Slot selfSlot(int instance) { return frame.slot("self " + instance); }
+  Operand.Slot selfSlot(int instance) {
+    return frame.slot("self " + instance);
+  }
 
   /** The object at an address without a type. */
   static String at(String type, String address) {

@@ -1,12 +1,13 @@
 package org.farkas.harness;
 
-import org.jspecify.annotations.NullMarked;
-import org.farkas.harness.script.Passing;
-import org.farkas.harness.script.Script;
 import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import org.farkas.harness.script.Operand;
+import org.farkas.harness.script.Passing;
+import org.farkas.harness.script.Script;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A routine or thunk that is being written. What it uses of its caller becomes a parameter. Slots
  * and ids count from their first use, so the same code is equal in every script.

@@ -1,23 +1,20 @@
 package org.farkas.harness;
 
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
-import java.util.SequencedMap;
-import java.util.Locale;
-import org.farkas.harness.script.Action;
-import org.farkas.harness.script.Operand;
-import org.farkas.harness.script.Passing;
-import org.farkas.harness.script.Script;
-import org.farkas.harness.script.Scripts;
-import org.farkas.harness.script.Thunk;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Resources;
+import org.farkas.harness.script.Script;
+import org.farkas.harness.script.Scripts;
+import org.farkas.harness.script.Thunk;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
@@ -52,19 +49,19 @@ public final class FileHarness implements EntryWriter {
   private final StringBuilder pending = new StringBuilder();
 
   private final List<Script> scripts = new ArrayList<>();
-private final Map<Scripts.Routine, String> routines = new LinkedHashMap<>();
+  private final Map<Scripts.Routine, String> routines = new LinkedHashMap<>();
 
-enum Kind {
-THUNK,
-/** The thunk that calls the unit of a script. */
-UNIT,
-/** The size and alignment of the type in its head. */
-LAYOUT,
-OUTCOME
-}
+  enum Kind {
+    THUNK,
+    /** The thunk that calls the unit of a script. */
+    UNIT,
+    /** The size and alignment of the type in its head. */
+    LAYOUT,
+    OUTCOME
+  }
 
-/** A definition without its name. */
-record Definition(Kind kind, String head, String body) {}
+  /** A definition without its name. */
+  record Definition(Kind kind, String head, String body) {}
 
   public FileHarness(boolean forMutants, Optional<ObserverText> observers) {
     this.observers = observers;
@@ -80,22 +77,24 @@ record Definition(Kind kind, String head, String body) {}
   @Override
   public String write(FunctionInfo function, CppEntry entry) {
     scripts.add(new ScriptWriter(function, entry, new ScriptFrame(this, function)).script());
-String text = pending.toString();
+    String text = pending.toString();
     pending.setLength(0);
     return text;
   }
 
   /** The scripts of the functions that it has written. */
-public Scripts scripts() {
- SequencedMap<String, Scripts.Routine> byName = new LinkedHashMap<>();
- routines.forEach((routine, name) -> byName.put(name, routine));
- return new Scripts(List.copyOf(scripts), byName, observers.isPresent());
-}
+  public Scripts scripts() {
+    SequencedMap<String, Scripts.Routine> byName = new LinkedHashMap<>();
+    routines.forEach((routine, name) -> byName.put(name, routine));
+    return new Scripts(List.copyOf(scripts), byName, observers.isPresent());
+  }
 
-/** The name of the thunk that calls a function as the unit of its tests. */
-public static String unitThunk(String function) { return "__farkas_unit_" + hash(function); }
+  /** The name of the thunk that calls a function as the unit of its tests. */
+  public static String unitThunk(String function) {
+    return "__farkas_unit_" + hash(function);
+  }
 
-@Override
+  @Override
   public List<Place> blamedFor(Place marker) {
     return List.copyOf(users.getOrDefault(marker.entry(), Set.of(marker)));
   }
@@ -108,20 +107,28 @@ public static String unitThunk(String function) { return "__farkas_unit_" + hash
   }
 
   String define(Scripts.Routine routine) {
- return routines.computeIfAbsent(routine, _ -> "__farkas_routine_" + hash(routine.toString()));
-}
+    return routines.computeIfAbsent(routine, _ -> "__farkas_routine_" + hash(routine.toString()));
+  }
 
-private String add(Definition it, Place user) {
- String name = it.kind() == Kind.UNIT ? unitThunk(user.entry())
-   : "__farkas_" + it.kind().name().toLowerCase(Locale.ROOT) + "_" + hash(it.head() + it.body());
- String arguments = "(" + name + ", " + quoted(Thunk.symbol(name)) + ", " + it.head() + ")";
- pending.append(marker(MARKER + name)).append(switch (it.kind()) {
-   case THUNK, UNIT -> "FARKAS_THUNK" + arguments + " { " + it.body() + " }\n";
-   case LAYOUT -> "FARKAS_LAYOUT" + arguments + "\n";
-   case OUTCOME -> "struct " + name + " { " + it.body() + " };\n";
- });
- return name;
-}
+  private String add(Definition it, Place user) {
+    String name =
+        it.kind() == Kind.UNIT
+            ? unitThunk(user.entry())
+            : "__farkas_"
+                + it.kind().name().toLowerCase(Locale.ROOT)
+                + "_"
+                + hash(it.head() + it.body());
+    String arguments = "(" + name + ", " + quoted(Thunk.symbol(name)) + ", " + it.head() + ")";
+    pending
+        .append(marker(MARKER + name))
+        .append(
+            switch (it.kind()) {
+              case THUNK, UNIT -> "FARKAS_THUNK" + arguments + " { " + it.body() + " }\n";
+              case LAYOUT -> "FARKAS_LAYOUT" + arguments + "\n";
+              case OUTCOME -> "struct " + name + " { " + it.body() + " };\n";
+            });
+    return name;
+  }
 
   static String hash(String text) {
     return new ContentHash().add(text).toString().substring(0, HASH_DIGITS);

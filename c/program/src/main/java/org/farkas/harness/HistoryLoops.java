@@ -1,21 +1,17 @@
 package org.farkas.harness;
 
-import org.jspecify.annotations.NullMarked;
-import org.farkas.source.observers.ObserverText;
-import java.util.function.Consumer;
-import org.farkas.source.CallHistory;
-import java.util.Optional;
-import org.farkas.source.CppCall;
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.source.CppEntry;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.farkas.harness.script.Action;
 import org.farkas.harness.script.Operand;
-import org.farkas.harness.script.Passing;
-import org.farkas.harness.script.Script;
-import org.farkas.harness.script.Scripts;
-import org.farkas.harness.script.Thunk;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.observers.ObserverText;
+import org.jspecify.annotations.NullMarked;
 
 /** Writes the actions that follow the rows of a {@link CallHistory}. */
 @NullMarked
@@ -26,10 +22,16 @@ record HistoryLoops(SetUp setUp, ScriptFrame frame, CallHistory history) {
   }
 
   void makeCalls() {
-    frame.routine(() -> follow(Optional.of(frame.element(history.times())), CallHistory::isSingleUse, this::makeCall));
+    frame.routine(
+        () ->
+            follow(
+                Optional.of(frame.element(history.times())),
+                CallHistory::isSingleUse,
+                this::makeCall));
   }
 
-  private void follow(Optional<Operand.Element> times, Predicate<CppCall> once, Consumer<CppCall> writer) {
+  private void follow(
+      Optional<Operand.Element> times, Predicate<CppCall> once, Consumer<CppCall> writer) {
     List<Action.Choice> choices = new ArrayList<>();
     for (CppCall call : history.step().choices()) {
       List<Action> actions =
@@ -56,7 +58,9 @@ record HistoryLoops(SetUp setUp, ScriptFrame frame, CallHistory history) {
         + setUp.preparation(call)
         + "; "
         + frame.hook(_ -> ObserverText.earlier(frame.output(CppEntry.STEP), "__farkas_value"))
-        + (CallHistory.isSingleUse(call) ? "" : "if (" + frame.number(new Operand.Times()) + " == 1) ")
+        + (CallHistory.isSingleUse(call)
+            ? ""
+            : "if (" + frame.number(new Operand.Times()) + " == 1) ")
         + frame.output(result.get())
         + " = __farkas_value;";
   }

@@ -1,17 +1,15 @@
 package org.farkas.harness;
 
-import org.farkas.harness.script.Action;
-import org.farkas.harness.script.Operand;
-import org.farkas.harness.script.Passing;
-import org.farkas.harness.script.Script;
-import org.farkas.harness.script.Scripts;
-import org.farkas.harness.script.Thunk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.farkas.harness.script.Action;
+import org.farkas.harness.script.Operand;
+import org.farkas.harness.script.Passing;
+import org.farkas.harness.script.Thunk;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -28,7 +26,7 @@ final class ObjectLifetimes {
   private final Map<Integer, List<Storage>> storage = new HashMap<>();
 
   /** The place of one object. */
-record Storage(String name, Thunk destructor) {}
+  record Storage(String name, Thunk destructor) {}
 
   ObjectLifetimes(ScriptFrame frame, CallExpressions expressions) {
     this.frame = frame;
@@ -48,10 +46,13 @@ record Storage(String name, Thunk destructor) {}
    * Shows the variable of an instance to recordings. Tests ignore one that they have moved from.
    */
   private void observe(Instance object, String type, Operand.Slot slot) {
-if (object.passing().use() != CppArgument.Use.MOVED && frame.harness.observers.isPresent()) {
- Supplier<String> hook = () -> frame.hook(it -> it.object(type, frame.number(frame.id(object.id())), frame.pointer(slot)));
- frame.add(new Action.Observe(frame.thunk(FileHarness.Kind.THUNK, hook, Optional.empty())));
-}
+    if (object.passing().use() != CppArgument.Use.MOVED && frame.harness.observers.isPresent()) {
+      Supplier<String> hook =
+          () ->
+              frame.hook(
+                  it -> it.object(type, frame.number(frame.id(object.id())), frame.pointer(slot)));
+      frame.add(new Action.Observe(frame.thunk(FileHarness.Kind.THUNK, hook, Optional.empty())));
+    }
   }
 
   /** The storage that the constructors of a recipe share, if they need any. */
@@ -65,9 +66,9 @@ if (object.passing().use() != CppArgument.Use.MOVED && frame.harness.observers.i
 
   private Storage reserve(Instance object, String type, String name) {
     frame.reserve(type, name);
-String body = "using __farkas_type = " + type + "; ((__farkas_type *)__fc0)->~__farkas_type();";
-String destructor = frame.define(FileHarness.Kind.THUNK, "void, (void *__fc0) noexcept", body);
-Storage reserved = new Storage(name, new Thunk(destructor, List.of(Passing.ADDRESS), false));
+    String body = "using __farkas_type = " + type + "; ((__farkas_type *)__fc0)->~__farkas_type();";
+    String destructor = frame.define(FileHarness.Kind.THUNK, "void, (void *__fc0) noexcept", body);
+    Storage reserved = new Storage(name, new Thunk(destructor, List.of(Passing.ADDRESS), false));
     storage.computeIfAbsent(object.id(), _ -> new ArrayList<>()).add(reserved);
     return reserved;
   }
@@ -82,15 +83,26 @@ Storage reserved = new Storage(name, new Thunk(destructor, List.of(Passing.ADDRE
     boolean owned = !object.passing().owner().isEmpty();
     if (owned && yields != CppCall.Yield.OWNER) {
       keep(self, type, () -> "new " + created.get());
-frame.call(() -> expressions.owner(object) + ".reset(" + CallExpressions.typed(type, frame.pointer(self)) + ");");
-return;
-}
-switch (yields) {
-case OBJECT -> frame.add(new Action.Copy(place(own.orElseThrow(), created), self));
-case REFERENCE -> keep(self, type, () -> "__builtin_addressof(" + result.get() + ")");
-case POINTER -> keep(self, type, result);
-case OWNER -> keep(self, type, owned ? () -> "(" + expressions.owner(object) + " = " + result.get() + ").get()" : hold(object, call));
-}
+      frame.call(
+          () ->
+              expressions.owner(object)
+                  + ".reset("
+                  + CallExpressions.typed(type, frame.pointer(self))
+                  + ");");
+      return;
+    }
+    switch (yields) {
+      case OBJECT -> frame.add(new Action.Copy(place(own.orElseThrow(), created), self));
+      case REFERENCE -> keep(self, type, () -> "__builtin_addressof(" + result.get() + ")");
+      case POINTER -> keep(self, type, result);
+      case OWNER ->
+          keep(
+              self,
+              type,
+              owned
+                  ? () -> "(" + expressions.owner(object) + " = " + result.get() + ").get()"
+                  : hold(object, call));
+    }
     if (yields == CppCall.Yield.POINTER || yields == CppCall.Yield.OWNER) {
       frame.bound(self, 0, "an object from a call that returns null");
     }
@@ -108,22 +120,29 @@ case OWNER -> keep(self, type, owned ? () -> "(" + expressions.owner(object) + "
   }
 
   /** Keeps the address that a pointer has after its conversion to a class. */
-void keep(Operand.Slot slot, String type, Supplier<String> pointer) { frame.assign(slot, () -> CallExpressions.typed(type, pointer.get())); }
+  void keep(Operand.Slot slot, String type, Supplier<String> pointer) {
+    frame.assign(slot, () -> CallExpressions.typed(type, pointer.get()));
+  }
 
-/** Builds an object in its storage, and gives the slot with its address. */
-private Operand.Slot place(Storage place, Supplier<String> created) {
- frame.assign(built(place), () -> "::new ((void *)" + frame.storage(place.name()) + ") " + created.get());
- return built(place);
-}
+  /** Builds an object in its storage, and gives the slot with its address. */
+  private Operand.Slot place(Storage place, Supplier<String> created) {
+    frame.assign(
+        built(place), () -> "::new ((void *)" + frame.storage(place.name()) + ") " + created.get());
+    return built(place);
+  }
 
-private Operand.Slot built(Storage place) { return frame.slot("built " + place.name()); }
+  private Operand.Slot built(Storage place) {
+    return frame.slot("built " + place.name());
+  }
 
-/** Destroys the objects that were built for an argument, each before those that it needs. */
+  /** Destroys the objects that were built for an argument, each before those that it needs. */
   void destroy(CppArgument argument) {
     for (Instance object : argument.instances().toList().reversed()) {
       for (Storage each : storage.getOrDefault(object.id(), List.of()).reversed()) {
         Action call = new Action.Call(each.destructor(), List.of(built(each)), Optional.empty());
-frame.add(new Action.Choose(built(each), List.of(new Action.Case(List.of(0), List.of())), List.of(call)));
+        frame.add(
+            new Action.Choose(
+                built(each), List.of(new Action.Case(List.of(0), List.of())), List.of(call)));
       }
     }
   }

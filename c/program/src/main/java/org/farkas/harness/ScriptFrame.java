@@ -1,27 +1,27 @@
 package org.farkas.harness;
 
-import org.jspecify.annotations.NullMarked;
-import java.util.function.Supplier;
-import org.farkas.source.observers.ObserverText;
-import org.farkas.source.CallHistory;
-import java.util.function.Function;
-import java.util.Optional;
-import org.farkas.source.CType;
-import java.util.Map;
-import java.util.HashMap;
 import java.util.ArrayList;
-import org.farkas.source.CppCall;
+import java.util.HashMap;
 import java.util.List;
-import org.farkas.source.FunctionInfo;
+import java.util.Map;
 import java.util.Objects;
-import org.farkas.source.EntryWriter;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.farkas.harness.script.Action;
 import org.farkas.harness.script.Operand;
 import org.farkas.harness.script.Passing;
 import org.farkas.harness.script.Script;
 import org.farkas.harness.script.Scripts;
 import org.farkas.harness.script.Thunk;
+import org.farkas.source.CType;
+import org.farkas.source.CallHistory;
+import org.farkas.source.CppCall;
+import org.farkas.source.EntryWriter;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.observers.ObserverText;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The variables of one script, and the place at which its next action goes. */
 @NullMarked
@@ -76,7 +76,9 @@ final class ScriptFrame {
     routine = new Closure(caller);
     List<Action> body = block(writer);
     if (!body.isEmpty()) {
-      add(new Action.Run(harness.define(new Scripts.Routine(routine.parameters, body)), routine.arguments));
+      add(
+          new Action.Run(
+              harness.define(new Scripts.Routine(routine.parameters, body)), routine.arguments));
     }
     routine = caller;
   }
@@ -102,7 +104,8 @@ final class ScriptFrame {
   /** The current element of an input that is a row of a {@link CallHistory}. */
   Operand.Element element(int row) {
     CType type = CallHistory.elements(typeOf(row)).orElseThrow().element();
-    return new Operand.Element(parameter(row), Passing.of(type), (int) type.sizeBytes(), row == counter);
+    return new Operand.Element(
+        parameter(row), Passing.of(type), (int) type.sizeBytes(), row == counter);
   }
 
   void counting(int row, Runnable writer) {
@@ -122,7 +125,8 @@ final class ScriptFrame {
 
   /** Reserves the storage for an object. Findings show its name. */
   void reserve(String type, String name) {
-    addresses.put(name, new Operand.Parameter(Script.FIRST_INPUT + inputs.size() + storage.size(), 0));
+    addresses.put(
+        name, new Operand.Parameter(Script.FIRST_INPUT + inputs.size() + storage.size(), 0));
     storage.add(new Script.Storage(name, define(FileHarness.Kind.LAYOUT, type, "")));
   }
 
@@ -133,18 +137,24 @@ final class ScriptFrame {
   }
 
   Operand addressOf(String member) {
-    return routine.use(Script.OUTCOME.shifted((int) (member(member).offsetBits() / Byte.SIZE)), Passing.ADDRESS);
+    return routine.use(
+        Script.OUTCOME.shifted((int) (member(member).offsetBits() / Byte.SIZE)), Passing.ADDRESS);
   }
 
   /** Writes a thunk from its statements, and gives its call. */
-  Action.Call thunk(FileHarness.Kind kind, Supplier<String> statements, Optional<Operand.Slot> result) {
+  Action.Call thunk(
+      FileHarness.Kind kind, Supplier<String> statements, Optional<Operand.Slot> result) {
     Closure own = new Closure(routine);
     thunk = own;
     declarations.clear();
     String body = statements.get();
     thunk = null;
-    String head = (result.isPresent() ? "void *, (" : "void, (") + String.join(", ", declarations) + ")";
-    return new Action.Call(new Thunk(define(kind, head, body), own.parameters, result.isPresent()), own.arguments, result);
+    String head =
+        (result.isPresent() ? "void *, (" : "void, (") + String.join(", ", declarations) + ")";
+    return new Action.Call(
+        new Thunk(define(kind, head, body), own.parameters, result.isPresent()),
+        own.arguments,
+        result);
   }
 
   /** Adds the call of a thunk without a result. */
@@ -154,7 +164,11 @@ final class ScriptFrame {
 
   /** Adds the call of a thunk that gives an address. */
   void assign(Operand.Slot slot, Supplier<String> address) {
-    add(thunk(FileHarness.Kind.THUNK, () -> "return (void *)(" + address.get() + ");", Optional.of(slot)));
+    add(
+        thunk(
+            FileHarness.Kind.THUNK,
+            () -> "return (void *)(" + address.get() + ");",
+            Optional.of(slot)));
   }
 
   /**
@@ -188,7 +202,9 @@ final class ScriptFrame {
     return text(
         element.isPresent() ? element(index) : parameter(index),
         passing,
-        passing.bytes() == 0 ? FileHarness.abi(element.orElse(typeOf(index))) + " &" : passing.spelling());
+        passing.bytes() == 0
+            ? FileHarness.abi(element.orElse(typeOf(index))) + " &"
+            : passing.spelling());
   }
 
   /** The text for a member of the outcome. */
@@ -208,7 +224,9 @@ final class ScriptFrame {
 
   /** The name of a definition that the file's scripts share. */
   String define(FileHarness.Kind kind, String head, String body) {
-    return harness.define(new FileHarness.Definition(kind, head, body), new EntryWriter.Place(function.name(), blamed));
+    return harness.define(
+        new FileHarness.Definition(kind, head, body),
+        new EntryWriter.Place(function.name(), blamed));
   }
 
   /** Writes something whose errors cost only one call. */

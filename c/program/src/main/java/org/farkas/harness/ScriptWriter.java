@@ -1,25 +1,24 @@
 package org.farkas.harness;
 
-import org.jspecify.annotations.NullMarked;
-import org.farkas.source.observers.ObserverText;
+import java.util.List;
 import java.util.Optional;
-import org.farkas.source.CType;
-import org.farkas.source.CppCall;
-import org.farkas.source.CppArgument;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import java.util.List;
-import org.farkas.source.FunctionInfo;
-import org.farkas.source.CppEntry;
-import org.farkas.source.EntryWriter;
-import org.farkas.ir.MutantSwitch;
 import org.farkas.harness.script.Action;
 import org.farkas.harness.script.Operand;
 import org.farkas.harness.script.Passing;
 import org.farkas.harness.script.Script;
-import org.farkas.harness.script.Scripts;
-import org.farkas.harness.script.Thunk;
+import org.farkas.ir.MutantSwitch;
+import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.EntryWriter;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.observers.ObserverText;
+import org.jspecify.annotations.NullMarked;
+
 /** Writes the script of a {@link CppEntry}, and the thunk that calls its unit. */
 @NullMarked
 final class ScriptWriter {
@@ -65,11 +64,16 @@ final class ScriptWriter {
             });
     List<Action> end = frame.block(setUp::destroyArguments);
     frame.call(
-        () -> clear(Script.OUTCOME, function.type().result().sizeBytes()) + " __farkas_cxx_start(); " + phase(MutantSwitch.SET_UP));
+        () ->
+            clear(Script.OUTCOME, function.type().result().sizeBytes())
+                + " __farkas_cxx_start(); "
+                + phase(MutantSwitch.SET_UP));
     if (frame.slots() > 0) {
       frame.call(() -> clear(Script.SLOTS, (long) Operand.Slot.BYTES * frame.slots()));
     }
-    frame.add(new Action.Guard(frame.thunk(FileHarness.Kind.THUNK, this::handlers, Optional.empty()), test));
+    frame.add(
+        new Action.Guard(
+            frame.thunk(FileHarness.Kind.THUNK, this::handlers, Optional.empty()), test));
     end.forEach(frame::add);
     return frame.script();
   }

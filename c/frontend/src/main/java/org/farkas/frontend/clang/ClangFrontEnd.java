@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import org.farkas.harness.script.Scripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,6 +36,7 @@ import org.farkas.frontend.clang.link.OutsideImport;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.Initialisers;
 import org.farkas.frontend.clang.text.Columns;
+import org.farkas.harness.script.Scripts;
 import org.farkas.ir.Module;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppDoubles;

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import org.farkas.harness.script.ScriptFunctions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +33,7 @@ import org.farkas.frontend.clang.lowering.CppModules;
 import org.farkas.frontend.clang.lowering.Initialisers;
 import org.farkas.frontend.clang.lowering.Startup;
 import org.farkas.frontend.clang.text.Columns;
+import org.farkas.harness.script.ScriptFunctions;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CType;
@@ -136,7 +136,10 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
                       missing -> LibraryBitcode.files(tools, given.original(), missing))
                   .module();
           return new Startup(
-              ScriptFunctions.addTo(lowered, source.scripts(!own.equals(bitcode))), source.model(file), source.doubles().variables().keySet(), initialisers);
+              ScriptFunctions.addTo(lowered, source.scripts(!own.equals(bitcode))),
+              source.model(file),
+              source.doubles().variables().keySet(),
+              initialisers);
         };
     List<String> notes = new ArrayList<>(sources.notes());
     notes.addAll(source.notes());
@@ -160,7 +163,9 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
                   e instanceof DiagnosticException it
                       ? it.diagnostic().message()
                       : "this is a bug in Farkas; please report it"));
-      module = ScriptFunctions.addTo(BitcodeOutline.read(bitcode, source.columns()), source.scripts(false));
+      module =
+          ScriptFunctions.addTo(
+              BitcodeOutline.read(bitcode, source.columns()), source.scripts(false));
     }
     Set<String> otherFiles = new HashSet<>(others.usersFiles());
     if (!joined.included().isEmpty()) {

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import org.farkas.harness.script.Scripts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.harness.script.Scripts;
 import org.farkas.ir.Module;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.Language;
@@ -116,8 +116,8 @@ public record Program(
    *
    * @param own of the tested file, and then of the entries that were compiled apart from it
    * @param scripts call the thunks of a C++ file
-*/
-public record Bitcode(List<Path> own, List<Path> companions, Scripts scripts) {
+   */
+  public record Bitcode(List<Path> own, List<Path> companions, Scripts scripts) {
     public static final Bitcode NONE = new Bitcode(List.of(), List.of(), Scripts.NONE);
   }
 

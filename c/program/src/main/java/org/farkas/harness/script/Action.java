@@ -1,13 +1,15 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
 /** A step of a {@link Script}. */
 @NullMarked
 public sealed interface Action {
   /** Calls a thunk, and keeps the address that it gives. */
-  record Call(Thunk thunk, List<Operand> arguments, Optional<Operand.Slot> result) implements Action {}
+  record Call(Thunk thunk, List<Operand> arguments, Optional<Operand.Slot> result)
+      implements Action {}
 
   /** Runs the routine of this name. */
   record Run(String routine, List<Operand> arguments) implements Action {}
@@ -34,7 +36,8 @@ public sealed interface Action {
    * @param times empty if no call is repeated
    * @param choices for the values from 1 in the row of calls
    */
-  record History(Operand.Element calls, Optional<Operand.Element> times, int length, List<Choice> choices)
+  record History(
+      Operand.Element calls, Optional<Operand.Element> times, int length, List<Choice> choices)
       implements Action {}
 
   /**

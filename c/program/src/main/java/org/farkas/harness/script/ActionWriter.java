@@ -1,21 +1,5 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
-import org.farkas.source.CallHistory;
-import java.util.Optional;
-import java.util.Map;
-import java.util.ArrayList;
-import java.math.BigInteger;
-import java.util.List;
-import org.farkas.ir.Type;
-import java.util.Collections;
-import org.farkas.ir.Instruction;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.farkas.ir.Terminator;
-import org.farkas.base.SourceSpan;
 import static org.farkas.harness.script.BlockWriter.number;
 import static org.farkas.ir.Instruction.BinaryOperator.ADD;
 import static org.farkas.ir.Instruction.BinaryOperator.AND;
@@ -27,7 +11,25 @@ import static org.farkas.ir.Instruction.Predicate.NE;
 import static org.farkas.ir.Instruction.Predicate.SLT;
 import static org.farkas.ir.Instruction.Predicate.UGE;
 import static org.farkas.ir.Instruction.Predicate.UGT;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.farkas.base.SourceSpan;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.Terminator;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.farkas.source.CallHistory;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /** Writes the IR of the actions of one script or routine. It must agree with {@code scripts.h}. */
 @NullMarked
 final class ActionWriter {
@@ -51,7 +53,8 @@ final class ActionWriter {
   /** One call of a history. */
   private record Repetition(Value round, Value times, Value counts) {}
 
-  ActionWriter(BlockWriter out, List<Value> parameters, SourceSpan unit, Predicate<String> mayThrow) {
+  ActionWriter(
+      BlockWriter out, List<Value> parameters, SourceSpan unit, Predicate<String> mayThrow) {
     this.out = out;
     this.parameters = parameters;
     this.unit = unit;
@@ -66,10 +69,12 @@ final class ActionWriter {
           unwindAfter(call(it.thunk().name(), it.arguments(), result, out.where));
           it.result().ifPresent(slot -> out.store(result.orElseThrow(), value(slot.address())));
         }
-        case Action.Run it -> unwindAfter(call(it.routine(), it.arguments(), Optional.empty(), unit));
+        case Action.Run it ->
+            unwindAfter(call(it.routine(), it.arguments(), Optional.empty(), unit));
         case Action.Copy it -> out.store(value(it.from()), value(it.to().address()));
         case Action.Choose it -> choose(it);
-        case Action.Bound it -> out.add(new Instruction.Unsupported(Optional.empty(), it.reason(), unit));
+        case Action.Bound it ->
+            out.add(new Instruction.Unsupported(Optional.empty(), it.reason(), unit));
         case Action.Begin it -> out.store(placed(value(it.id())), value(it.step()));
         case Action.History it -> history(it);
         case Action.Guard it -> guard(it);
@@ -105,7 +110,8 @@ final class ActionWriter {
   }
 
   /** Returns the callee's symbol. */
-  private String call(String name, List<Operand> arguments, Optional<Value.Register> result, SourceSpan where) {
+  private String call(
+      String name, List<Operand> arguments, Optional<Value.Register> result, SourceSpan where) {
     String symbol = Thunk.symbol(name);
     out.add(
         new Instruction.Call(
@@ -134,7 +140,11 @@ final class ActionWriter {
       int after = out.newBlock();
       out.jump(after);
       out.moveTo(landing);
-      call(guard.handlers().thunk().name(), guard.handlers().arguments(), Optional.empty(), out.where);
+      call(
+          guard.handlers().thunk().name(),
+          guard.handlers().arguments(),
+          Optional.empty(),
+          out.where);
       out.jump(after);
       out.moveTo(after);
     }
@@ -148,7 +158,10 @@ final class ActionWriter {
     for (Action.Case each : choice.cases()) {
       int block = out.newBlock();
       bodies.put(block, each.actions());
-      each.values().forEach(it -> cases.putIfAbsent(it, new Terminator.SwitchCase(BigInteger.valueOf(it), block)));
+      each.values()
+          .forEach(
+              it ->
+                  cases.putIfAbsent(it, new Terminator.SwitchCase(BigInteger.valueOf(it), block)));
     }
     int otherwise = out.newBlock();
     bodies.put(otherwise, choice.otherwise());
@@ -156,7 +169,10 @@ final class ActionWriter {
     out.end(
         all.size() == 1
             ? new Terminator.Branch(
-                out.compare(EQ, selector, all.getFirst().value().longValue()), all.getFirst().target(), otherwise, out.where)
+                out.compare(EQ, selector, all.getFirst().value().longValue()),
+                all.getFirst().target(),
+                otherwise,
+                out.where)
             : new Terminator.Switch(selector, all, otherwise, out.where));
     int after = out.newBlock();
     bodies.forEach(
@@ -195,9 +211,11 @@ final class ActionWriter {
     Value negative = out.compare(SLT, given, 0);
     Value asked = out.select(negative, out.binary(SUB, ZERO, given), given);
     Value tooMany = out.compare(UGT, out.binary(ADD, total, asked), CallHistory.MOST_CALLS);
-    Value times = out.select(out.binary(OR, out.compare(EQ, asked, 0), tooMany), number(Type.I32, 1), asked);
+    Value times =
+        out.select(out.binary(OR, out.compare(EQ, asked, 0), tooMany), number(Type.I32, 1), asked);
     Value.Register round = out.register(Type.I32);
-    repetition = new Repetition(round, times, out.binary(AND, negative, out.compare(UGT, times, 1)));
+    repetition =
+        new Repetition(round, times, out.binary(AND, negative, out.compare(UGT, times, 1)));
     int head = startLoop(List.of(round));
     int end = out.newBlock();
     out.leaveIf(out.compare(UGE, round, times), end);

@@ -1,21 +1,22 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.SequencedMap;
 import java.math.BigInteger;
-import java.util.List;
-import org.farkas.ir.Type;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import org.farkas.ir.Instruction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import org.farkas.base.SourceSpan;
-import org.jspecify.annotations.Nullable;
-import org.farkas.ir.Terminator;
 import org.farkas.ir.Block;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.Terminator;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /** Collects the blocks of one function of the IR. */
 @NullMarked
 final class BlockWriter {
@@ -88,7 +89,8 @@ final class BlockWriter {
 
   Value binary(Instruction.BinaryOperator operator, Value left, Value right) {
     return defined(
-        new Instruction.Binary(register(left.type()), operator, left, right, false, false, false, where));
+        new Instruction.Binary(
+            register(left.type()), operator, left, right, false, false, false, where));
   }
 
   /** Adds to a number or an address. */
@@ -97,18 +99,23 @@ final class BlockWriter {
       return value;
     }
     return value.type() instanceof Type.Pointer
-        ? defined(new Instruction.PointerAdd(register(Type.POINTER), value, more, List.of(), true, where))
+        ? defined(
+            new Instruction.PointerAdd(register(Type.POINTER), value, more, List.of(), true, where))
         : binary(Instruction.BinaryOperator.ADD, value, number(value.type(), more));
   }
 
   Value element(Value array, Value index, int bytes) {
     List<Instruction.ScaledIndex> scaled = List.of(new Instruction.ScaledIndex(index, bytes));
-    return defined(new Instruction.PointerAdd(register(Type.POINTER), array, 0, scaled, true, where));
+    return defined(
+        new Instruction.PointerAdd(register(Type.POINTER), array, 0, scaled, true, where));
   }
 
   /** A pointer is compared with null. */
   Value compare(Instruction.Predicate predicate, Value left, long right) {
-    return compare(predicate, left, left.type() instanceof Type.Pointer ? new Value.Null() : number(left.type(), right));
+    return compare(
+        predicate,
+        left,
+        left.type() instanceof Type.Pointer ? new Value.Null() : number(left.type(), right));
   }
 
   Value compare(Instruction.Predicate predicate, Value left, Value right) {
@@ -116,19 +123,22 @@ final class BlockWriter {
   }
 
   Value select(Value condition, Value whenTrue, Value whenFalse) {
-    return defined(new Instruction.Select(register(whenTrue.type()), condition, whenTrue, whenFalse, where));
+    return defined(
+        new Instruction.Select(register(whenTrue.type()), condition, whenTrue, whenFalse, where));
   }
 
   /** A signed number with another width. */
   Value resized(Value value, Type type) {
     int more = ((Type.Int) type).bits() - ((Type.Int) value.type()).bits();
-    Instruction.Conversion how = more < 0 ? Instruction.Conversion.TRUNCATE : Instruction.Conversion.SIGN_EXTEND;
+    Instruction.Conversion how =
+        more < 0 ? Instruction.Conversion.TRUNCATE : Instruction.Conversion.SIGN_EXTEND;
     return more == 0 ? value : defined(new Instruction.Convert(register(type), how, value, where));
   }
 
   Value allocate(String name, long bytes, int alignBytes) {
     return defined(
-        new Instruction.Allocate(register(Type.POINTER), number(Type.I32, 1), bytes, alignBytes, name, false, where));
+        new Instruction.Allocate(
+            register(Type.POINTER), number(Type.I32, 1), bytes, alignBytes, name, false, where));
   }
 
   Value load(Type type, Value address) {
@@ -149,7 +159,9 @@ final class BlockWriter {
           new Block(
               finished.size(),
               "b" + finished.size(),
-              each.phis.entrySet().stream().map(it -> new Block.Phi(it.getKey(), it.getValue())).toList(),
+              each.phis.entrySet().stream()
+                  .map(it -> new Block.Phi(it.getKey(), it.getValue()))
+                  .toList(),
               each.instructions,
               each.end == null ? new Terminator.Return(Optional.empty(), where) : each.end));
     }

@@ -1,6 +1,7 @@
 package org.farkas.harness.script;
 
 import org.jspecify.annotations.NullMarked;
+
 /** A value in a {@link Script}. */
 @NullMarked
 public sealed interface Operand {

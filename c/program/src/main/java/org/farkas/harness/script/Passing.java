@@ -1,9 +1,10 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
 import org.farkas.ir.Type;
-import org.farkas.source.CType;
 import org.farkas.source.AbiTypes;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * How a value is passed to a thunk or a routine.
  *
@@ -28,6 +29,8 @@ public record Passing(String spelling, Type type, int bytes) {
           case CType.Pointer _ -> Type.POINTER;
           default -> null;
         };
-    return passed == null ? ADDRESS : new Passing(AbiTypes.spell(type).orElseThrow(), passed, bytes);
+    return passed == null
+        ? ADDRESS
+        : new Passing(AbiTypes.spell(type).orElseThrow(), passed, bytes);
   }
 }

@@ -1,8 +1,9 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
-import org.farkas.source.FunctionInfo;
 import java.util.List;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * All scenarios of one C++ function, as data. The inputs of a test select one of them.
  *
@@ -10,7 +11,8 @@ import java.util.List;
  * and the addresses of the storage.
  */
 @NullMarked
-public record Script(FunctionInfo function, int slots, List<Storage> storage, List<Action> actions) {
+public record Script(
+    FunctionInfo function, int slots, List<Storage> storage, List<Action> actions) {
   public static final Operand.Parameter OUTCOME = new Operand.Parameter(0, 0);
   public static final Operand.Parameter SLOTS = new Operand.Parameter(1, 0);
   public static final int FIRST_INPUT = 2;

@@ -1,26 +1,27 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
-import java.util.Set;
-import java.util.Map;
-import org.farkas.ir.Global;
-import java.util.HashMap;
 import java.util.ArrayList;
-import java.util.List;
-import org.farkas.ir.Type;
-import java.util.LinkedHashMap;
 import java.util.Collections;
-import org.farkas.source.FunctionInfo;
-import org.farkas.ir.Instruction;
-import org.farkas.source.EntryWriter;
-import org.farkas.source.CType;
-import java.util.SequencedMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.ir.Function;
 import org.farkas.ir.Function.ParameterAttribute;
+import org.farkas.ir.Global;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.farkas.source.CType;
+import org.farkas.source.EntryWriter;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Gives the machine and the checker a function for each script, so that they need no interpreter of
  * their own. All its calls are direct, which keeps the call graph exact.
@@ -51,9 +52,15 @@ public final class ScriptFunctions {
 
   private void add(String name, Scripts.Routine routine) {
     BlockWriter out = new BlockWriter(SourceSpan.UNKNOWN);
-    List<Value.Register> parameters = routine.parameters().stream().map(each -> out.register(each.type())).toList();
-    new ActionWriter(out, List.copyOf(parameters), SourceSpan.UNKNOWN, this::mayThrow).write(routine.actions());
-    define(Thunk.symbol(name), parameters, Collections.nCopies(parameters.size(), ParameterAttribute.PLAIN), out);
+    List<Value.Register> parameters =
+        routine.parameters().stream().map(each -> out.register(each.type())).toList();
+    new ActionWriter(out, List.copyOf(parameters), SourceSpan.UNKNOWN, this::mayThrow)
+        .write(routine.actions());
+    define(
+        Thunk.symbol(name),
+        parameters,
+        Collections.nCopies(parameters.size(), ParameterAttribute.PLAIN),
+        out);
   }
 
   private void add(Script script) {
@@ -61,7 +68,9 @@ public final class ScriptFunctions {
     BlockWriter out = new BlockWriter(new SourceSpan(EntryWriter.MARKER + unit.name(), 1, 0));
     List<Value.Register> parameters = new ArrayList<>(List.of(out.register(Type.POINTER)));
     List<ParameterAttribute> attributes = new ArrayList<>();
-    attributes.add(new ParameterAttribute(ParameterAttribute.Kind.STRUCT_RETURN, unit.type().result().sizeBytes()));
+    attributes.add(
+        new ParameterAttribute(
+            ParameterAttribute.Kind.STRUCT_RETURN, unit.type().result().sizeBytes()));
     List<Value> frame = new ArrayList<>(parameters);
     for (CType input : unit.type().parameters()) {
       Passing passing = Passing.of(input);
@@ -80,7 +89,10 @@ public final class ScriptFunctions {
         Script.SLOTS.index(),
         script.slots() == 0
             ? new Value.Null()
-            : out.allocate("__farkas_objects", (long) Operand.Slot.BYTES * script.slots(), Operand.Slot.BYTES));
+            : out.allocate(
+                "__farkas_objects",
+                (long) Operand.Slot.BYTES * script.slots(),
+                Operand.Slot.BYTES));
     for (Script.Storage each : script.storage()) {
       frame.add(out.allocate(each.name(), layout(each, 0), layout(each, 1)));
       globals.remove(Thunk.symbol(each.layout()));
@@ -107,12 +119,28 @@ public final class ScriptFunctions {
         _ ->
             Objects.requireNonNull(functions.get(symbol), symbol)
                 .instructions()
-                .anyMatch(it -> it instanceof Instruction.Load load && load.address().equals(UNWINDING)));
+                .anyMatch(
+                    it -> it instanceof Instruction.Load load && load.address().equals(UNWINDING)));
   }
 
-  private void define(String name, List<Value.Register> parameters, List<ParameterAttribute> attributes, BlockWriter body) {
+  private void define(
+      String name,
+      List<Value.Register> parameters,
+      List<ParameterAttribute> attributes,
+      BlockWriter body) {
     Function function =
-        new Function(name, Type.VOID, parameters, attributes, false, true, false, Set.of(), body.registers(), body.finish(), body.where);
+        new Function(
+            name,
+            Type.VOID,
+            parameters,
+            attributes,
+            false,
+            true,
+            false,
+            Set.of(),
+            body.registers(),
+            body.finish(),
+            body.where);
     if (functions.putIfAbsent(name, function) != null) {
       throw new IllegalStateException("a script has the name of the function " + name);
     }

@@ -1,9 +1,10 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
 import java.util.Collections;
-import java.util.SequencedMap;
 import java.util.List;
+import java.util.SequencedMap;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The scripts of a file.
  *

@@ -1,7 +1,8 @@
 package org.farkas.harness.script;
 
-import org.jspecify.annotations.NullMarked;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * A small compiled function that makes one call.
  *

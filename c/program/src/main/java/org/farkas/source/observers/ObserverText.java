@@ -54,8 +54,6 @@ public final class ObserverText {
     return "# 1 \"" + TEMPLATES + "\"\n" + Resources.text(ObserverText.class, "observers.cpp");
   }
 
-  
-
   /** The hook for the variable with the result of a preparing call. */
   public static String earlier(String step, String variable) {
     return "__farkas_observe_earlier(" + step + ", &" + variable + ", sizeof " + variable + ");";

@@ -100,7 +100,8 @@ public final class FirstGuess {
     if (unit == null) {
       return guess;
     }
-    follow(unit, parameters(unit), task.function().cpp().isPresent() ? -1 : 0); // a thunk is no level
+    follow(
+        unit, parameters(unit), task.function().cpp().isPresent() ? -1 : 0); // a thunk is no level
     ShapeGuess result = guess.withKin(kin.pairs(layout));
     for (Map.Entry<Integer, Long> each : before.entrySet()) {
       InputObject object = layout.objects().get(each.getKey());

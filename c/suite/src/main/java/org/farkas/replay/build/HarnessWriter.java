@@ -1,6 +1,5 @@
 package org.farkas.replay.build;
 
-import org.farkas.harness.script.Scripts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.farkas.emit.syntax.RecordDefinitions;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.frontend.clang.Program;
+import org.farkas.harness.script.Scripts;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
@@ -68,7 +68,8 @@ final class HarnessWriter {
    * @param standalone whether it must compile without the file's text
    */
   static Harness write(
-      SourceModel source, Scripts scripts,
+      SourceModel source,
+      Scripts scripts,
       SortedSet<String> stubNames,
       SortedSet<String> endingStubs,
       Map<String, String> omitted,
@@ -91,7 +92,7 @@ final class HarnessWriter {
       text.append(RecordDefinitions.of(source.imports()));
     }
     text.append(ScriptTable.text(scripts, declarations.isPresent()));
-for (FunctionInfo function : source.functions()) {
+    for (FunctionInfo function : source.functions()) {
       if (function.defined() && !function.fromSystemHeader()) {
         writeCall(function);
       }
@@ -155,9 +156,10 @@ for (FunctionInfo function : source.functions()) {
       return;
     }
     if (cpp.isPresent()) {
-return; // it has a script
-}
-String name = Program.nativeName(function.name()); String callee = declarations.isPresent() ? CppEntry.identifier(function.name()) : name;
+      return; // it has a script
+    }
+    String name = Program.nativeName(function.name());
+    String callee = declarations.isPresent() ? CppEntry.identifier(function.name()) : name;
     StringBuilder call = new StringBuilder(callee).append('(');
     List<CType> parameters = CallSequence.parameterTypes(function);
     for (int i = 0; i < parameters.size(); i++) {

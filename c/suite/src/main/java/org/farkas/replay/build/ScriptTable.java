@@ -1,22 +1,22 @@
 package org.farkas.replay.build;
 
-import org.jspecify.annotations.NullMarked;
-import org.farkas.frontend.clang.Program;
-import org.farkas.source.CType;
-import java.util.Map;
-import java.util.HashMap;
 import java.util.ArrayList;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.List;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.frontend.clang.Program;
 import org.farkas.harness.script.Action;
 import org.farkas.harness.script.Operand;
 import org.farkas.harness.script.Passing;
 import org.farkas.harness.script.Script;
 import org.farkas.harness.script.Scripts;
 import org.farkas.harness.script.Thunk;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
 
 /** Writes the scripts of a file as the tables that {@code scripts.h} interprets. */
 @NullMarked
@@ -48,15 +48,19 @@ final class ScriptTable {
 
   private String write(Scripts scripts) {
     put(scripts.observed() ? 1 : 0);
-    scripts.routines().forEach((name, routine) -> {
-      places.put(name, words.size());
-      block(routine.actions());
-    });
+    scripts
+        .routines()
+        .forEach(
+            (name, routine) -> {
+              places.put(name, words.size());
+              block(routine.actions());
+            });
     StringBuilder starts = new StringBuilder();
     for (Script each : scripts.all()) {
       starts.append(
           "void %s%s(void **farkas_inputs) { __farkas_run_script(__farkas_words, __farkas_symbols, %d, farkas_inputs); }\n"
-              .formatted(Harness.CALL_PREFIX, Program.nativeName(each.function().name()), words.size()));
+              .formatted(
+                  Harness.CALL_PREFIX, Program.nativeName(each.function().name()), words.size()));
       script(each);
     }
     text.append("void __farkas_run_script(const int *, const void *const *, int, void **);\n");
@@ -69,7 +73,11 @@ final class ScriptTable {
 
   private void script(Script script) {
     CType.Function type = script.function().type();
-    put((int) type.result().sizeBytes(), script.slots(), type.parameters().size(), script.storage().size());
+    put(
+        (int) type.result().sizeBytes(),
+        script.slots(),
+        type.parameters().size(),
+        script.storage().size());
     type.parameters().forEach(each -> put(Passing.of(each).bytes()));
     for (Script.Storage each : script.storage()) {
       put(declared(each.layout(), "const unsigned " + each.layout() + "[2]"));
@@ -91,12 +99,19 @@ final class ScriptTable {
   /** The kinds are those of {@code farkas_script_action}. */
   private void action(Action action) {
     switch (action) {
-      case Action.Call it -> { put(0); call(it); }
+      case Action.Call it -> {
+        put(0);
+        call(it);
+      }
       case Action.Run it -> {
         put(1, Objects.requireNonNull(places.get(it.routine())), it.arguments().size());
         it.arguments().forEach(this::operand);
       }
-      case Action.Copy it -> { put(2); operand(it.from()); operand(it.to().address()); }
+      case Action.Copy it -> {
+        put(2);
+        operand(it.from());
+        operand(it.to().address());
+      }
       case Action.Choose it -> {
         put(3);
         operand(it.selector());
@@ -109,7 +124,11 @@ final class ScriptTable {
         block(it.otherwise());
       }
       case Action.Bound _ -> put(4);
-      case Action.Begin it -> { put(5); operand(it.step()); operand(it.id()); }
+      case Action.Begin it -> {
+        put(5);
+        operand(it.step());
+        operand(it.id());
+      }
       case Action.History it -> {
         put(6);
         operand(it.calls());
@@ -120,9 +139,19 @@ final class ScriptTable {
           block(each.actions());
         }
       }
-      case Action.Guard it -> { put(7); block(it.actions()); call(it.handlers()); }
-      case Action.Observe it -> { put(8); call(it.call()); }
-      case Action.Idle it -> { put(9); block(it.actions()); }
+      case Action.Guard it -> {
+        put(7);
+        block(it.actions());
+        call(it.handlers());
+      }
+      case Action.Observe it -> {
+        put(8);
+        call(it.call());
+      }
+      case Action.Idle it -> {
+        put(9);
+        block(it.actions());
+      }
     }
   }
 
@@ -132,7 +161,8 @@ final class ScriptTable {
       case Operand.Constant it -> put(0, 0, it.value());
       case Operand.Parameter it -> put(1, it.index(), it.plus());
       case Operand.Slot it -> put(2, it.address().index(), it.address().plus());
-      case Operand.Element it -> put(it.passing().bytes() == 0 ? 5 : it.counts() ? 4 : 3, it.row().index(), it.bytes());
+      case Operand.Element it ->
+          put(it.passing().bytes() == 0 ? 5 : it.counts() ? 4 : 3, it.row().index(), it.bytes());
       case Operand.Times _ -> put(6, 0, 0);
     }
   }
@@ -140,7 +170,8 @@ final class ScriptTable {
   private void call(Action.Call call) {
     Thunk thunk = call.thunk();
     String type =
-        thunk.parameters().stream().map(Passing::spelling)
+        thunk.parameters().stream()
+            .map(Passing::spelling)
             .collect(Collectors.joining(", ", thunk.givesAddress() ? "void *(" : "void(", ")"));
     String adapter = adapters.computeIfAbsent(type, _ -> adapter(thunk, type));
     put(index(adapter), declared(thunk.name(), adapter + "_type " + thunk.name()));
@@ -153,13 +184,15 @@ final class ScriptTable {
     String name = "__farkas_adapter" + adapters.size();
     String call =
         IntStream.range(0, thunk.parameters().size())
-            .mapToObj(i -> "*(" + thunk.parameters().get(i).spelling() + " *)(farkas_values + " + i + ")")
+            .mapToObj(
+                i -> "*(" + thunk.parameters().get(i).spelling() + " *)(farkas_values + " + i + ")")
             .collect(Collectors.joining(", ", "((" + name + "_type *)farkas_thunk)(", ")"));
     text.append(
         """
         typedef __typeof__(%2$s) %1$s_type;
         static void *%1$s(void *farkas_thunk, unsigned long long *farkas_values) { %3$s; }
-        """.formatted(name, type, thunk.givesAddress() ? "return " + call : call + "; return 0"));
+        """
+            .formatted(name, type, thunk.givesAddress() ? "return " + call : call + "; return 0"));
     return name;
   }
 
@@ -176,6 +209,8 @@ final class ScriptTable {
   }
 
   private void put(int... numbers) {
-    for (int each : numbers) { words.add(each); }
+    for (int each : numbers) {
+      words.add(each);
+    }
   }
 }

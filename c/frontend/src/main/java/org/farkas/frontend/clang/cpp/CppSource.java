@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import org.farkas.harness.script.Scripts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +51,7 @@ import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.harness.FileHarness;
+import org.farkas.harness.script.Scripts;
 import org.farkas.model.Mutant;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CompilerChoices;
@@ -111,7 +111,7 @@ public final class CppSource {
   /** That of the last {@link #text}. */
   private EntryWriter writer = new FileHarness(false, Optional.empty());
 
-private Scripts scriptsForMutants = Scripts.NONE;
+  private Scripts scriptsForMutants = Scripts.NONE;
 
   /**
    * Reads a preprocessed text; the result does not need the tree any more.
@@ -276,7 +276,8 @@ private Scripts scriptsForMutants = Scripts.NONE;
    */
   public List<String> entriesForMutants() {
     FileHarness harness = new FileHarness(true, Optional.empty());
-    String entries = entries(harness); scriptsForMutants = harness.scripts();
+    String entries = entries(harness);
+    scriptsForMutants = harness.scripts();
     return Stream.of(observed.state(), Map.<String, List<CppEntry.DataMember>>of())
         .distinct()
         .map(
@@ -288,11 +289,13 @@ private Scripts scriptsForMutants = Scripts.NONE;
   }
 
   /** The scripts of the last {@link #text}, or of the {@link #entriesForMutants}. */
-public Scripts scripts(boolean forMutants) {
- return forMutants ? scriptsForMutants : writer instanceof FileHarness it ? it.scripts() : Scripts.NONE;
-}
+  public Scripts scripts(boolean forMutants) {
+    return forMutants
+        ? scriptsForMutants
+        : writer instanceof FileHarness it ? it.scripts() : Scripts.NONE;
+  }
 
-private String entries(EntryWriter harness) {
+  private String entries(EntryWriter harness) {
     StringBuilder text = new StringBuilder("\n" + CallHistory.DEFINITION + "\n");
     for (FunctionInfo function : units.functions()) {
       function

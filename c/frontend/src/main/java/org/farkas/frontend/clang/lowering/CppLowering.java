@@ -62,7 +62,8 @@ public final class CppLowering {
       "St7__cxx1118basic_stringstreamIcSt11char_traitsIcESaIcEE";
 
   /** The symbols that a model of the same name replaces. */
-  private static final Pattern LIBRARY = Pattern.compile("(_Z|__cxa_|pthread_|__once_proxy|__farkas_guarded).*");
+  private static final Pattern LIBRARY =
+      Pattern.compile("(_Z|__cxa_|pthread_|__once_proxy|__farkas_guarded).*");
 
   /** The models that stand for several symbols. */
   private static final Map<Pattern, String> SHARED =
