@@ -3,7 +3,6 @@ package org.farkas.base;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,6 @@ public enum Activity {
 
   private static final Map<Thread, Activity> CURRENT = new HashMap<>();
   private static final Map<Activity, Long> NANOS = new EnumMap<>(Activity.class);
-  private static final ScopedValue<Consumer<Activity>> LISTENER = ScopedValue.newInstance();
   private static long lastNanos;
 
   /** Ends an activity, in the thread that started it. */
@@ -29,22 +27,7 @@ public enum Activity {
     void close();
   }
 
-  /** Does some work, and tells a listener whenever it starts this activity on the same thread. */
-  public void watch(Runnable work, Runnable starts) {
-    ScopedValue.where(
-            LISTENER,
-            it -> {
-              if (it == this) {
-                starts.run();
-              }
-            })
-        .run(work);
-  }
-
   public Span start() {
-    if (LISTENER.isBound()) {
-      LISTENER.get().accept(this);
-    }
     Activity outer = switchTo(this);
     return () -> switchTo(outer);
   }

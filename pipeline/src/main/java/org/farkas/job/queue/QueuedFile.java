@@ -1,13 +1,11 @@
 package org.farkas.job.queue;
 
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
-import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.jspecify.annotations.NullMarked;
@@ -157,25 +155,6 @@ public final class QueuedFile {
       work.run();
       beside.result();
     }
-  }
-
-  /**
-   * The same, but the other work starts when the first waits for a compiler, or else at its end.
-   */
-  public void whileCompiling(Runnable work, Runnable other) {
-    Semaphore turn = new Semaphore(0);
-    together(
-        () -> {
-          try {
-            Activity.COMPILERS.watch(work, turn::release);
-          } finally {
-            turn.release();
-          }
-        },
-        () -> {
-          turn.acquireUninterruptibly();
-          other.run();
-        });
   }
 
   private record Once(Runnable work, double priority, Budget whole) implements Step {

@@ -2,12 +2,7 @@ package org.farkas.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Semaphore;
-import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.junit.jupiter.api.Test;
 
@@ -21,28 +16,5 @@ class QueuedFileTest {
 
     assertThat(queue.add(1, 10_000).isTooLateToOpen()).isFalse();
     assertThat(queue.add(1, 200_000).isTooLateToOpen()).isTrue();
-  }
-
-  @Test
-  void otherWorkStartsWithTheCompilerOrElseAtTheEnd() {
-    QueuedFile file = queue.add(1, 0);
-    List<String> order = Collections.synchronizedList(new ArrayList<>());
-    Semaphore stored = new Semaphore(0);
-
-    file.whileCompiling(
-        () -> {
-          order.add("write");
-          try (var _ = Activity.COMPILERS.start()) {
-            stored.acquireUninterruptibly();
-          }
-          order.add("run");
-        },
-        () -> {
-          order.add("store");
-          stored.release();
-        });
-    file.whileCompiling(() -> order.add("no suite"), () -> order.add("store"));
-
-    assertThat(order).containsExactly("write", "store", "run", "no suite", "store");
   }
 }

@@ -200,8 +200,6 @@ public final class StaticHelpers {
     if (instances.containsKey(helper)) {
       return entryPoints.containsAll(instances(helper));
     }
-    return allCallersKnown
-        && isHelper(helper)
-        && (entryPoints.equals(callers(helper)) || entryPoints.containsAll(callers(helper)));
+    return allCallersKnown && isHelper(helper) && entryPoints.containsAll(callers(helper));
   }
 }

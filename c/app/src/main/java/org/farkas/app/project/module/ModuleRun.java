@@ -199,8 +199,8 @@ public final class ModuleRun {
 
   private void deliver(List<FunctionSearch> all) {
     module.status(time, "checking the suite");
-    // The results are stored while the suite is compiled, which needs only one processor.
-    time.whileCompiling(
+    // One processor writes and tries the suite.
+    time.together(
         () -> delivered = Optional.of(judgedSuite()),
         () -> time.forEach(Rank.DELIVERY, all, FunctionSearch::save));
     boolean complete = isComplete();
