@@ -25,6 +25,12 @@
       <version>${snakeyaml.version}</version>
     </dependency>
     <dependency>
+      <!-- Lists of requirements -->
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
+      <version>${jackson.version}</version>
+    </dependency>
+    <dependency>
       <!-- Templates of the HTML report -->
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>

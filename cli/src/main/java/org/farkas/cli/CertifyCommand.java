@@ -1,11 +1,13 @@
 package org.farkas.cli;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
+import org.farkas.app.report.ReportJob;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Values;
 import org.farkas.model.Assumption;
@@ -85,6 +87,28 @@ final class CertifyCommand extends Subcommand {
     }
     boolean all = result.confirmed() == result.items().size() && result.uncertified().isEmpty();
     return all ? ExitStatus.DECIDED : ExitStatus.OPEN;
+  }
+
+  /** For {@code farkas check}: shows the results of the last run that have a rejected proof. */
+  static ExitStatus ofProject(Session session, Path out) {
+    ExitStatus status = ExitStatus.DECIDED;
+    for (Path unit : ReportJob.unitsWithProofs(out, ResultArguments.languages(session, false))) {
+      CertifyResult result =
+          Certification.run(
+              new CertifyOptions(
+                  unit, Optional.empty(), Optional.empty(), ResultArguments.CERTIFY_MILLIS, false),
+              session);
+      if (result.confirmed() < result.items().size() || !result.uncertified().isEmpty()) {
+        session.console().print(new CertifyCommand(session).text(result));
+        session
+            .console()
+            .note(
+                "exit code 1, because a proof in %s is rejected. Delete its module.json to prove it again."
+                    .formatted(unit));
+        status = ExitStatus.OPEN;
+      }
+    }
+    return session.budget().cancelled() ? ExitStatus.INTERRUPTED : status;
   }
 
   private String text(CertifyResult result) {

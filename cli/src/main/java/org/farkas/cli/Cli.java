@@ -70,6 +70,7 @@ final class Cli {
   static CommandLine program(Session session) {
     CommandLine program = new CommandLine(new FarkasCommand());
     program.addSubcommand(new GenerateCommand(session));
+    program.addSubcommand(new CheckCommand(session));
     program.addSubcommand(new MeasureCommand(session));
     program.addSubcommand(new RunCommand(session));
     program.addSubcommand(new ListCommand(session));
@@ -103,17 +104,32 @@ final class Cli {
         return ExitStatus.DECIDED;
       }
       Platform.current().requireSupported();
-      return switch (chosen.getCommandSpec().userObject()) {
-        case ReportCommand report ->
-            OutputLock.holding(Values.path(report.results.folder), report::call);
-        case RunCommand run -> OutputLock.holding(Values.path(run.folder), run::call);
-        case Subcommand other -> other.call();
-        case FarkasCommand none -> none.call();
-        default -> throw new IllegalStateException("unknown command");
-      };
+      ExitStatus restored =
+          switch (chosen.getCommandSpec().userObject()) {
+            case ReportCommand it ->
+                CheckCommand.restore(session, Values.path(it.results.folder), true);
+            case ExplainCommand it ->
+                CheckCommand.restore(session, Values.path(it.results.folder), true);
+            case RunCommand it -> CheckCommand.restore(session, Values.path(it.folder), true);
+            case ReplayCommand it -> CheckCommand.restore(session, Values.path(it.folder), true);
+            case CertifyCommand it -> CheckCommand.restore(session, Values.path(it.folder), false);
+            default -> ExitStatus.DECIDED;
+          };
+      return restored.and(call(chosen));
     } catch (CommandLine.ParameterException e) {
       throw DiagnosticException.user("bad-option", message(e), advice(e));
     }
+  }
+
+  private static ExitStatus call(CommandLine chosen) {
+    return switch (chosen.getCommandSpec().userObject()) {
+      case ReportCommand report ->
+          OutputLock.holding(Values.path(report.results.folder), report::call);
+      case RunCommand run -> OutputLock.holding(Values.path(run.folder), run::call);
+      case Subcommand other -> other.call();
+      case FarkasCommand none -> none.call();
+      default -> throw new IllegalStateException("unknown command");
+    };
   }
 
   private static Style helpStyle(TerminalConsole console) {

@@ -43,6 +43,13 @@ final class OptionSpecs {
     return mixin;
   }
 
+  /** The same with further options, which the help does not list. */
+  static CommandSpec withHidden(List<Option<?>> listed, List<Option<?>> hidden) {
+    CommandSpec mixin = of(listed);
+    of(hidden).options().forEach(it -> mixin.addOption(it.toBuilder().hidden(true).build()));
+    return mixin;
+  }
+
   private static String languages(Option<?> option) {
     List<String> languages = option.languages();
     return languages.equals(Option.ALL_LANGUAGES) ? "" : "(" + OptionTable.label(languages) + ") ";

@@ -6,15 +6,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.FunctionRun;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
@@ -102,12 +106,25 @@ record ProjectCommand(Session session, CRunOptions options) {
     ProjectOptions project =
         configuration.projectOptions(
             options.criterion(), SparkArguments.cluster(configuration, console));
+    CommittedFolder committed = new CommittedFolder(project.out());
+    committed.adviceToUntrack().filter(_ -> project.writesSuites()).ifPresent(console::note);
     ProjectJob.Outcome outcome;
     Optional<String> advice;
     try (CProject files =
         new CProject(options.selection(), project, this::module, console, session.budget())) {
       outcome = files.run(session.budget());
       advice = files.advice();
+      if (outcome.status() != ExitStatus.RESOURCES) {
+        committed.afterRun(
+            options.path(),
+            configuration,
+            ProjectSources.portable(
+                options.clangFlags(),
+                ProjectFiles.real(Path.of("")),
+                ProjectFiles.real(project.out())),
+            Option.Language.C,
+            files.compilers());
+      }
     }
     console.print(
         ProjectSummary.of(

@@ -20,7 +20,10 @@ import picocli.CommandLine.Model.CommandSpec;
 @NullMarked
 final class ReportCommand extends Subcommand {
 
-  @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.FORMAT, Options.ALL_FINDINGS));
+  @Mixin
+  CommandSpec options =
+      OptionSpecs.of(List.of(Options.FORMAT, Options.ALL_FINDINGS, Options.REQUIREMENTS));
+
   @Mixin ResultArguments results = new ResultArguments();
 
   ReportCommand(Session session) {
@@ -39,6 +42,7 @@ final class ReportCommand extends Subcommand {
             FormatArguments.lines(
                 results
                     .job(session)
+                    .withRequirements(given)
                     .write(FormatArguments.formats(given), given.get(Options.ALL_FINDINGS))));
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** The arguments that {@code report} and {@code explain} share. */
 @NullMarked
 final class ResultArguments {
-  private static final long CERTIFY_MILLIS = 120_000;
+  static final long CERTIFY_MILLIS = 120_000;
 
   @Parameters(
       index = "0",

@@ -1,6 +1,7 @@
 package org.farkas.cli;
 
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ final class TerminalConsole implements UserInterface {
   private final Set<String> noted = new HashSet<>();
   private final Set<Optional<StackTraceElement>> bugs = new HashSet<>();
   private boolean anySummary;
+  private boolean nested;
   private Optional<String> exitCause = Optional.empty();
 
   TerminalConsole(PrintWriter out, PrintWriter err, Style style, List<String> arguments) {
@@ -38,6 +40,14 @@ final class TerminalConsole implements UserInterface {
     this.style = style;
     this.arguments = List.copyOf(arguments);
     this.display = new ProgressDisplay(out, style);
+  }
+
+  /** A console for a step within another command: it prints only problems. */
+  TerminalConsole withoutOutput() {
+    TerminalConsole quiet =
+        new TerminalConsole(new PrintWriter(Writer.nullWriter()), err, Style.PLAIN, arguments);
+    quiet.nested = true;
+    return quiet;
   }
 
   Style style() {
@@ -119,7 +129,7 @@ final class TerminalConsole implements UserInterface {
 
   @Override
   public synchronized void ended(ExitStatus status) {
-    exitCause.filter(_ -> status == ExitStatus.OPEN).ifPresent(this::note);
+    exitCause.filter(_ -> status == ExitStatus.OPEN && !nested).ifPresent(this::note);
   }
 
   synchronized void print(String text) {

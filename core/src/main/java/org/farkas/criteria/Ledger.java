@@ -86,7 +86,7 @@ public final class Ledger {
   /** Present if the targets are those that existing tests leave. */
   private Optional<CoverageGap> gap = Optional.empty();
 
-  private final SequencedMap<Integer, String> existingNames = new LinkedHashMap<>();
+  private final SequencedMap<Integer, ExistingCoverage.Test> existingNames = new LinkedHashMap<>();
 
   /** Searches ask for it at every step; empty once something was decided. */
   private Optional<List<Target>> undecided = Optional.empty();
@@ -203,9 +203,9 @@ public final class Ledger {
     Ledger whole = gap.get().whole().fresh();
     for (ExistingCoverage.Test test : gap.get().existing().tests()) {
       int number = Integer.MIN_VALUE + whole.existingNames.size();
-      if (!whole.satisfiedBy(test.observations()).isEmpty()) {
+      if (test.inSuite() || !whole.satisfiedBy(test.observations()).isEmpty()) {
         whole.credit(number, test.observations());
-        whole.existingNames.put(number, test.name());
+        whole.existingNames.put(number, test);
       }
     }
     tests.forEach(whole::credit);
@@ -214,8 +214,8 @@ public final class Ledger {
     return whole;
   }
 
-  /** The names of the tests that {@link #withExistingTests} has credited, by their numbers. */
-  public SequencedMap<Integer, String> existingTests() {
+  /** The tests that {@link #withExistingTests} has credited, by their numbers. */
+  public SequencedMap<Integer, ExistingCoverage.Test> existingTests() {
     return Collections.unmodifiableSequencedMap(existingNames);
   }
 

@@ -166,6 +166,11 @@ public sealed interface OpenReason {
     return new NotTried("no existing test covers it").withRemedy(Remedy.Kind.GENERATE);
   }
 
+  /** The reason of a target that {@code farkas check} can neither cover nor prove. */
+  static OpenReason onlyChecked() {
+    return new NotTried("no committed test covers it, and a check adds none");
+  }
+
   /** All tests of the suite pass on a mutant. */
   record Survived(String text) implements OpenReason {}
 

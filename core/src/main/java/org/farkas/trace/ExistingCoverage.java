@@ -14,8 +14,16 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ExistingCoverage(List<Test> tests) {
-  /** A test, by the name that its runner gives it. */
-  public record Test(String name, Observations observations) {}
+  /**
+   * A test, by the name that its runner gives it.
+   *
+   * @param inSuite whether it stands in a suite of Farkas, and is known only by its text
+   */
+  public record Test(String name, Observations observations, boolean inSuite) {
+    public Test(String name, Observations observations) {
+      this(name, observations, false);
+    }
+  }
 
   /** The functions in which the tests showed a row. */
   public Set<String> functions(DecisionModel model) {

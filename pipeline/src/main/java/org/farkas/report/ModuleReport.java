@@ -119,10 +119,32 @@ public record ModuleReport(
   public record RankedFinding(
       String kind, SourceSpan where, String message, Rank rank, String function, String test) {}
 
-  /** What has become of a test of the committed suite, or of that whole suite. */
-  public record Change(String function, String test, String difference) {
+  /**
+   * What has become of a test of the committed suite, or of that whole suite.
+   *
+   * @param compared whether the test has run and failed; else nothing is known of the behaviour
+   */
+  public record Change(String function, String test, String difference, boolean compared) {
+    public static Change failed(String function, String test, String difference) {
+      return new Change(function, test, difference, true);
+    }
+
+    public static Change notCompared(String function, String test, String reason) {
+      return new Change(function, test, reason, false);
+    }
+
     public static Change dropped(String function, String test, String reason) {
-      return new Change(function, test, "dropped: " + reason);
+      return notCompared(function, test, "dropped: " + reason);
+    }
+
+    public Change in(String other) {
+      return new Change(other, test, difference, compared);
+    }
+
+    /** The same for a test that {@code --accept} leaves alone. */
+    public Change ofEditedTest() {
+      return new Change(
+          function, test, difference + " (edited by hand: fix or delete it)", compared);
     }
 
     /** A note for each change that {@code --accept} has let pass. */

@@ -35,6 +35,9 @@ import org.farkas.trace.DecisionRow;
  * Makes the report of a unit from its ledger, what the strategy found and the plan of the suite.
  */
 public final class ReportBuilder {
+  /** Precedes the names of the project's own tests. */
+  public static final String EXISTING = "existing: ";
+
   private static final SequencedMap<DecisionRow, SortedSet<Integer>> NO_ROWS =
       Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
 
@@ -58,7 +61,10 @@ public final class ReportBuilder {
     this.plan = plan;
     this.remarks = remarks;
     this.missingRows = missingRows;
-    ledger.existingTests().forEach((test, name) -> names.put(test, "existing: " + name));
+    ledger
+        .existingTests()
+        .forEach(
+            (number, test) -> names.put(number, (test.inSuite() ? "" : EXISTING) + test.name()));
     ledger.existingTests().keySet().forEach(test -> positions.put(test, positions.size()));
     plan.tests().forEach(test -> names.put(test.test(), test.name()));
     plan.tests().forEach(test -> positions.put(test.test(), positions.size()));
@@ -120,7 +126,8 @@ public final class ReportBuilder {
             .collect(Collectors.toSet());
     Set<Integer> suite = new HashSet<>(names.keySet());
     suite.removeIf(test -> !delivered.contains(names.get(test)));
-    Set<Integer> existing = ledger.existingTests().keySet();
+    Set<Integer> existing = new HashSet<>(ledger.existingTests().keySet());
+    existing.removeIf(test -> ledger.existingTests().get(test).inSuite());
     suite.addAll(existing);
     List<Report.Item> items = new ArrayList<>();
     TargetKeys keys = new TargetKeys(ledger.source());
@@ -281,7 +288,9 @@ public final class ReportBuilder {
         ledger.coveredBy(test).stream().map(Target::id).toList(),
         true,
         Optional.empty(),
-        Optional.of(new Remark.Existing()),
+        ledger.existingTests().get(test).inSuite()
+            ? Optional.empty()
+            : Optional.of(new Remark.Existing()),
         Optional.empty(),
         false);
   }

@@ -23,6 +23,8 @@ import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.PathSink;
 import org.farkas.strategy.allpaths.PathsFound;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.SeedFit;
+import org.farkas.testcase.scenario.Scenario;
 
 /**
  * One source file, ready for searching its functions. Different functions may be searched by
@@ -226,5 +228,10 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
      * @throws org.farkas.base.DiagnosticException for whatever is wrong with file or flags
      */
     UnitEngine open(SourceRequest source);
+  }
+
+  /** The inputs with which the first fitting entry of a function runs a scenario. */
+  default SeedFit.Fitted inputsOf(Scenario scenario, String function, GenerateOptions options) {
+    return new SeedFit.Fitted(Optional.empty(), "scenarios are not supported", false);
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.project.SuitePolicy;
 
 /** The default options of a run of named units. */
 public final class UnitRuns {
@@ -18,7 +19,7 @@ public final class UnitRuns {
         0,
         jobs,
         true,
-        false,
+        SuitePolicy.KEEP,
         false,
         List.of(),
         List.of(),

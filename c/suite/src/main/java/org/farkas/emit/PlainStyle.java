@@ -81,7 +81,9 @@ public sealed class PlainStyle implements SuiteStyle permits SharedRuntimeStyle 
     }
     out.open(OwnNames.markAll("static const struct farkas_test farkas_tests[] = {"));
     Set<SuiteTests.Entry> stale = suite.stale();
+    Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
     for (SuiteTests.Entry each : suite.entries()) {
+      out.raw(firsts.contains(each) ? "\n" : "");
       String ending =
           stale.contains(each) ? OwnNames.markAll("FARKAS_RETURNS, FARKAS_FRESH") : each.ending();
       if (!named) {

@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.syntax.CharacterText;
@@ -91,6 +93,22 @@ public record SuiteTests(
     }
     return KeptVariables.stale(request, order).stream()
         .map(returning::get)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * The tests that follow one of another function. An empty line before them lets Git merge lists.
+   */
+  public Set<Entry> firstOfFunctions() {
+    Map<String, String> units = new HashMap<>();
+    request
+        .tests()
+        .forEach(it -> units.put(it.id().replaceAll("\\W", "_"), it.inputs().kind().unit()));
+    return IntStream.range(1, entries.size())
+        .filter(
+            i ->
+                !Objects.equals(units.get(entries.get(i).id()), units.get(entries.get(i - 1).id())))
+        .mapToObj(entries::get)
         .collect(Collectors.toSet());
   }
 

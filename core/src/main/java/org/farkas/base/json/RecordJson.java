@@ -86,6 +86,15 @@ public final class RecordJson {
     }
   }
 
+  /** Any JSON text; a missing node if it is not valid. */
+  public static JsonNode tree(String text) {
+    try {
+      return JSON.readTree(text);
+    } catch (IOException _) {
+      return MissingNode.getInstance();
+    }
+  }
+
   /** Any JSON file; a missing node if it cannot be read. */
   public static JsonNode tree(Path file) {
     try {

@@ -39,7 +39,7 @@ final class ClassOutcome implements UnitOutcome {
   private final Suite suite;
   private final Subject.Unit unit;
   private final Report.Header header;
-  private final OutputFile stored;
+  private final List<OutputFile> files;
   private final List<String> notes;
   private final Supplier<Budget> mutantBudget;
   private final List<OutputFile> certificates;
@@ -58,7 +58,7 @@ final class ClassOutcome implements UnitOutcome {
       Suite suite,
       Subject.Unit unit,
       Report.Header header,
-      OutputFile stored,
+      List<OutputFile> files,
       List<String> notes,
       Supplier<Budget> mutantBudget,
       Supplier<List<OutputFile>> proofs) {
@@ -68,7 +68,7 @@ final class ClassOutcome implements UnitOutcome {
     this.subject = subject;
     this.suite = suite;
     this.header = header;
-    this.stored = stored;
+    this.files = files;
     this.notes = notes;
     Set<Findings.Key> seen = new HashSet<>();
     for (Suite.Test test : suite.tests().stream().filter(each -> !each.failed()).toList()) {
@@ -207,10 +207,7 @@ final class ClassOutcome implements UnitOutcome {
 
   @Override
   public Delivered deliver(SuitePlan plan) {
-    List<OutputFile> files = new ArrayList<>(List.of(stored));
-    suite
-        .sources()
-        .forEach((path, text) -> files.add(OutputFile.text("tests/" + path, text, true)));
+
     return new Delivered(files, Map.of(), Optional.empty());
   }
 }

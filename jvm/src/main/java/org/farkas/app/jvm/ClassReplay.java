@@ -169,7 +169,7 @@ public final class ClassReplay implements AutoCloseable {
             suite.problems().stream()
                 .map(
                     each ->
-                        new ModuleReport.Change(
+                        ModuleReport.Change.notCompared(
                             className,
                             each.path() + ":" + each.line(),
                             "does not compile: " + each.message())),
@@ -177,7 +177,7 @@ public final class ClassReplay implements AutoCloseable {
                 .filter(Suite.Test::failed)
                 .map(
                     each ->
-                        new ModuleReport.Change(
+                        ModuleReport.Change.failed(
                             className, each.title(), each.failure().replaceAll("\\p{Cntrl}", " "))))
         .toList();
   }

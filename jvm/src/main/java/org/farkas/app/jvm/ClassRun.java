@@ -1,15 +1,13 @@
 package org.farkas.app.jvm;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
+import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.app.jvm.kept.KeptClass;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
@@ -22,6 +20,7 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.jvm.generate.TestSeeds;
+import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.suite.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
@@ -34,9 +33,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ClassRun {
   static final String STATE_FILE = ModuleReport.FILE_NAME;
-
-  /** Ends the stored fingerprint of a class whose suite only {@code --accept} would replace. */
-  static final String KEPT = " kept";
 
   private static final long MIN_SEARCH_MILLIS = 500;
 
@@ -54,7 +50,7 @@ final class ClassRun {
    * A finished class.
    *
    * @param fingerprint of its settings and of the code that it reaches, without line numbers
-   * @param hash of its own class files, of its tests, and of what existing tests cover
+   * @param hash of its own class files, and of what existing tests cover
    */
   record State(String fingerprint, String hash, ModuleReport report) {}
 
@@ -101,10 +97,7 @@ final class ClassRun {
   }
 
   String hash(OpenClass subject) {
-    ContentHash hash =
-        new ContentHash()
-            .add(subject.unit().hash())
-            .add(List.copyOf(StoredClass.tests(folder).values()));
+    ContentHash hash = new ContentHash().add(subject.unit().hash());
     subject.gap().ifPresent(each -> hash.add(each.coverage().toString()));
     return hash.toString();
   }
@@ -117,28 +110,32 @@ final class ClassRun {
     return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
   }
 
-  /** In a fresh clone, the installed suite is the only record of the earlier behaviour. */
-  private Map<String, String> storedTests() {
-    Map<String, String> tests = StoredClass.tests(folder);
+  /** The installed suite counts, unless only its copy in the output folder is newer or edited. */
+  ClassFiles committed() {
+    ClassFiles own = ClassFiles.in(folder, entry.name());
     return code.moduleOf(entry)
-        .filter(_ -> tests.isEmpty())
-        .flatMap(module -> new TestFolder(module).suiteOf(entry.name()))
-        .map(text -> Map.of(StoredClass.suitePath(entry.name()), text))
-        .orElse(tests);
+        .flatMap(module -> new TestFolder(module).installed(own))
+        .filter(
+            it ->
+                own.sources().isEmpty()
+                    || ((options.install() || project.policy().checks())
+                        && (it.team().hasEdits() || !own.team().hasEdits())))
+        .orElse(own);
+  }
+
+  /** The fingerprint as it is stored. The result of a check serves only another check. */
+  String withCommitted(String fingerprint, ClassFiles files, boolean checked) {
+    return fingerprint + (checked ? " checked " : " ") + files.hash();
   }
 
   /**
-   * The stored suite runs first. It stays if only line numbers changed. Without {@code --accept} it
-   * also stays if it fails, or if the new suite would drop some of its tests.
+   * The committed tests run first, and stay. The search is for what they miss.
+   *
+   * @param sameCode whether an earlier run has searched for that
    */
   Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, SearchTime time) {
-    Suite stored = subject.run(storedTests());
-    List<ModuleReport.Change> changes = new ArrayList<>(ClassReplay.changes(entry.name(), stored));
-    if (!sameCode && needsNoSearch(subject)) {
-      changes.addAll(Replacement.dropped(subject, stored, Suite.EMPTY));
-    }
-    boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
-
+    ClassFiles files = committed();
+    KeptClass kept = new KeptClass(subject.catalog(), subject.trial(), files, project, user::note);
     int byTargets = subject.goals().targets().cardinality() / TARGETS_PER_METHOD;
     long taken = time.take(entry.methods(), Math.max(entry.methods(), byTargets));
     long share =
@@ -148,21 +145,25 @@ final class ClassRun {
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }
-    AtomicBoolean refused = new AtomicBoolean();
+    ClassFiles own = ClassFiles.in(folder, entry.name());
     ClassSubject searched =
         new ClassSubject(
-                code, subject, options, user, keep ? Optional.of(stored) : Optional.empty())
-            .choosing(
-                (targets, found) -> {
-                  Replacement replacement = Replacement.of(subject, targets, stored, found);
-                  refused.set(!project.accept() && !replacement.dropped().isEmpty());
-                  if (project.accept() || (replacement.gains() && !hasSameClass(subject))) {
-                    changes.addAll(replacement.dropped());
-                  } else if (refused.get()) {
-                    user.note(entry.name() + ": its suite passes and stays; --accept replaces it");
-                  }
-                  return refused.get() ? stored : found;
-                });
+            code,
+            subject,
+            options,
+            user,
+            Optional.of(
+                new ClassSubject.Committed(
+                    kept,
+                    own.sources().isEmpty() ? files : own,
+                    sameCode,
+                    project.policy().checks())));
+    if (project.policy().prune()) {
+      kept.prune(
+          new ClassMutants(subject.unit(), entry.source()),
+          searched.mutantBudget(time.whole()),
+          user::note);
+    }
     Report report = write(searched, time, Math.max(MIN_SEARCH_MILLIS, share));
     String suite =
         StoredClass.tests(folder).keySet().stream()
@@ -170,13 +171,17 @@ final class ClassRun {
             .findFirst()
             .map(each -> entry.name() + "/tests/" + each)
             .orElse("");
-    if (project.accept()) {
-      ModuleReport.Change.accepted(entry.name(), changes).forEach(user::note);
-    }
-    ModuleReport module = searched.summary(report, suite, project.accept() ? List.of() : changes);
-    if (module.changes().isEmpty() && !time.whole().cancelled()) {
-      store(new State(fingerprint + (refused.get() ? KEPT : ""), hash(subject), module));
-    }
+    ModuleReport module = searched.summary(report, suite, kept.changes());
+    ClassFiles written = ClassFiles.in(folder, entry.name());
+    boolean complete = module.changes().isEmpty() && !time.whole().cancelled();
+    store(
+        new State(
+            complete
+                ? withCommitted(
+                    fingerprint, kept.isWritten() ? written : files, project.policy().checks())
+                : "",
+            hash(subject),
+            module));
     return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
   }
 
@@ -184,16 +189,6 @@ final class ClassRun {
   boolean hasUncheckedProofs() {
     return ProjectFiles.below(folder.resolve(JavaCertificate.FOLDER), ".json").stream()
         .anyMatch(file -> !RecordJson.tree(file).has("checked"));
-  }
-
-  /** Whether the project's own tests leave nothing for a suite to cover. */
-  private static boolean needsNoSearch(OpenClass subject) {
-    return subject.gap().filter(each -> !each.needsSearch()).isPresent();
-  }
-
-  /** Then only other options, callees or another version of Farkas give another suite. */
-  private boolean hasSameClass(OpenClass subject) {
-    return stored().map(State::hash).equals(Optional.of(hash(subject)));
   }
 
   private Report write(ClassSubject subject, SearchTime time, long searchMillis) {

@@ -3,18 +3,20 @@ package org.farkas.app.jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import org.farkas.app.jvm.existing.ClassGap;
+import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.app.jvm.kept.ClassUpdate;
+import org.farkas.app.jvm.kept.KeptClass;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.evolve.Evaluation;
 import org.farkas.job.JobOptions;
@@ -25,6 +27,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.Work;
 import org.farkas.job.output.OutputFile;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.Strengthening;
@@ -34,6 +37,10 @@ import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassSearch;
+import org.farkas.jvm.search.Findings;
+import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.suite.Additions;
 import org.farkas.jvm.suite.Suite;
 import org.farkas.jvm.suite.SuiteBuilder;
 import org.farkas.model.DecisionModel;
@@ -72,37 +79,36 @@ final class ClassSubject implements Subject, JobOptions {
       new OpenReason.NotTried("the stored suite is kept; --accept searches again")
           .withRemedy(Remedy.Kind.ACCEPT);
 
+  private static final OpenReason SEARCHED_BEFORE =
+      new OpenReason.OutOfBudget("an earlier search of this code has found no test for it");
+
+  private static final long FUEL = 30_000_000;
+
   private final JavaCode code;
   private final OpenClass subject;
   private final JavaOptions options;
   private final UserInterface user;
-  private final Optional<Suite> kept;
-
-  /** Chooses the suite to deliver, given the targets and the suite of the search. */
-  private BiFunction<Ledger, Suite, Suite> choice = (_, found) -> found;
+  private final Optional<Committed> committed;
 
   /**
-   * A class with its options.
+   * The committed tests of a class in a project run.
    *
-   * @param kept a stored suite that has been run, to be delivered instead of a search
+   * @param files what its folder is to hold if the run writes no suite
+   * @param searched whether an earlier run has searched for what they miss
    */
+  record Committed(KeptClass tests, ClassFiles files, boolean searched, boolean checks) {}
+
   ClassSubject(
       JavaCode code,
       OpenClass subject,
       JavaOptions options,
       UserInterface user,
-      Optional<Suite> kept) {
+      Optional<Committed> committed) {
     this.code = code;
     this.subject = subject;
     this.options = options;
     this.user = user;
-    this.kept = kept;
-  }
-
-  /** Lets the caller deliver another suite than the one that the search finds. */
-  ClassSubject choosing(BiFunction<Ledger, Suite, Suite> choice) {
-    this.choice = choice;
-    return this;
+    this.committed = committed;
   }
 
   UnitFolder folder() {
@@ -122,12 +128,22 @@ final class ClassSubject implements Subject, JobOptions {
 
   @Override
   public UnitOutcome search(Unit unit) {
-    if (kept.isPresent() || subject.gap().filter(each -> !each.needsSearch()).isPresent()) {
+    Additions additions = committed.map(it -> it.tests().additions()).orElse(Additions.NONE);
+    if (!needsSearch(additions)) {
+      OpenReason reason =
+          onlyMeasures()
+              ? OpenReason.onlyMeasured()
+              : checks()
+                  ? OpenReason.onlyChecked()
+                  : committed.filter(it -> it.tests().isWritten()).isPresent()
+                      ? SEARCHED_BEFORE
+                      : SUITE_KEPT;
       return outcome(
           unit,
-          kept.orElse(Suite.EMPTY),
+          Suite.EMPTY,
+          Map.of(),
           new DeadBranches(subject.unit(), user.warningOfFailures(unit.function(), Progress.NONE)),
-          _ -> onlyMeasures() ? OpenReason.onlyMeasured() : SUITE_KEPT,
+          _ -> reason,
           List.of());
     }
     Launcher launcher = subject.launcher();
@@ -140,14 +156,17 @@ final class ClassSubject implements Subject, JobOptions {
       long startMillis = budget.nowMillis();
       Progress progress =
           user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
+      Goals goals = goals(additions, jvm);
       ClassSearch search =
-          new ClassSearch(subject.catalog(), subject.goals(), jvm, budget, work().seed(), progress);
+          new ClassSearch(subject.catalog(), goals, jvm, budget, work().seed(), progress);
+      search.fitness().refuse(additions.deleted());
       Map<Integer, Evaluation<Candidate>> archive =
           search.run(options.strategy(), subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE));
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
       SuiteBuilder builder =
-          new SuiteBuilder(subject.catalog(), subject.goals(), launcher, options.assertsAllCalls());
+          new SuiteBuilder(subject.catalog(), goals, launcher, options.assertsAllCalls())
+              .adding(additions);
       long millis = Math.max(MIN_SHRINK_MILLIS, work.budgetMillis() / SHRINK_SHARE);
       Suite suite =
           builder.build(
@@ -156,27 +175,92 @@ final class ClassSubject implements Subject, JobOptions {
               jvm,
               work.withBudget(millis).budget(unit.whole()),
               strengthening(unit, budget.nowMillis() - startMillis, progress));
-      Suite chosen = choice.apply(unit.ledger(), suite);
-      if (!chosen.equals(suite)) {
-        IntFunction<OpenReason> reasons =
-            goal ->
-                suite.tests().stream().anyMatch(test -> test.covered().get(goal))
-                    ? SUITE_KEPT
-                    : search.fitness().obstacles().explain(goal);
-        return outcome(unit, chosen, search.deadBranches(), reasons, List.of());
-      }
+
       List<String> notes = new ArrayList<>(builder.notes());
       if (!options.install() && Files.exists(code.ownTests(file()))) {
         user.note(
             "some of your own test classes are named <Class>Test, like the generated ones;"
                 + " --install names those <Class>FarkasTest, so that they do not clash");
       }
-      if (suite.tests().isEmpty()) {
+      if (suite.tests().isEmpty() && !additions.apart()) {
         notes.add("there are no tests: " + search.fitness().obstacles().explainNoTests());
       }
       return outcome(
-          unit, suite, search.deadBranches(), search.fitness().obstacles()::explain, notes);
+          unit,
+          suite,
+          builder.origins(),
+          search.deadBranches(),
+          search.fitness().obstacles()::explain,
+          notes);
     }
+  }
+
+  private boolean checks() {
+    return committed.filter(Committed::checks).isPresent();
+  }
+
+  private boolean needsSearch(Additions additions) {
+    if (committed.filter(it -> !it.tests().isWritten()).isPresent()) {
+      return false;
+    }
+    return !additions.again().isEmpty()
+        || (subject.gap().filter(it -> !it.needsSearch()).isEmpty()
+            && committed
+                .filter(
+                    it ->
+                        it.tests().exists()
+                            && (it.searched()
+                                || (subject.mutants().isEmpty()
+                                    && it.tests().gap(subject.goals()).isEmpty())))
+                .isEmpty());
+  }
+
+  /** What the committed tests leave, once those that fail have their new assertions. */
+  private Goals goals(Additions additions, ChildJvm jvm) {
+    if (committed.filter(it -> it.tests().exists()).isEmpty() || subject.mutants().isPresent()) {
+      return subject.goals();
+    }
+    BitSet gap = committed.orElseThrow().tests().gap(subject.goals());
+    Findings findings = new Findings(subject.catalog());
+    for (Sequence each : additions.again().values()) {
+      Messages.Result run = jvm.run(new Messages.Run(each.calls(), FUEL, -1));
+      if (findings.isRegular(new Candidate(each.prefix(run.completed() + 1), run))) {
+        gap.andNot(subject.goals().coveredBy(run));
+      }
+    }
+    return subject.goals().only(gap);
+  }
+
+  Budget mutantBudget(Budget whole) {
+    return work()
+        .withBudget(Math.max(MIN_MUTANT_TRIAL_MILLIS, work().budgetMillis()))
+        .budget(whole);
+  }
+
+  /** Adds the tests that were found to the committed ones, and the result to the files. */
+  private Suite merged(
+      Unit unit, Suite found, Map<String, Additions.Origin> origins, List<OutputFile> files) {
+    if (committed.isEmpty()) {
+      found
+          .sources()
+          .forEach((path, text) -> files.add(OutputFile.text("tests/" + path, text, true)));
+      return found;
+    }
+    KeptClass tests = committed.get().tests();
+    ClassUpdate.Result result =
+        new ClassUpdate(tests, subject.goals())
+            .with(
+                found,
+                origins,
+                it ->
+                    subject.mutants().isEmpty()
+                        ? Map.of()
+                        : subject.runMutants(it, mutantBudget(unit.whole())));
+    result.notes().forEach(user::note);
+    // A fresh clone has no manifest, by which the folder knows the files to delete.
+    unit.folder().update(committed.get().files().outputs());
+    files.addAll((tests.isWritten() ? result.files() : committed.get().files()).outputs());
+    return result.suite();
   }
 
   private Optional<Strengthening> strengthening(Unit unit, long searchMillis, Progress progress) {
@@ -203,7 +287,8 @@ final class ClassSubject implements Subject, JobOptions {
 
   private UnitOutcome outcome(
       Unit unit,
-      Suite suite,
+      Suite found,
+      Map<String, Additions.Origin> origins,
       DeadBranches dead,
       IntFunction<OpenReason> reasons,
       List<String> notes) {
@@ -231,7 +316,7 @@ final class ClassSubject implements Subject, JobOptions {
     Path storedFile = unit.folder().path().resolve(StoredClass.FILE_NAME);
     // It describes the suite that stays.
     String stored =
-        onlyMeasures() && Files.exists(storedFile)
+        (onlyMeasures() || checks()) && Files.exists(storedFile)
             ? SourceBuild.read(storedFile)
             : RecordJson.write(
                 StoredClass.of(
@@ -244,18 +329,20 @@ final class ClassSubject implements Subject, JobOptions {
         work()
             .withBudget(
                 Math.max(MIN_PROOF_MILLIS, unit.allowed(work()).budgetMillis() / PROOF_SHARE));
+    List<OutputFile> files = new ArrayList<>();
+    if (!checks() || !committed.orElseThrow().files().files().isEmpty()) {
+      files.add(OutputFile.text(StoredClass.FILE_NAME, stored, false));
+    }
+    Suite suite = merged(unit, found, origins, files);
     ClassOutcome outcome =
         new ClassOutcome(
             subject,
             suite,
             unit,
             header,
-            OutputFile.text(StoredClass.FILE_NAME, stored, false),
+            files,
             notes,
-            () ->
-                work()
-                    .withBudget(Math.max(MIN_MUTANT_TRIAL_MILLIS, work().budgetMillis()))
-                    .budget(unit.whole()),
+            () -> mutantBudget(unit.whole()),
             () ->
                 onlyMeasures()
                     ? List.of()
@@ -332,6 +419,6 @@ final class ClassSubject implements Subject, JobOptions {
 
   @Override
   public boolean force() {
-    return options.force();
+    return options.force() || committed.isPresent() || onlyMeasures();
   }
 }

@@ -12,14 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.install.JUnitSetup;
 import org.farkas.app.jvm.install.TestFolder;
+import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectJob;
+import org.farkas.job.project.SuitePolicy;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.suite.Javac;
@@ -38,6 +41,7 @@ final class Installation {
   private final Map<TestFolder.Effect, Integer> counts = new EnumMap<>(TestFolder.Effect.class);
   private final Set<Path> folders = new LinkedHashSet<>();
   private final List<String> remarks = new ArrayList<>();
+  private final boolean acceptsSome;
   private boolean findings;
 
   /**
@@ -45,8 +49,10 @@ final class Installation {
    *
    * @throws DiagnosticException if no module can take them
    */
-  Installation(JavaCode code, List<JavaCode.Entry> chosen, JavaOptions options) {
+  Installation(
+      JavaCode code, List<JavaCode.Entry> chosen, JavaOptions options, SuitePolicy policy) {
     this.code = code;
+    this.acceptsSome = policy.accept() || !policy.acceptOnly().isEmpty();
     this.options = options;
     this.build =
         code.build()
@@ -107,7 +113,8 @@ final class Installation {
       throw withoutJunit.get(module);
     }
     for (JavaCode.Entry entry : classes.getOrDefault(module, List.of())) {
-      if (report.changes().stream().anyMatch(each -> each.function().equals(entry.name()))) {
+      if (!acceptsSome
+          && report.changes().stream().anyMatch(each -> each.function().equals(entry.name()))) {
         remarks.add(
             "%s: not installed, because its behaviour has changed; use --accept"
                 .formatted(entry.name()));
@@ -149,7 +156,11 @@ final class Installation {
   }
 
   private void put(TestFolder folder, String className, Optional<String> suite, String whyNone) {
-    TestFolder.Effect effect = folder.put(className, suite);
+    TestFolder.Effect effect =
+        folder.put(
+            className,
+            suite,
+            RecordFile.read(options.out().resolve(className).resolve(ClassFiles.RECORD)));
     counts.merge(effect, 1, Integer::sum);
     Path file = folder.file(className);
     switch (effect) {

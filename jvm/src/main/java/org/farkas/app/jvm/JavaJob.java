@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.jvm.existing.MeasuredBuild;
@@ -11,6 +12,7 @@ import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitFolder;
 import org.farkas.job.UserInterface;
+import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.output.OutputFolder;
@@ -60,19 +62,35 @@ public final class JavaJob {
     project.existing().ifPresent(_ -> ExistingTests.requireMeasurable(options.criterion()));
     if (input.isProject()) {
       new OutputFolder(options.out(), "", true).check();
+      new CommittedFolder(options.out())
+          .adviceToUntrack()
+          .filter(_ -> project.writesSuites())
+          .ifPresent(user::note);
     }
     input.path().ifPresent(path -> user.status("", "building " + path));
     try (JavaCode code = build(input, options, project, user)) {
       user.finished("");
       JavaProject classes = new JavaProject(code, filter, options, project, user);
       Optional<Installation> installation =
-          options.install() && !project.onlyMeasures()
-              ? Optional.of(new Installation(code, classes.chosen, options))
+          options.install() && project.writesSuites()
+              ? Optional.of(new Installation(code, classes.chosen, options, project.policy()))
               : Optional.empty();
       ProjectJob.Outcome outcome =
           input.isProject()
               ? classes.run(whole)
               : UnitProject.run(units(code, classes.chosen, options, user), project, user, whole);
+      if (input.isProject()) {
+        new CommittedFolder(options.out())
+            .afterRun(
+                input.path().orElseThrow(),
+                configuration,
+                List.of(),
+                Option.Language.JAVA,
+                classes.chosen.stream()
+                    .map(it -> "JDK " + it.platform().jdk().release())
+                    .distinct()
+                    .toList());
+      }
       return installation
           .map(each -> each.after(outcome, user))
           .orElse(new Result(outcome, "", outcome.status()));

@@ -4,10 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.existing.MeasuredClass;
 import org.farkas.app.jvm.existing.ProjectTests;
+import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -18,6 +20,7 @@ import org.farkas.job.Version;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.options.Values;
 import org.farkas.job.output.ConflictMarkers;
+import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
@@ -27,7 +30,6 @@ import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
@@ -66,6 +68,9 @@ final class JavaProject implements Project {
 
   ProjectJob.Outcome run(Budget whole) {
     ConflictMarkers.requireNone(options.out());
+    if (project.writesSuites()) {
+      new OrphanedSuites(code, options).follow(chosen, user::note);
+    }
     tests = project.existing().map(_ -> measure(whole));
     long least =
         chosen.stream().mapToLong(each -> each.platform().deliveryMillis(each.classPath())).sum()
@@ -156,21 +161,9 @@ final class JavaProject implements Project {
 
   @Override
   public List<ModuleReport.Change> orphanedTests() {
-    return project.accept() || project.onlyMeasures()
+    return project.onlyMeasures()
         ? List.of()
-        : new OrphanedSuites(code, options).dropped();
-  }
-
-  @Override
-  public ExitStatus finish(ProjectReport report) {
-    if (project.accept() && !project.onlyMeasures()) {
-      OrphanedSuites orphans = new OrphanedSuites(code, options);
-      for (ModuleReport.Change each : orphans.dropped()) {
-        ModuleReport.Change.accepted(each.function(), List.of(each)).forEach(user::note);
-      }
-      orphans.delete();
-    }
-    return ExitStatus.DECIDED;
+        : new OrphanedSuites(code, options).deleteAccepted(project, user::note);
   }
 
   /** What a glob may match: the file, the qualified or simple name, or the package's folders. */
@@ -195,6 +188,11 @@ final class JavaProject implements Project {
   @Override
   public String portable(String message) {
     return message.replace(code.root().toAbsolutePath().normalize() + "/", "");
+  }
+
+  /** A check runs the tests even if nothing has changed. */
+  private static boolean passes(OpenClass subject, ClassFiles files) {
+    return ClassReplay.changes(files.className(), subject.run(files.sources())).isEmpty();
   }
 
   private final class Module implements Source {
@@ -240,18 +238,22 @@ final class JavaProject implements Project {
                       platform.jdk().release())
                   .toString()
               + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
-      String current = fingerprints.of(entry, settings);
+      String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();
-      String fingerprint =
-          before
-              .map(ClassRun.State::fingerprint)
-              .filter(each -> !project.accept() && each.equals(current + ClassRun.KEPT))
-              .orElse(current);
-      boolean sameCode = before.filter(each -> each.fingerprint().equals(fingerprint)).isPresent();
+      ClassFiles files = run.committed();
+      boolean sameCode =
+          Stream.of(false, project.policy().checks())
+              .map(it -> run.withCommitted(fingerprint, files, it))
+              .anyMatch(it -> before.map(ClassRun.State::fingerprint).equals(Optional.of(it)));
       // Any other class is first read where it runs, which may be another machine.
       Optional<OpenClass> subject =
           measured.or(() -> sameCode ? Optional.of(run.open()) : Optional.empty());
       if (sameCode
+          && !project.policy().prune()
+          && !project.force()
+          && (!project.policy().checks()
+              || files.sources().isEmpty()
+              || passes(subject.orElseThrow(), files))
           && !run.hasUncheckedProofs()
           && before.orElseThrow().hash().equals(run.hash(subject.orElseThrow()))) {
         return (_, _) ->
@@ -266,6 +268,7 @@ final class JavaProject implements Project {
 
         @Override
         public Parcel pack() {
+          files.outputs().forEach(new OutputFolder(folder, "", true)::store);
           return ClassTask.pack(code, entry, fingerprint, sameCode);
         }
       };

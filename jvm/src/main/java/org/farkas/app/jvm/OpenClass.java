@@ -78,10 +78,14 @@ record OpenClass(
   }
 
   Map<Integer, MutantRun> runMutants(Suite suite, Budget budget) {
-    return new JunitTrial(unit, goals, launcher).onMutants(suite, mutants.orElseThrow(), budget);
+    return trial().onMutants(suite, mutants.orElseThrow(), budget);
   }
 
   Suite run(Map<String, String> sources) {
-    return new JunitTrial(unit, goals, launcher).of(sources);
+    return trial().of(sources);
+  }
+
+  JunitTrial trial() {
+    return new JunitTrial(unit, goals, launcher);
   }
 }

@@ -3,88 +3,143 @@ package org.farkas.app.jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.install.TestFolder;
+import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
 
 /** The committed suites of classes that were renamed or removed. */
 @NullMarked
 final class OrphanedSuites {
-  private final Path out;
-
-  /** The names of the tests by those of the classes. */
-  private final SortedMap<String, List<String>> tests = new TreeMap<>();
+  private final OutputFolder out;
+  private final SortedMap<String, ClassFiles> suites = new TreeMap<>();
+  private final Map<String, TestFolder> installed = new HashMap<>();
 
   OrphanedSuites(JavaCode code, JavaOptions options) {
-    this.out = options.out();
+    this.out = new OutputFolder(options.out(), "", true);
     Set<String> classes =
         code.classes().stream().map(JavaCode.Entry::name).collect(Collectors.toSet());
-    for (Path folder : ResultFolders.in(out)) {
+    for (Path folder : ResultFolders.in(out.path())) {
       String name = String.valueOf(folder.getFileName());
       if (!classes.contains(name) && isOf(code, folder)) {
-        tests.put(
-            name,
-            RecordJson.tree(folder.resolve(ResultJson.FILE_NAME))
-                .path("tests")
-                .valueStream()
-                .filter(test -> !test.path("program").asText().equals("existing"))
-                .map(test -> suiteName(name) + "." + test.path("id").asText())
-                .toList());
+        suites.put(name, ClassFiles.in(folder, name));
       }
     }
-    // In a fresh clone, only the installed suite may be left.
     for (BuiltModule module : code.build().stream().flatMap(it -> it.modules().stream()).toList()) {
       TestFolder folder = new TestFolder(module);
-      folder.deletedClasses().stream()
-          .filter(name -> options.install() && folder.suiteOf(name).isPresent())
-          .forEach(name -> tests.putIfAbsent(name, List.of(suiteName(name))));
+      for (String name : options.install() ? folder.deletedClasses() : List.<String>of()) {
+        folder
+            .installed(ClassFiles.in(out.path().resolve(name), name))
+            .filter(it -> !it.team().hasText())
+            .ifPresent(
+                it -> {
+                  suites.put(name, it);
+                  installed.put(name, folder);
+                });
+      }
     }
   }
 
   /** Whether a project run of the same path has written a folder, and its source is readable. */
   private static boolean isOf(JavaCode code, Path folder) {
     String path = RecordJson.tree(folder.resolve(StoredClass.FILE_NAME)).path("path").asText();
-    Path state = folder.resolve(ClassRun.STATE_FILE);
-    String file = RecordJson.tree(state).at("/report/file").asText();
-    return Files.exists(state)
+    String file = String.valueOf(folder.getFileName()).replace('.', '/') + ".java";
+    return Stream.of(ClassRun.STATE_FILE, ClassFiles.RECORD)
+            .map(folder::resolve)
+            .anyMatch(Files::exists)
         && !path.isEmpty()
         && code.input()
             .path()
             .map(ProjectFiles::real)
             .equals(Optional.of(StoredClass.resolved(path, folder)))
-        && code.untested().keySet().stream()
-            .noneMatch(it -> code.fromRoot(it).toString().equals(file));
+        && code.untested().keySet().stream().noneMatch(it -> it.endsWith(file));
   }
 
-  private static String suiteName(String className) {
-    return className.substring(className.lastIndexOf('.') + 1) + "Test";
+  /** Gives each suite to the only class without one that has most of the methods which it tests. */
+  void follow(List<JavaCode.Entry> classes, Consumer<String> notes) {
+    suites.forEach(
+        (name, files) -> {
+          Set<String> tested =
+              files.record(false).sections().stream()
+                  .filter(it -> !it.entries().isEmpty())
+                  .map(it -> it.function().word())
+                  .filter(it -> !name.endsWith(it))
+                  .collect(Collectors.toSet());
+          List<String> heirs =
+              classes.stream()
+                  .filter(
+                      each ->
+                          ClassFiles.in(out.path().resolve(each.name()), each.name())
+                                  .files()
+                                  .isEmpty()
+                              && Optional.ofNullable(installed.get(name))
+                                  .filter(it -> Files.exists(it.file(each.name())))
+                                  .isEmpty())
+                  .filter(
+                      each ->
+                          2
+                                  * each.classPath().read(each.name()).methods.stream()
+                                      .map(it -> it.name)
+                                      .distinct()
+                                      .filter(tested::contains)
+                                      .count()
+                              > tested.size())
+                  .map(JavaCode.Entry::name)
+                  .toList();
+          if (heirs.size() == 1) {
+            files
+                .movedTo(heirs.getFirst())
+                .outputs()
+                .forEach(new OutputFolder(out.path().resolve(heirs.getFirst()), "", true)::store);
+            out.deleteFolder(name);
+            Optional.ofNullable(installed.get(name))
+                .ifPresent(it -> it.put(name, Optional.empty(), Optional.empty()));
+            notes.accept("the tests of %s now belong to %s".formatted(name, heirs.getFirst()));
+          }
+        });
   }
 
-  List<ModuleReport.Change> dropped() {
-    List<ModuleReport.Change> all = new ArrayList<>();
-    for (Map.Entry<String, List<String>> each : tests.entrySet()) {
-      String reason = "the class " + each.getKey() + " no longer exists";
-      each.getValue()
-          .forEach(it -> all.add(ModuleReport.Change.dropped(each.getKey(), it, reason)));
-    }
-    return all;
-  }
-
-  /** Deletes their folders in the output. */
-  void delete() {
-    tests.keySet().forEach(new OutputFolder(out, "", true)::deleteFolder);
+  /** Deletes the folders whose loss the user accepts, and returns the tests of the others. */
+  List<ModuleReport.Change> deleteAccepted(ProjectOptions options, Consumer<String> notes) {
+    List<ModuleReport.Change> left = new ArrayList<>();
+    suites.forEach(
+        (name, files) -> {
+          Function<String, ModuleReport.Change> dropped =
+              it ->
+                  ModuleReport.Change.dropped(
+                      name,
+                      name.replaceFirst(".*\\.", "") + "Test." + it,
+                      "the class " + name + " no longer exists");
+          List<ModuleReport.Change> all = files.text(false).tests().stream().map(dropped).toList();
+          if (!left.addAll(all.stream().filter(it -> !options.policy().accepts(it)).toList())
+              && !left.addAll(
+                  files.team().tests().stream()
+                      .filter(_ -> !options.force())
+                      .map(dropped)
+                      .map(ModuleReport.Change::ofEditedTest)
+                      .toList())
+              && options.writesSuites()) {
+            ModuleReport.Change.accepted(name, all).forEach(notes);
+            out.deleteFolder(name);
+          }
+        });
+    return left;
   }
 }

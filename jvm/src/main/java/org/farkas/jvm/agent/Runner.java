@@ -1,7 +1,5 @@
 package org.farkas.jvm.agent;
 
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -12,6 +10,7 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.End;
 import org.farkas.jvm.agent.Messages.Result;
 import org.farkas.jvm.agent.Messages.Snapshot;
+import org.farkas.jvm.agent.container.PortableRunner;
 import org.farkas.jvm.agent.fakes.Fake;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -137,30 +136,10 @@ final class Runner {
    * methods.
    */
   void test(Messages.RunTest test, SubjectLoader loader) {
-    attempt(
-        () -> {
-          Class<?> type = loader.loadClass(test.className());
-          Constructor<?> constructor = type.getDeclaredConstructor();
-          constructor.setAccessible(true);
-          Object instance = constructor.newInstance();
-          if (attempt(() -> annotated(instance, "Before(Each)?"))) {
-            attempt(() -> invoke(type.getDeclaredMethod(test.method()), instance));
-          }
-          annotated(instance, "After(Each)?");
-        });
+    attempt(() -> PortableRunner.invoke(loader.loadClass(test.className()), test.method()));
     Throwable expected = Guards.expectedException();
     if (end == End.RETURNED && expected != null) {
       thrown = Exceptions.describe(expected, setup);
-    }
-  }
-
-  private static void annotated(Object instance, String name) throws ReflectiveOperationException {
-    for (Method method : instance.getClass().getDeclaredMethods()) {
-      for (Annotation each : method.getAnnotations()) {
-        if (each.annotationType().getSimpleName().matches(name)) {
-          invoke(method, instance);
-        }
-      }
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
 import org.farkas.evolve.Fitness;
@@ -52,6 +53,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   private final BiConsumer<Sequence, Messages.Result> learner;
   private Optional<ChainFitness> chains = Optional.empty();
   private Budget budget;
+  private Predicate<Sequence> refused = _ -> false;
   private BitSet lastOpen = new BitSet();
   private long fuel = FIRST_FUEL;
   private long workNanos;
@@ -203,7 +205,7 @@ public final class ClassFitness implements Fitness<Candidate> {
         .prefix(result.completed())
         .steps()
         .forEach(step -> goals.ofCall(step.operation()).ifPresent(covered::set));
-    if (showsNothing(candidate)) {
+    if (showsNothing(candidate) || refused.test(candidate.sequence())) {
       covered.clear(); // its distances still lead to a test that is wired well
     }
     Map<Integer, Double> distances = new HashMap<>();
@@ -277,6 +279,11 @@ public final class ClassFitness implements Fitness<Candidate> {
   private void spend(long nanos) {
     workNanos += nanos;
     budget.spend(nanos);
+  }
+
+  /** Lets some inputs cover nothing, so that the search finds others. */
+  public void refuse(Predicate<Sequence> inputs) {
+    refused = inputs;
   }
 
   /** Charges further runs to another budget. */

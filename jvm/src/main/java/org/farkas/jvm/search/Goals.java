@@ -65,6 +65,15 @@ public final class Goals {
     return goals;
   }
 
+  /** The same for a class with a committed suite. The calls of methods may be targets too. */
+  public Goals only(BitSet missed) {
+    Goals goals = new Goals(catalog, exceptions);
+    goals.targets.clear();
+    goals.targets.or(missed);
+    goals.gap = true;
+    return goals;
+  }
+
   /** Whether the suite adds to existing tests, so that it needs tests only for its targets. */
   public boolean isGap() {
     return gap;
@@ -157,7 +166,7 @@ public final class Goals {
   }
 
   /** The goal of calling an operation directly. */
-  OptionalInt ofCall(Operation operation) {
+  public OptionalInt ofCall(Operation operation) {
     Integer goal = byCall.get(operation);
     return goal == null ? OptionalInt.empty() : OptionalInt.of(goal);
   }

@@ -96,7 +96,7 @@ public final class Catalog {
                     .toList()));
   }
 
-  List<Operation> fakesOf(Class<?> type) {
+  public List<Operation> fakesOf(Class<?> type) {
     try {
       return fakes.of(type);
     } catch (LinkageError | TypeNotPresentException e) {

@@ -83,6 +83,10 @@ final class RegressionOracle {
    * The test with plain inputs, assertions on what its runs show, and the causes of its behaviour.
    */
   TestCase assertions(TestCase found, ChildJvm jvm) {
+    return assertions(found, jvm, false);
+  }
+
+  TestCase assertions(TestCase found, ChildJvm jvm, boolean keepsInputs) {
     if (found.run().crashes()) {
       return found;
     }
@@ -90,7 +94,9 @@ final class RegressionOracle {
         (sequence, regular) -> jvm.run(new Messages.Run(sequence.calls(), fuel, regular));
     // A null argument would lower the rank of a finding.
     TestCase test =
-        found.fault() ? found : TestCase.of(new PlainInputs(catalog, runs).of(found.run()), false);
+        found.fault() || keepsInputs
+            ? found
+            : TestCase.of(new PlainInputs(catalog, runs).of(found.run()), false);
     Sequence plain = test.sequence();
     int last = plain.size() - 1;
     Messages.Result setUp =

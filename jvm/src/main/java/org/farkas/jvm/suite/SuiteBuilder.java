@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +51,9 @@ public final class SuiteBuilder {
   private final ParameterNames parameters;
   private final ProjectJdkValues jdkValues = new ProjectJdkValues();
   private final List<String> notes = new ArrayList<>();
+  private final Map<String, Additions.Origin> origins = new HashMap<>();
+  private final IdentityHashMap<Candidate, String> replacing = new IdentityHashMap<>();
+  private Additions additions = Additions.NONE;
 
   /** With {@code allCalls}, the tests assert every call of a fake. */
   public SuiteBuilder(Catalog catalog, Goals goals, Launcher launcher, boolean allCalls) {
@@ -57,6 +62,17 @@ public final class SuiteBuilder {
     this.goals = goals;
     this.launcher = launcher;
     this.parameters = new ParameterNames(catalog.unit().classPath());
+  }
+
+  /** Lets it build tests for a committed suite. */
+  public SuiteBuilder adding(Additions asked) {
+    additions = asked;
+    return this;
+  }
+
+  /** The inputs of the tests that it has built, by their titles. */
+  public Map<String, Additions.Origin> origins() {
+    return origins;
   }
 
   /** What the user should know about tests that were lost, and faults that none shows. */
@@ -83,6 +99,7 @@ public final class SuiteBuilder {
     jvm.want(new BitSet());
     List<TestCase> plain;
     List<TestCase> tests;
+    List<TestCase> again;
     try (ChildJvm west = launcher.forCandidates(Environment.REHASHED);
         ChildJvm east =
             launcher.usesHashTables() ? launcher.forCandidates(Environment.HASHED) : null) {
@@ -100,6 +117,7 @@ public final class SuiteBuilder {
       List<TestCase> chosen =
           new TestSelection(tools, budget)
               .choose(archive, goals).stream().map(test -> oracle.assertions(test, jvm)).toList();
+      again = stable.apply(recordedAgain(fitness, oracle, jvm));
       plain = TellingTests.of(catalog, goals, stable.apply(chosen));
       tests =
           strengthening
@@ -114,11 +132,36 @@ public final class SuiteBuilder {
                                   plain, archive, search, oracle, tools, jvm, how, stable)))
               .orElse(plain);
     }
-    Suite suite = triedWithFallback(tests, plain, oracle.staticWrites());
-    if (goals.exceptions()) {
+    Suite suite =
+        triedWithFallback(
+            Stream.concat(again.stream(), allowed(tests).stream()).toList(),
+            allowed(plain),
+            oracle.staticWrites());
+    if (goals.exceptions() && !goals.isGap()) {
       UnshownFaults.note(catalog.unit().goals(), suite).ifPresent(notes::add);
     }
     return suite;
+  }
+
+  private List<TestCase> recordedAgain(
+      ClassFitness fitness, RegressionOracle oracle, ChildJvm jvm) {
+    List<TestCase> tests = new ArrayList<>();
+    additions
+        .again()
+        .forEach(
+            (name, inputs) -> {
+              Candidate run = fitness.run(inputs).test();
+              boolean fault = fitness.findings().isFault(run);
+              if (fault || fitness.findings().isRegular(run)) {
+                replacing.put(run, name);
+                tests.add(oracle.assertions(TestCase.of(run, fault), jvm, true));
+              }
+            });
+    return tests;
+  }
+
+  private List<TestCase> allowed(List<TestCase> tests) {
+    return tests.stream().filter(it -> !additions.deleted().test(it.run().sequence())).toList();
   }
 
   /** The release of the project's JDK, if that is another one and the tests cannot run on it. */
@@ -190,7 +233,11 @@ public final class SuiteBuilder {
     Suite suite = tried(kept, staticWrites);
     Stream<BitSet> confirmed =
         suite.tests().stream().filter(each -> !each.showsFault()).map(Suite.Test::covered);
-    return kept.addAll(needed(replaced, confirmed)) ? tried(kept, staticWrites) : suite;
+    BitSet calls = new BitSet();
+    calls.set(catalog.unit().goals().size(), goals.size());
+    return kept.addAll(needed(replaced, Stream.concat(confirmed, Stream.of(calls))))
+        ? tried(kept, staticWrites)
+        : suite;
   }
 
   /** The tests that cover a target which none of some sets has. */
@@ -201,7 +248,12 @@ public final class SuiteBuilder {
   }
 
   private BitSet covered(TestCase test) {
-    return goals.coveredBy(Objects.requireNonNull(test.run().result()));
+    BitSet covered = goals.coveredBy(Objects.requireNonNull(test.run().result()));
+    test.run()
+        .sequence()
+        .steps()
+        .forEach(it -> goals.ofCall(it.operation()).ifPresent(covered::set));
+    return covered;
   }
 
   private int line(TestCase test) {
@@ -223,7 +275,12 @@ public final class SuiteBuilder {
           tests.stream().collect(Collectors.groupingBy(TestCase::fault)).values()) {
         TestClassSource source =
             new TestClassSource(
-                catalog, parameters, part, staticWrites, launcher.platform().junit());
+                catalog,
+                parameters,
+                part,
+                staticWrites,
+                launcher.platform().junit(),
+                additions.apart());
         classes.put(source.path(), source);
       }
       Map<String, String> sources = new TreeMap<>();
@@ -231,6 +288,16 @@ public final class SuiteBuilder {
       Suite suite = trial.of(sources, true);
       DebugLog.log("suite trial of %d tests; compile errors: %s", tests.size(), suite.problems());
       if (suite.problems().isEmpty() && suite.tests().stream().noneMatch(Suite.Test::failed)) {
+        for (Suite.Test each : suite.tests()) {
+          Candidate run =
+              Objects.requireNonNull(classes.get(each.path()))
+                  .named(each.method())
+                  .orElseThrow()
+                  .run();
+          origins.put(
+              each.title(),
+              new Additions.Origin(run.sequence(), Optional.ofNullable(replacing.get(run))));
+        }
         return suite;
       }
       suite

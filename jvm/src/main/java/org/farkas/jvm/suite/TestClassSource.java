@@ -90,13 +90,15 @@ final class TestClassSource {
    * Writes the class.
    *
    * @param staticWrites the static state to restore after each test
+   * @param apart see {@link Additions}
    */
   TestClassSource(
       Catalog catalog,
       ParameterNames parameters,
       List<TestCase> tests,
       Collection<String> staticWrites,
-      JUnit junit) {
+      JUnit junit,
+      boolean apart) {
     this.junit = junit;
     this.catalog = catalog;
     this.types = new TypeNames(catalog);
@@ -107,7 +109,8 @@ final class TestClassSource {
         new SourceContext(
             catalog, types, parameters, new LiteralSource(types, parameters, constants), junit);
     // A finding is shown on its own.
-    this.shared = new SharedSetUp(catalog, faults ? List.of() : tests, staticWrites.isEmpty());
+    this.shared =
+        new SharedSetUp(catalog, faults || apart ? List.of() : tests, staticWrites.isEmpty());
     fixture(tests, !staticWrites.isEmpty());
     List<String> names = new MethodNames(catalog, parameters, constants).of(tests);
     for (int i = 0; i < tests.size(); i++) {

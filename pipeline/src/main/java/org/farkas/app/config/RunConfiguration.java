@@ -20,6 +20,7 @@ import org.farkas.job.options.Values;
 import org.farkas.job.project.Cluster;
 import org.farkas.job.project.Justification;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.project.SuitePolicy;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -129,6 +130,14 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
             "name a folder, without --function, --all or --class");
       }
     }
+    for (Option<?> option : List.of(Options.ACCEPT_ONLY, Options.PRUNE, Options.ONLY_CHECK)) {
+      if (given.has(option)) {
+        throw Values.bad(
+            (option.equals(Options.ONLY_CHECK) ? "farkas check" : option.flag())
+                + " is for the suites of a project",
+            "name a folder, without --function, --all or --class");
+      }
+    }
     if (given.get(Options.EXISTING)) {
       throw Values.bad(
           "existing tests are measured for a project, not for single functions or classes",
@@ -160,8 +169,8 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
                     all.find(Options.TOTAL_BUDGET).orElse(0L),
                     RunOptions.jobs(all, defaultJobs),
                     all.get(Options.DETERMINISTIC),
-                    all.get(Options.ACCEPT),
-                    all.get(Options.FORCE),
+                    SuitePolicy.of(all),
+                    all.get(Options.FORCE) && !all.get(Options.ONLY_CHECK),
                     RunOptions.requirements(all),
                     justifications,
                     cluster,

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.app.requirements.TestLink;
 import org.farkas.base.Budget;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Criterion;
@@ -92,6 +93,8 @@ public final class ExistingTests {
     if (options.runs() && !measurement.run(false).failed().isEmpty()) {
       user.note("the output of the failing tests is in " + out.path().resolve(TestWorkspace.LOG));
     }
+    measurement.alwaysName(
+        names -> TestLink.below(root).stream().flatMap(it -> it.among(names).stream()));
     return measurement;
   }
 

@@ -26,7 +26,7 @@ public final class TreeCopy {
 
   /** A folder with one of these holds results of Farkas, or a build with absolute paths. */
   private static final List<String> OUTPUT_MARKERS =
-      List.of(Manifest.FILE_NAME, "CMakeCache.txt", "meson-private");
+      List.of(Manifest.FILE_NAME, Manifest.OPTIONS_FILE, "CMakeCache.txt", "meson-private");
 
   /** What CMake writes beside {@code CMakeFiles} when it builds among the sources. */
   private static final Set<String> OF_CMAKE =
@@ -76,7 +76,9 @@ public final class TreeCopy {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
       for (Path each : all) {
         String name = String.valueOf(each.getFileName());
-        if (Files.exists(each.resolve(Manifest.FILE_NAME)) && Files.exists(each.resolve(SUITES))) {
+        if ((Files.exists(each.resolve(Manifest.FILE_NAME))
+                || Files.exists(each.resolve(Manifest.OPTIONS_FILE)))
+            && Files.exists(each.resolve(SUITES))) {
           suites.add(root.relativize(each.resolve(SUITES)));
         }
         if (!HISTORIES.contains(name)

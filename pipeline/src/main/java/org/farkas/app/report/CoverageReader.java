@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
@@ -24,6 +25,7 @@ import org.farkas.report.BuildReport;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.Omission;
+import org.farkas.report.coverage.Traceability;
 import org.jspecify.annotations.NullMarked;
 
 /** Merges the results of an output folder by source file. */
@@ -53,7 +55,8 @@ final class CoverageReader {
    *
    * @throws DiagnosticException if it has no results, or damaged ones
    */
-  static Coverage read(ResultFolder folder, Optional<Path> sourceRoot, Proofs proofs) {
+  static Coverage read(
+      ResultFolder folder, Optional<Path> sourceRoot, Proofs proofs, Optional<Path> requirements) {
     JsonNode project = folder.project();
     List<BoardEvidence> boards = BoardEvidence.in(folder.path());
     List<StoredUnit> units = folder.read(project, boards);
@@ -63,7 +66,13 @@ final class CoverageReader {
     units.forEach(reader::add);
     List<Omission> untested = ProjectChecks.untested(project);
     reader.addUntested(untested, units);
-    return reader.coverage(untested, proofs, boards);
+    return reader.coverage(
+        untested,
+        proofs,
+        boards,
+        files ->
+            new TraceabilityReader(folder.path(), project, units)
+                .read(files, reader.sources.root(), requirements));
   }
 
   private void addUntested(List<Omission> untested, List<StoredUnit> units) {
@@ -192,7 +201,11 @@ final class CoverageReader {
         .collect(Collectors.joining(":"));
   }
 
-  private Coverage coverage(List<Omission> untested, Proofs proofs, List<BoardEvidence> boards) {
+  private Coverage coverage(
+      List<Omission> untested,
+      Proofs proofs,
+      List<BoardEvidence> boards,
+      Function<List<FileCoverage>, Traceability> traceability) {
     Map<String, String> justified = ProjectChecks.justifications(project);
     boolean awaitsAccept = !ProjectChecks.changes(project).isEmpty();
     List<FileCoverage> all =
@@ -230,7 +243,8 @@ final class CoverageReader {
         ProjectChecks.of(project),
         untested,
         build,
-        boards.stream().map(board -> board.result(all)).toList());
+        boards.stream().map(board -> board.result(all)).toList(),
+        traceability.apply(all));
   }
 
   private void addWarnings(FileCoverage file) {

@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.farkas.app.committed.LastRun;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
@@ -77,7 +78,12 @@ final class EvidenceReader {
         selfChecks,
         files.list(),
         List.copyOf(unreadable),
-        units.stream().anyMatch(unit -> !unit.get("language").asText().equals("java")));
+        units.stream().anyMatch(unit -> !unit.get("language").asText().equals("java")),
+        LastRun.read(out)
+            .map(
+                it ->
+                    new Evidence.Origin(
+                        it.commit(), String.join(" ", it.options()), it.compilers())));
   }
 
   private List<Evidence.Source> sources(Coverage coverage) {

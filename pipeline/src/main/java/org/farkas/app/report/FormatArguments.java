@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.requirements.RequirementsFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
@@ -64,12 +65,14 @@ public final class FormatArguments {
       UserInterface console,
       Consumer<String> out) {
     Set<ReportFormat> formats = settings.convert(FormatArguments::formats);
+    settings.find(Options.REQUIREMENTS).ifPresent(RequirementsFile::read);
     ExitStatus status = generate.get();
     // What a campaign lacks is on other machines.
     if (!none(settings) && (status != ExitStatus.RESOURCES || settings.has(Options.SPARK))) {
       try {
         ReportJob job =
-            new ReportJob(settings.get(Options.OUT), Optional.empty(), languages, console);
+            new ReportJob(settings.get(Options.OUT), Optional.empty(), languages, console)
+                .withRequirements(settings);
         out.accept(lines(job.update(formats, settings.get(Options.ALL_FINDINGS))));
       } catch (DiagnosticException e) {
         if (formats.isEmpty()) {

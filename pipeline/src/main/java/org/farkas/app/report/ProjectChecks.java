@@ -136,7 +136,8 @@ final class ProjectChecks {
           new Coverage.Check(
               each.path("function").asText() + ", " + each.path("test").asText(),
               false,
-              "changed behaviour: " + each.path("difference").asText()));
+              (each.path("compared").asBoolean(true) ? "changed behaviour: " : "cannot compare: ")
+                  + each.path("difference").asText()));
     }
     return checks;
   }

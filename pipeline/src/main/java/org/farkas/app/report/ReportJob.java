@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.app.committed.LastRun;
 import org.farkas.job.UserInterface;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.report.ci.SarifReport;
@@ -17,6 +20,7 @@ import org.farkas.report.coverage.Evidence;
 import org.farkas.report.coverage.LineExplanation;
 import org.farkas.report.coverage.OpenPoints;
 import org.farkas.report.coverage.Printable;
+import org.farkas.report.coverage.Traceability;
 import org.farkas.report.html.HtmlReport;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,6 +38,7 @@ public final class ReportJob {
   private final ResultFolder results;
   private final Optional<Path> sourceRoot;
   private final UserInterface user;
+  private Optional<Path> requirements;
 
   /**
    * Creates a job.
@@ -46,6 +51,22 @@ public final class ReportJob {
     this.results = new ResultFolder(out, languages);
     this.sourceRoot = sourceRoot;
     this.user = user;
+    this.requirements = LastRun.read(out).flatMap(it -> it.requirements(out)).filter(Files::exists);
+  }
+
+  /** Takes the file that the options name, if any, in place of that of the last run. */
+  public ReportJob withRequirements(Settings settings) {
+    requirements = settings.find(Options.REQUIREMENTS).or(() -> requirements);
+    return this;
+  }
+
+  /** The folders of those results of the last run that call a target infeasible. */
+  public static List<Path> unitsWithProofs(Path out, ResultLanguage.Choice languages) {
+    ResultFolder results = new ResultFolder(out, languages);
+    return results.read(results.project(), List.of()).stream()
+        .filter(it -> it.get("targets").path("infeasible").asInt() > 0)
+        .map(StoredUnit::folder)
+        .toList();
   }
 
   /**
@@ -78,7 +99,10 @@ public final class ReportJob {
       SarifReport.omission(forCi).ifPresent(user::note);
     }
     folder.retain(HtmlReport.SOURCES, written);
-    folder.store(OutputFile.text(STAMP, fingerprint, false));
+    // Links and requirements are read from files that the fingerprint does not cover.
+    folder.store(
+        OutputFile.text(
+            STAMP, coverage.traceability().equals(Traceability.NONE) ? fingerprint : "", false));
     if (formats.contains(ReportFormat.EVIDENCE)) {
       writeEvidence(coverage, folder);
       folder.store(OutputFile.text(EVIDENCE_STAMP, fingerprint, false));
@@ -111,7 +135,8 @@ public final class ReportJob {
     }
     // The CI formats hold absolute paths, so they are never kept.
     boolean current =
-        formats(asked).equals(List.of(ReportFormat.HTML))
+        requirements.isEmpty()
+            && formats(asked).equals(List.of(ReportFormat.HTML))
             && Files.exists(file(ReportFormat.HTML))
             && ResultFolder.text(results.path().resolve(FOLDER).resolve(STAMP))
                 .equals(results.fingerprint());
@@ -137,7 +162,8 @@ public final class ReportJob {
   }
 
   private Coverage read(Predicate<Path> checked) {
-    return CoverageReader.read(results, sourceRoot, new Proofs(results.path(), checked));
+    return CoverageReader.read(
+        results, sourceRoot, new Proofs(results.path(), checked), requirements);
   }
 
   private List<ReportFormat> formats(Set<ReportFormat> asked) {

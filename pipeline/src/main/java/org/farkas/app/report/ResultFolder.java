@@ -14,6 +14,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.Version;
+import org.farkas.job.output.Manifest;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
@@ -99,7 +100,9 @@ final class ResultFolder {
       hash.add(path.relativize(unit).toString());
       hash.add(text(unit.resolve(ResultJson.FILE_NAME)));
       hash.add(text(unit.resolve(Outline.FILE_NAME)));
+      hash.add(text(unit.resolve(Manifest.FILE_NAME)));
     }
+    hash.add(text(path.resolve(Manifest.FILE_NAME)));
     BoardEvidence.in(path).forEach(board -> hash.add(board.fingerprint()));
     return hash.toString();
   }

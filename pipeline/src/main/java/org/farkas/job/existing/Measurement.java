@@ -42,6 +42,9 @@ public final class Measurement {
 
   private final Path root;
 
+  /** The tests that results always name, because they are linked to requirements. */
+  private final BitSet linked = new BitSet();
+
   /** The numbers of the passing tests by their names. */
   final SequencedMap<String, Integer> passed = new LinkedHashMap<>();
 
@@ -77,6 +80,11 @@ public final class Measurement {
   /** Notes a test that passed. Tests of one name count as one. */
   public void pass(String test) {
     passed.putIfAbsent(test, passed.size());
+  }
+
+  /** Lets results name some of the passing tests wherever they cover a target. */
+  public void alwaysName(Function<Set<String>, Stream<String>> choice) {
+    choice.apply(passed.keySet()).forEach(it -> linked.set(passed.getOrDefault(it, 0)));
   }
 
   public void fail(String test, String reason) {
@@ -201,10 +209,9 @@ public final class Measurement {
     SortedMap<Integer, Observations> shown = new TreeMap<>(order);
     Function<BitSet, Stream<Observations>> chosen =
         tests ->
-            tests.stream()
-                .boxed()
-                .sorted(order)
-                .limit(NAMED_TESTS)
+            Stream.concat(
+                    tests.stream().boxed().sorted(order).limit(NAMED_TESTS),
+                    tests.stream().filter(linked::get).boxed())
                 .map(
                     test ->
                         shown.computeIfAbsent(
@@ -222,7 +229,10 @@ public final class Measurement {
 
   /** Changes whenever a result that was made from the measurement would. */
   public String fingerprint() {
-    return new ContentHash().add(List.copyOf(passed.keySet())).add(files.toString()).toString();
+    return new ContentHash()
+        .add(List.copyOf(passed.keySet()))
+        .add(files + (linked.isEmpty() ? "" : linked.toString()))
+        .toString();
   }
 
   public ExistingTestRun run(boolean onlyMeasured) {

@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.farkas.base.DiagnosticException;
@@ -85,10 +86,7 @@ public record MeasurementFile(
           "--merge: there is no file " + path,
           "give the --out folder of farkas measure, or of farkas generate --existing");
     }
-    MeasurementFile stored =
-        RecordJson.read(path, MeasurementFile.class, List.of("skipped", "disabled"))
-            .filter(each -> each.format() == FORMAT)
-            .orElseThrow(() -> damaged(path));
+    MeasurementFile stored = read(path).orElseThrow(() -> damaged(path));
     if (!stored.marks().containsAll(marks)) {
       throw DiagnosticException.user(
           "measurement-unusable",
@@ -100,6 +98,16 @@ public record MeasurementFile(
     } catch (IllegalArgumentException | IndexOutOfBoundsException | NullPointerException _) {
       throw damaged(path);
     }
+  }
+
+  /** The names of the project's tests that passed when an output folder was made. */
+  public static List<String> passedTests(Path folder) {
+    return read(folder.resolve(PATH)).map(MeasurementFile::passed).orElse(List.of());
+  }
+
+  private static Optional<MeasurementFile> read(Path path) {
+    return RecordJson.read(path, MeasurementFile.class, List.of("skipped", "disabled"))
+        .filter(it -> it.format() == FORMAT);
   }
 
   private static DiagnosticException damaged(Path path) {

@@ -151,6 +151,15 @@ public final class Options {
   public static final Option<Boolean> ACCEPT =
       toggle("accept", RUN, PROJECT, SAME_RESULTS)
           .help("Rewrite or drop the committed tests that fail or no longer apply.");
+  public static final Option<String> ACCEPT_ONLY =
+      text("accept-only", "PATTERN", RUN, LIST, COMMAND_LINE, SAME_RESULTS)
+          .help("Accept only these tests or functions; * is a wildcard (repeatable).");
+  public static final Option<Boolean> PRUNE =
+      toggle("prune", RUN, PROJECT, SAME_RESULTS)
+          .help("Remove the generated tests that add nothing.");
+  public static final Option<Path> REQUIREMENTS =
+      declare("requirements", "FILE.csv", Values::path, RUN, PATH, PROJECT, SAME_RESULTS)
+          .help("Read the ids and texts of requirements, for the reports.");
   public static final Option<Boolean> INSTALL =
       toggle("install", RUN, PROJECT, JAVA, SAME_RESULTS)
           .help("Also write the suites into the Maven or Gradle project.");
@@ -211,6 +220,10 @@ public final class Options {
   /** Set by {@code farkas measure}; users cannot give it. */
   public static final Option<Boolean> ONLY_MEASURE =
       new Option<>("only-measure", "", Boolean::valueOf, List.of(OWN_TESTS, SAME_RESULTS), "", "");
+
+  /** Set by {@code farkas check}; users cannot give it. */
+  public static final Option<Boolean> ONLY_CHECK =
+      new Option<>("only-check", "", Boolean::valueOf, List.of(RUN, SAME_RESULTS), "", "");
 
   public static final Option<String> RANGE =
       text("range", "X=LOW..HIGH", INPUTS, BY_NAME, C)

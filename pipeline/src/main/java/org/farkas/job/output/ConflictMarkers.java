@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ConflictMarkers {
   private static final Pattern STORED =
       Pattern.compile(
-          "(?!report/|existing/)(.*/)?(Makefile|.*\\.(json|c|cpp|h|java|txt|mk|sha256))");
+          "(?!report/|existing/)(.*/)?(Makefile|.*\\.(jsonl?|c|cpp|h|java|txt|mk|sha256))");
 
   private static final Pattern MARKER = Pattern.compile("(<{7,}|>{7,})( .*)?", Pattern.DOTALL);
 
@@ -30,9 +30,14 @@ public final class ConflictMarkers {
     List<Path> files = new ArrayList<>(ProjectFiles.below(out, ""));
     files.add(out.resolve(Manifest.FILE_NAME));
     ResultFolders.in(out).forEach(each -> files.add(each.resolve(Manifest.FILE_NAME)));
+    files.removeIf(file -> !STORED.matcher(out.relativize(file).toString()).matches());
+    requireNone(files, out.toString());
+  }
+
+  /** The same for some files, which the message calls by a name. */
+  public static void requireNone(List<Path> files, String name) {
     List<String> places =
         files.stream()
-            .filter(file -> STORED.matcher(out.relativize(file).toString()).matches())
             .flatMap(file -> firstConflict(file).map(line -> file + ":" + line).stream())
             .toList();
     if (!places.isEmpty()) {
@@ -44,7 +49,8 @@ public final class ConflictMarkers {
               + (others == 0
                   ? ""
                   : ", like %d other file%s".formatted(others, others > 1 ? "s" : "")),
-          "restore %s from one of the merged branches, and run farkas generate".formatted(out));
+          "keep the tests of both sides, or restore %s from one of the merged branches; then run farkas generate"
+              .formatted(name));
     }
   }
 

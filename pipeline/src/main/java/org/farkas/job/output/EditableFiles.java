@@ -51,22 +51,57 @@ public final class EditableFiles {
     folder.requireUnedited(file.path(), new Manifest(UNIT, new TreeMap<>(both)));
     hashes.putAll(both);
     storeManifest();
+    replace(file);
+  }
+
+  /**
+   * Says what an earlier run has written, of which a fresh clone has no manifest.
+   *
+   * @param file an edited one is then left alone as long as Farkas would write the same
+   */
+  public synchronized void expect(OutputFile file) {
+    SortedSet<String> known = new TreeSet<>(hashes.getOrDefault(file.path(), new TreeSet<>()));
+    known.add(ContentHash.ofBytes(file.content()));
+    hashes.put(file.path(), known);
+  }
+
+  /** Whether an earlier run in this checkout has written a file. */
+  public synchronized boolean knows(String path) {
+    return hashes.containsKey(path);
+  }
+
+  /** Writes a file into which all edits were merged. */
+  public synchronized void replace(OutputFile file) {
     folder.store(file);
-    hashes.put(file.path(), new TreeSet<>(Set.of(hash)));
+    hashes.put(file.path(), new TreeSet<>(Set.of(ContentHash.ofBytes(file.content()))));
     storeManifest();
+  }
+
+  /** Takes a file as it is. */
+  public synchronized void adopt(String path) {
+    String hash = ContentHash.ofFile(folder.path().resolve(path));
+    if (!hash.isEmpty()) {
+      hashes.put(path, new TreeSet<>(Set.of(hash)));
+      storeManifest();
+    }
   }
 
   /** Deletes a file that is no longer needed, unless it was edited. */
   public synchronized void delete(String path) {
     if (hashes.containsKey(path) && path.matches("tests/[^/]+") && !isEdited(path)) {
-      try {
-        Files.deleteIfExists(folder.path().resolve(path));
-      } catch (IOException e) {
-        throw folder.notWritable(e);
-      }
-      hashes.remove(path);
-      storeManifest();
+      discard(path);
     }
+  }
+
+  /** Deletes a file, whatever it holds. */
+  public synchronized void discard(String path) {
+    try {
+      Files.deleteIfExists(folder.path().resolve(path));
+    } catch (IOException e) {
+      throw folder.notWritable(e);
+    }
+    hashes.remove(path);
+    storeManifest();
   }
 
   /** Whether a file exists, and writing it again as before would not change it. */

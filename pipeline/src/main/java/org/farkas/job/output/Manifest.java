@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 
 /**
@@ -25,6 +27,10 @@ import org.farkas.base.ContentHash;
  */
 public record Manifest(String unit, SortedMap<String, SortedSet<String>> hashes) {
   public static final String FILE_NAME = ".farkas-manifest.json";
+
+  /** Marks the output of a project run also in a fresh clone, which has no manifest. */
+  public static final String OPTIONS_FILE = "scenarios/farkas-options.json";
+
   static final Manifest EMPTY = new Manifest("", new TreeMap<>());
 
   public Manifest {
@@ -34,9 +40,14 @@ public record Manifest(String unit, SortedMap<String, SortedSet<String>> hashes)
   }
 
   boolean wrote(String path, byte[] content) {
-    return hashes
-        .getOrDefault(path, Collections.emptySortedSet())
-        .contains(ContentHash.ofBytes(content));
+    // Git may check a file out with other line ends.
+    byte[] plain =
+        new String(content, StandardCharsets.ISO_8859_1)
+            .replace("\r\n", "\n")
+            .getBytes(StandardCharsets.ISO_8859_1);
+    return Stream.of(content, plain)
+        .map(ContentHash::ofBytes)
+        .anyMatch(hashes.getOrDefault(path, Collections.emptySortedSet())::contains);
   }
 
   Manifest with(Manifest other) {

@@ -11,13 +11,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ExitCauses {
   private final ProjectReport report;
+  private final boolean checks;
   private final List<String> causes = new ArrayList<>();
   private final List<String> advice = new ArrayList<>();
 
   /** Requirements take the place of the rule that no target may stay open. */
-  ExitCauses(ProjectReport report, boolean pathsMissing) {
+  ExitCauses(ProjectReport report, boolean pathsMissing, boolean checks) {
     this.report = report;
-    if (report.requirements().isEmpty() && !report.onlyMeasured()) {
+    this.checks = checks;
+    if (report.requirements().isEmpty() && !report.onlyMeasured() && !checks) {
       openTargets();
       untestedCode();
     }
@@ -26,9 +28,15 @@ final class ExitCauses {
     if (failed > 0) {
       causes.add(failed + (failed == 1 ? " existing test failed" : " existing tests failed"));
     }
-    if (!report.changes().isEmpty()) {
+    if (report.changes().stream().anyMatch(ModuleReport.Change::compared)) {
       causes.add("the committed suites show changed behaviour");
-      advice.add("If the change is intended, use --accept.");
+    }
+    if (!report.changes().stream().allMatch(ModuleReport.Change::compared)) {
+      causes.add("some tests are missing or cannot be run");
+    }
+    if (!report.changes().isEmpty()) {
+      advice.add(
+          "If the change is intended, use %s--accept.".formatted(checks ? "farkas generate " : ""));
     }
     if (pathsMissing) {
       causes.add("the search for paths is incomplete");
@@ -80,6 +88,9 @@ final class ExitCauses {
   }
 
   private String written() {
+    if (checks) {
+      return "No suite was changed.";
+    }
     if (!report.changes().isEmpty()) {
       return "Their suites were kept, and all other results were written.";
     }

@@ -112,9 +112,17 @@ public final class ProjectJob {
             project.measurement().map(each -> each.run(options.onlyMeasures())),
             project.orphanedTests(),
             project.build());
+    if (!options.policy().acceptOnly().isEmpty() && !report.changes().isEmpty()) {
+      user.note(
+          "--accept-only %s does not accept the tests listed below"
+              .formatted(String.join(", ", options.policy().acceptOnly())));
+    }
     // A source is open by itself only if its paths are incomplete.
     ExitCauses causes =
-        new ExitCauses(report, done.stream().anyMatch(each -> each.status() == ExitStatus.OPEN));
+        new ExitCauses(
+            report,
+            done.stream().anyMatch(each -> each.status() == ExitStatus.OPEN),
+            options.policy().checks());
     if (causes.status() == ExitStatus.OPEN) {
       user.exitCause(causes.message());
     }
@@ -124,7 +132,9 @@ public final class ProjectJob {
       if (isComplete()) {
         OutputFolder out = new OutputFolder(options.out(), "", true);
         out.store(OutputFile.text(ProjectJson.FILE_NAME, ProjectJson.write(report), true));
-        history.store(out);
+        if (!options.policy().checks()) {
+          history.store(out);
+        }
       }
       status = status.and(project.finish(report));
     } catch (DiagnosticException e) {

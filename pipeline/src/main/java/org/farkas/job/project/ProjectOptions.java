@@ -18,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  * @param totalMillis the time for the whole run; empty for {@link ProjectQueue#MILLIS_PER_FUNCTION}
  * @param askedMillis the total budget that the user gave, before any of it was used; 0 if none
  * @param cores how many searches and builds run at the same time
- * @param accept whether committed tests may be rewritten or dropped
  * @param force whether edited files may be overwritten
  * @param cluster opens the machines that run the modules; empty for a run on this machine
  * @param existing present if the project's own tests are measured first
@@ -31,7 +30,7 @@ public record ProjectOptions(
     long askedMillis,
     int cores,
     boolean deterministic,
-    boolean accept,
+    SuitePolicy policy,
     boolean force,
     List<ProjectReport.Requirement> requirements,
     List<Justification> justifications,
@@ -48,20 +47,14 @@ public record ProjectOptions(
     return new ProjectQueue(totalMillis, cores, deterministic, whole, totalWeight);
   }
 
-  public ProjectOptions withoutAccept() {
-    return new ProjectOptions(
-        out,
-        criterion,
-        totalMillis,
-        askedMillis,
-        cores,
-        deterministic,
-        false,
-        force,
-        requirements,
-        justifications,
-        cluster,
-        existing);
+  /** Whether all generated tests may be rewritten or dropped. */
+  public boolean accept() {
+    return policy.accept();
+  }
+
+  /** Whether the run may change the files that a team commits. */
+  public boolean writesSuites() {
+    return !onlyMeasures() && !policy.checks();
   }
 
   /** The same with another total budget. */
@@ -73,7 +66,7 @@ public record ProjectOptions(
         askedMillis,
         cores,
         deterministic,
-        accept,
+        policy,
         force,
         requirements,
         justifications,

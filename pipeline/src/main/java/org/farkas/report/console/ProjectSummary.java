@@ -236,9 +236,17 @@ public final class ProjectSummary {
     }
     list(
         style.attention("Changed behaviour") + " (--accept rewrites the expectations)",
-        report.changes().stream()
-            .map(each -> "%s: %s".formatted(each.test(), each.difference()))
-            .toList());
+        changes(true));
+    list(
+        style.attention("Cannot compare") + " (--accept rewrites or drops these tests)",
+        changes(false));
+  }
+
+  private List<String> changes(boolean compared) {
+    return report.changes().stream()
+        .filter(each -> each.compared() == compared)
+        .map(each -> Printable.line("%s: %s".formatted(each.test(), each.difference())))
+        .toList();
   }
 
   /** The message of a failure has been shown already. */

@@ -28,7 +28,8 @@ public record Coverage(
     List<Check> checks,
     List<Omission> untested,
     BuildReport build,
-    List<BoardResult> boards) {
+    List<BoardResult> boards,
+    Traceability traceability) {
 
   /**
    * How one result was made.
@@ -51,7 +52,17 @@ public record Coverage(
   public Coverage withLikelyFindings() {
     List<FileCoverage> kept = files.stream().map(FileCoverage::withLikelyFindings).toList();
     return new Coverage(
-        toolVersion, root, kept, runs, warnings, preconditions, checks, untested, build, boards);
+        toolVersion,
+        root,
+        kept,
+        runs,
+        warnings,
+        preconditions,
+        checks,
+        untested,
+        build,
+        boards,
+        traceability);
   }
 
   public Counts counts() {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.report.BoardRun;
 import org.farkas.report.Qualification;
@@ -31,7 +32,14 @@ public record Evidence(
     List<SelfCheck> selfChecks,
     List<StoredFile> files,
     List<String> unreadable,
-    boolean nativeCode) {
+    boolean nativeCode,
+    Optional<Origin> origin) {
+  /**
+   * How the results of a project were made.
+   *
+   * @param commit empty outside a Git repository
+   */
+  public record Origin(String commit, String options, List<String> compilers) {}
 
   /**
    * The installation that writes the folder and checks the proofs.

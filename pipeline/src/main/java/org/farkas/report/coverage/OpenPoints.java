@@ -143,13 +143,32 @@ public final class OpenPoints {
     addCount(
         "findings",
         "Faults found",
-        coverage.files().stream().mapToLong(file -> file.findings().size()).sum());
+        coverage.withLikelyFindings().files().stream()
+            .mapToLong(file -> file.findings().size())
+            .sum());
+    addRequirements("Requirements without a test", it -> it.tests().isEmpty());
+    addRequirements(
+        "Requirements whose tests have not all passed",
+        it -> !it.tests().isEmpty() && !it.passed());
+    addRequirements(
+        "Tests name requirements that the list lacks", Traceability.Requirement::unknown);
+    addCount(
+        "requirements", "Tests without a requirement", coverage.traceability().unlinkedCount());
     addJustifications(
         "Justifications that need a review, because their code has changed",
         review -> review == Evidence.Review.NEEDED);
     addJustifications(
         "Justifications without a recorded review",
         review -> review != Evidence.Review.NEEDED && !review.good());
+  }
+
+  private void addRequirements(String text, Predicate<Traceability.Requirement> which) {
+    addNames(
+        "requirements",
+        text,
+        evidence.coverage().traceability().requirements().stream()
+            .filter(which)
+            .map(Traceability.Requirement::id));
   }
 
   private void addJustifications(String text, Predicate<Evidence.Review> which) {

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.report.BoardRun;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.Qualification;
@@ -22,7 +21,6 @@ import org.farkas.report.TestOutcome;
 import org.farkas.report.coverage.BoardVerdict;
 import org.farkas.report.coverage.Evidence;
 import org.farkas.report.coverage.Explanation;
-import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.OpenPoints;
 import org.farkas.report.coverage.Proof;
 import org.farkas.report.coverage.Status;
@@ -141,10 +139,6 @@ public record EvidencePages(Evidence evidence, ProjectPage project, List<OpenPoi
 
   private List<ProjectPage.InFile<TargetResult>> gaps(Predicate<Status> which) {
     return project.gaps().stream().filter(each -> which.test(each.item().status())).toList();
-  }
-
-  List<ProjectPage.InFile<Fault>> faults() {
-    return Stream.concat(project.findings().stream(), project.unlikely().stream()).toList();
   }
 
   List<GeneratedTest> generated() {

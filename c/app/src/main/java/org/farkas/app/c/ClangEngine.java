@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,9 +95,13 @@ import org.farkas.source.UnmarkedCode;
 import org.farkas.source.stubs.StubSummaries;
 import org.farkas.strategy.refine.InvariantHints;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
+import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.SeedFit;
+import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.scenario.Scenario;
 
 /** C files: read by clang, run natively, searched by one strategy, emitted as C. */
 public final class ClangEngine implements UnitEngine {
@@ -525,6 +530,25 @@ public final class ClangEngine implements UnitEngine {
   /** What a function's runs execute and use. */
   public UnitCode unit(String function, ShapeOptions shapes) {
     return units.of(function, 1, false, shapes, Optional.empty());
+  }
+
+  @Override
+  public SeedFit.Fitted inputsOf(Scenario scenario, String function, GenerateOptions options) {
+    String reason = "";
+    for (Iterator<UnitCode> entries =
+            units.entries(function, options.shapes(), options.precondition()).iterator();
+        entries.hasNext(); ) {
+      InputLayout layout = entries.next().layout(ShapeGuess.FIRST);
+      try {
+        return new SeedFit.Fitted(
+            Optional.of(scenario.restrictedTo(layout, source()).inputs(layout, source())),
+            "",
+            false);
+      } catch (SeedFit.Misfit e) {
+        reason = e.getMessage();
+      }
+    }
+    return new SeedFit.Fitted(Optional.empty(), reason, true);
   }
 
   /** The same of the prepared entries that the function cannot do without. */

@@ -9,10 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.UnitEngine;
+import org.farkas.app.committed.LastRun;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.output.Manifest;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.JustificationHistory;
+import org.farkas.model.RunEnd;
+import org.farkas.replay.store.CompactScenario;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
@@ -23,6 +29,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.EntryKind;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.Repetitions;
@@ -52,8 +59,10 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
    * @param folder of one unit, or of several units, or one that holds suites as files
    * @throws DiagnosticException if there is no such folder
    */
-  public static StoredSeeds of(Path folder, SourceModel source, String function) {
+  public static StoredSeeds of(
+      Path folder, UnitEngine engine, String function, GenerateOptions options) {
     check(folder);
+    SourceModel source = engine.source();
     List<Seed> tests = new ArrayList<>();
     List<String> messages = new ArrayList<>();
     for (Path file : files(folder, function)) {
@@ -85,7 +94,40 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
         messages.add(e.diagnostic().message());
       }
     }
+    if (tests.isEmpty()) {
+      addCommitted(folder, engine, function, options, new StoredSeeds(tests, messages));
+    }
     return new StoredSeeds(tests, messages);
+  }
+
+  /** A fresh clone has only the scenarios of its tests. */
+  private static void addCommitted(
+      Path folder, UnitEngine engine, String function, GenerateOptions options, StoredSeeds all) {
+    FunctionInfo unit = engine.source().function(function).orElseThrow();
+    RecordFile.in(folder).values().stream()
+        .flatMap(it -> it.sections().stream())
+        .filter(it -> it.function().name().equals(function) && unit.callable())
+        .flatMap(it -> it.entries().stream())
+        .filter(it -> !it.name().isEmpty())
+        .forEach(
+            test ->
+                CompactScenario.read(test.scenario(), unit.qualifiedName())
+                    .map(it -> engine.inputsOf(it, function, options))
+                    .ifPresent(
+                        fitted ->
+                            fitted
+                                .inputs()
+                                .ifPresentOrElse(
+                                    it ->
+                                        all.tests.add(
+                                            new Seed(
+                                                new StoredTest(test.name(), it, RunEnd.RETURNED),
+                                                it,
+                                                true)),
+                                    () ->
+                                        all.messages.add(
+                                            "stored test %s is left out: %s"
+                                                .formatted(test.name(), fitted.reason())))));
   }
 
   /** Why the program lacks the entry that a test runs; empty if it has it. */
@@ -134,6 +176,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
                 || file.endsWith(BuildFile.NAME)
                 || file.endsWith(ProjectJson.FILE_NAME)
                 || file.endsWith(JustificationHistory.FILE_NAME)
+                || file.endsWith(LastRun.FILE_NAME)
                 || file.endsWith(Manifest.FILE_NAME));
     return files;
   }

@@ -19,11 +19,11 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.ModuleStore.Claim;
 import org.farkas.app.project.callees.LinkWrappers;
+import org.farkas.app.project.kept.JudgedSuite;
 import org.farkas.app.project.module.ModuleCosts;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
-import org.farkas.app.project.module.SuiteJudge;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
@@ -36,7 +36,6 @@ import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
-import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
@@ -65,7 +64,7 @@ final class CModule implements Project.Source {
   private Optional<Supplier<String>> answer = Optional.empty();
 
   /** Present once the committed suite has run. */
-  private volatile Optional<ModuleJudge> judge = Optional.empty();
+  private volatile Optional<JudgedSuite> judged = Optional.empty();
 
   private final AtomicReference<@Nullable Read> ahead = new AtomicReference<>();
 
@@ -104,16 +103,29 @@ final class CModule implements Project.Source {
 
   @Override
   public boolean mayWait() {
-    return !project.options.onlyMeasures() && stored.isEmpty() && hasPassed();
+    return project.options.writesSuites()
+        && stored.isEmpty()
+        && project.committed(source).isEmpty();
   }
 
   /** Runs the committed suite. Call it before anything in the output folder is written. */
   void runCommittedSuite(Budget whole) {
-    judge = Optional.of(new ModuleJudge(project, source, stored, whole));
+    boolean same =
+        !project.options.policy().checks()
+            && stored.filter(it -> it.hasSameSources(layout.root())).isPresent();
+    project.user.status(file(), "running the suite of " + file());
+    judged = project.committed(source).map(it -> JudgedSuite.of(it, layout, same, whole));
+    project.user.finished(file());
+    judged
+        .filter(JudgedSuite::isExcused)
+        .ifPresent(
+            it ->
+                project.user.note(
+                    it.module().header().suiteFiles().getFirst() + " " + it.outcome().problem()));
   }
 
   private boolean hasPassed() {
-    return judge.map(ModuleJudge::hasPassed).orElse(true);
+    return judged.map(it -> it.outcome().passed() || it.isExcused()).orElse(true);
   }
 
   List<String> obstructingStubs() {
@@ -222,7 +234,7 @@ final class CModule implements Project.Source {
                 && !state.goesOnWith(project.options.askedMillis())
                 && state.build().stream()
                     .allMatch(it -> it.program().equals("test_" + source.suite()))
-                && state.holds(settings, layout.root())
+                && store.holds(state, settings)
                 && state.outputs().stream().allMatch(project.files::isCurrent));
   }
 
@@ -272,36 +284,24 @@ final class CModule implements Project.Source {
       Claim claim = claim(survey, read.before(), settings, executed);
       OpenModule module =
           ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
-      judge.ifPresent(each -> each.compare(linked.program()));
-      ProjectOptions allowed = allowed();
+
       return (_, time) -> {
         Optional<ModuleRun.Result> first;
         try (linked) {
-          SuiteJudge suite = judge.isPresent() ? judge.get() : SuiteJudge.PASSED;
-          first = new ModuleRun(module, allowed, time, suite).run();
+          first = new ModuleRun(module, project.options, time, judged).run();
         }
         if (first.isEmpty()) {
           return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
         }
         StubFallback fallback =
             new StubFallback(project.linked, layout, project.options, options, claim.seen().names);
-        return write(fallback.after(linked, first.get(), time), linked.program(), claim);
+        return write(
+            fallback.after(linked, first.get(), judged.isPresent(), time), linked.program(), claim);
       };
     } catch (RuntimeException e) {
       linked.close();
       throw e;
     }
-  }
-
-  /** The options of the project, without an {@code --accept} that could not mend the suite. */
-  private ProjectOptions allowed() {
-    Optional<String> edited = judge.flatMap(ModuleJudge::editedAndFailing);
-    if (edited.isEmpty()) {
-      return project.options;
-    }
-    project.user.note(
-        edited.get() + " was edited and fails; mend it, or replace it with --accept --force");
-    return project.options.withoutAccept();
   }
 
   /** The module in a campaign. The driver reads it only if no executor has. */
@@ -314,9 +314,8 @@ final class CModule implements Project.Source {
       return withoutFunctions();
     }
     ReadTask.Result read = found.get();
-    judge.ifPresent(each -> each.compare(read.program()));
-    if (!hasPassed()) {
-      return compile(options, settings); // only the driver has the committed suite
+    if (!hasPassed() || store.hasTeamText()) {
+      return compile(options, settings); // only the driver has the team's headers
     }
     LinkWrappers.write(read.program().link().texts(), layout.root());
     return new Project.Portable() {
@@ -333,7 +332,8 @@ final class CModule implements Project.Source {
                 project.shared(),
                 claim.seen().names,
                 options.settings(),
-                read.programHash())
+                read.programHash(),
+                judged.stream().toList())
             .pack(read, layout, outcome -> write(outcome, read.program(), claim));
       }
     };

@@ -19,9 +19,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.board.Boards;
 import org.farkas.app.c.WarmUp;
-import org.farkas.app.project.build.CMakeLists;
-import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
@@ -35,12 +34,12 @@ import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.SuiteNames;
+import org.farkas.app.project.store.CommittedModule;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredModules;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
-import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
@@ -145,6 +144,7 @@ public final class CProject implements Project, AutoCloseable {
       Function<Path, ModuleOptions> optionsOf,
       UserInterface user,
       Budget whole) {
+    ConflictMarkers.requireNone(options.out());
     OutputFolder out = new OutputFolder(options.out(), "", true);
     long startMillis = whole.nowMillis();
     this.inventory =
@@ -251,13 +251,12 @@ public final class CProject implements Project, AutoCloseable {
 
   /** Runs the project. */
   public ProjectJob.Outcome run(Budget whole) {
-    ConflictMarkers.requireNone(options.out());
+    nameModules();
     boolean isFirst = modules.stream().anyMatch(CModule::mayWait);
     return isFirst ? WarmUp.during(() -> runModules(whole)) : runModules(whole);
   }
 
   private ProjectJob.Outcome runModules(Budget whole) {
-    nameModules();
     if (options.onlyMeasures()) {
       return new ProjectJob(this, options, user, whole).run();
     }
@@ -266,7 +265,7 @@ public final class CProject implements Project, AutoCloseable {
     ProjectOptions left = afterBuild(options, whole.nowMillis() - startMillis);
     // Suites are tried in the tests folder, so the header must be there first.
     ExitStatus header =
-        write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
+        options.writesSuites() ? new BuildFiles(this).writeHeader() : ExitStatus.DECIDED;
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);
     if (outcome.report().failures().isEmpty() && !whole.cancelled()) {
@@ -285,11 +284,12 @@ public final class CProject implements Project, AutoCloseable {
     List<ModuleSource> named =
         new SuiteNames(layout.root(), options.out()).of(chosen, names, user::note);
 
-    stored = new StoredModules(layout, names, sources);
-    stored.followRenamings(
-        named.stream()
-            .collect(
-                Collectors.toMap(ModuleSource::file, ModuleSource::name, (first, _) -> first)));
+    stored =
+        new StoredModules(
+            layout,
+            named.stream()
+                .collect(
+                    Collectors.toMap(ModuleSource::file, ModuleSource::name, (first, _) -> first)));
     if (options.deterministic() && !options.onlyMeasures()) {
       named.forEach(each -> UnfinishedRun.undo(layout, each.name()));
     }
@@ -309,12 +309,12 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public List<ModuleReport.Change> orphanedTests() {
-    if (options.accept() || options.onlyMeasures()) {
+    if (options.onlyMeasures()) {
       return List.of();
     }
     return Stream.concat(
             modules.stream().flatMap(each -> each.store.orphanedTests().stream()),
-            Objects.requireNonNull(stored).orphanedTests().stream())
+            Objects.requireNonNull(stored).deleteOrphans(options, files, user::note).stream())
         .toList();
   }
 
@@ -340,11 +340,25 @@ public final class CProject implements Project, AutoCloseable {
   public Optional<String> advice() {
     List<String> stubs =
         modules.stream().flatMap(each -> each.obstructingStubs().stream()).distinct().toList();
-    return stubs.isEmpty() || options.onlyMeasures() || linked.callees().links()
+    return stubs.isEmpty() || !options.writesSuites() || linked.callees().links()
         ? Optional.empty()
         : Optional.of(
             "Try --callees auto: uncovered code calls stubs that it would replace (%s)."
                 .formatted(Suggestions.listing(stubs)));
+  }
+
+  /** The compilers of the suites, with their versions. */
+  public List<String> compilers() {
+    return modules.stream()
+        .flatMap(it -> it.store.build().stream())
+        .map(it -> it.needsClang() ? "clang" : it.hostCompiler(it.cpp()))
+        .distinct()
+        .map(
+            it ->
+                Optional.of(Boards.compiler(it, Path.of("")).version())
+                    .filter(version -> !version.isEmpty())
+                    .orElse(it))
+        .toList();
   }
 
   List<CModule> chosen() {
@@ -424,24 +438,20 @@ public final class CProject implements Project, AutoCloseable {
 
   @Override
   public ExitStatus finish(ProjectReport report) {
-    if (options.onlyMeasures()) {
+    if (!options.writesSuites()) {
       return ExitStatus.DECIDED;
     }
     List<SuiteBuild> builds = new ArrayList<>();
     modules.forEach(each -> builds.addAll(each.store.build()));
-    builds.addAll(
-        Objects.requireNonNull(stored).deleteOrphans(options.accept(), files, user::note));
+    builds.addAll(Objects.requireNonNull(stored).orphanedBuilds());
     boolean needed =
         measurement.isEmpty() || report.totals().open() + report.totals().notInSuite() > 0;
-    List<OutputFile> outputs = new ArrayList<>();
-    outputs.add(text(Makefile.FILE_NAME, Makefile.of(builds, needed)));
-    outputs.add(text(CMakeLists.FILE_NAME, CMakeLists.of(builds)));
-    Makefile.boardFiles(builds).forEach((name, content) -> outputs.add(text(name, content)));
-    return write(outputs);
+    return new BuildFiles(this).write(Objects.requireNonNull(stored).builds(), builds, needed);
   }
 
-  private static OutputFile text(String name, String content) {
-    return OutputFile.text(ProjectLayout.TESTS + "/" + name, content, true);
+  /** The committed files of a module; empty before the run. */
+  Optional<CommittedModule> committed(ModuleSource source) {
+    return stored == null ? Optional.empty() : stored.of(source.file());
   }
 
   /** Writes files of the tests folder; an edited one is reported and stops no other. */

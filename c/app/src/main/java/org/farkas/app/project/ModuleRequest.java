@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -11,17 +12,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
+import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
-import org.farkas.app.project.store.CommittedTests;
+import org.farkas.app.project.store.CommittedModule;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.NotModelled;
 import org.farkas.source.Edition;
+import org.farkas.source.EntryKind;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -116,6 +119,7 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
             .map(Path::toString)
             .toList();
     Path folder = project.layout.resolve(ProjectLayout.module(source.name()));
+    Optional<CommittedModule> committed = project.committed(source).filter(it -> !it.derived());
     return new ReadTask(
         project.layout.root().toString(),
         source.name(),
@@ -124,16 +128,30 @@ record ModuleRequest(CProject project, ModuleSource source, ModuleOptions option
         withFlags().flags(),
         others,
         LinkWrappers.NONE,
-        StoredEntries.in(folder),
-        StubFallback.stored(folder),
+        committed
+            .map(it -> entries(it.record().all(SuiteRecord.Fact.ENTRY), folder))
+            .orElseGet(() -> StoredEntries.in(folder)),
+        committed.map(it -> it.header().stubbed()).orElseGet(() -> StubFallback.stored(folder)),
         edition());
   }
 
-  /** Other rules would drop committed tests, which needs {@code --accept}. */
+  /** The cache may be from another branch, so it counts only for functions without such tests. */
+  private static List<String> entries(Set<String> committed, Path folder) {
+    Set<String> units =
+        committed.stream().map(it -> EntryKind.of(it).unit()).collect(Collectors.toSet());
+    return Stream.concat(
+            committed.stream(),
+            StoredEntries.in(folder).stream()
+                .filter(it -> !units.contains(EntryKind.of(it).unit())))
+        .toList();
+  }
+
+  /** Cached inputs fit only the rules by which they were made. */
   Edition edition() {
-    return project.options.accept()
-            || !Language.of(source.file()).has(Language.Trait.GENERATED_ENTRIES)
-        ? Edition.CURRENT
-        : new CommittedTests(project.layout.resolve(ProjectLayout.module(source.name()))).edition();
+    return project
+        .committed(source)
+        .filter(it -> it.derived() || !project.options.accept())
+        .map(it -> it.header().edition())
+        .orElse(Edition.CURRENT);
   }
 }

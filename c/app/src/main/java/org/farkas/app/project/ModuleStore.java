@@ -1,22 +1,30 @@
 package org.farkas.app.project;
 
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.farkas.app.committed.Ownership;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.project.store.CommittedModule;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.app.project.store.StoredModules;
+import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Project;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
@@ -30,6 +38,7 @@ final class ModuleStore {
   private final ModuleSource source;
   private final ProjectLayout layout;
   private final Optional<ModuleState> stored;
+  private final Optional<CommittedModule> committed;
   private volatile List<SuiteBuild> build;
   private volatile List<ModuleReport.Change> orphanedTests = List.of();
 
@@ -53,7 +62,8 @@ final class ModuleStore {
     this.source = source;
     this.layout = project.layout;
     this.stored = stored;
-    this.build = stored.map(ModuleState::build).orElse(List.of());
+    this.committed = project.committed(source);
+    this.build = committed.map(it -> it.header().build()).orElse(List.of());
   }
 
   /** How its suite is built: the one that stands in the output folder now. */
@@ -73,18 +83,14 @@ final class ModuleStore {
 
   /** The file has no functions. Its committed tests are deleted only with {@code --accept}. */
   void withoutFunctions() {
-    String file = source.file().toString();
-    if (stored.isPresent() && !project.options.onlyMeasures()) {
-      String folder = ProjectLayout.module(source.name());
-      List<ModuleReport.Change> tests =
-          StoredModules.allTests(
-              layout.resolve(folder), stored.get(), file + " no longer has functions");
-      if (project.options.accept()) {
-        ModuleReport.Change.accepted(file, tests).forEach(project.user::note);
-        stored.get().outputs().forEach(project.files::delete);
-        layout.out().deleteFolder(folder);
-      } else {
-        orphanedTests = tests;
+    if (committed.isPresent() && !project.options.onlyMeasures()) {
+      orphanedTests =
+          committed
+              .get()
+              .objections(
+                  source.file() + " no longer has functions", project.options, project.user::note);
+      if (orphanedTests.isEmpty() && project.options.writesSuites()) {
+        committed.get().delete(layout, project.files);
       }
     }
     if (orphanedTests.isEmpty()) {
@@ -92,10 +98,63 @@ final class ModuleStore {
     }
   }
 
-  Project.Done store(ModuleRun.Result result, Claim claim) {
-    if (result.blocked()) {
-      return done(result.report(), result.status());
+  boolean hasTeamText() {
+    return committed.filter(it -> Ownership.of(it.text(), it.record()).hasText()).isPresent();
+  }
+
+  /** Whether a stored result is about these settings, sources and committed files. */
+  boolean holds(ModuleState state, String settings) {
+    ProjectOptions options = project.options;
+    return !options.policy().prune()
+        && !(options.force() && hasTeamText())
+        && Stream.of(false, options.policy().checks())
+            .distinct()
+            .anyMatch(it -> state.holds(withCommitted(settings, it), layout.root()));
+  }
+
+  /** The result of a check serves only another check, because it has searched for no test. */
+  private String withCommitted(String settings, boolean checked) {
+    return new ContentHash()
+        .add(settings + checked)
+        .add(committedPaths().stream().map(it -> ContentHash.ofFile(layout.resolve(it))).toList())
+        .toString();
+  }
+
+  private List<String> committedPaths() {
+    return Stream.concat(
+            build.stream()
+                .flatMap(it -> it.ownParts().stream())
+                .map(it -> ProjectLayout.TESTS + "/" + it.source()),
+            Stream.of(RecordFile.path(source.name())))
+        .toList();
+  }
+
+  /** The suite holds the edits of its committed version. Its record is written only after it. */
+  private ExitStatus write(ModuleRun.Result result) {
+    List<String> before = committed.map(CommittedModule::paths).orElse(List.of());
+    ExitStatus status = ExitStatus.DECIDED;
+    for (OutputFile file : result.files()) {
+      if (file.path().startsWith(RecordFile.FOLDER)) {
+        if (status == ExitStatus.DECIDED || committed.isPresent()) {
+          project.files.replace(file);
+        }
+      } else if (before.contains(file.path()) || !file.forUser()) {
+        project.files.replace(file);
+      } else {
+        status = status.and(project.write(List.of(file)));
+      }
     }
+    if (result.blocked()) {
+      // Reports compare the files with those that have run.
+      committed.filter(it -> !it.derived()).ifPresent(it -> before.forEach(project.files::adopt));
+    } else if (status == ExitStatus.DECIDED) {
+      build = result.build();
+      before.stream().filter(it -> !committedPaths().contains(it)).forEach(project.files::discard);
+    }
+    return status;
+  }
+
+  Project.Done store(ModuleRun.Result result, Claim claim) {
     if (project.options.onlyMeasures()) {
       // Generated tests stay as they are. The next run that generates writes their result again.
       List<String> outputs = stored.map(ModuleState::outputs).orElse(List.of());
@@ -105,14 +164,20 @@ final class ModuleStore {
               ModuleState.FORMAT, "", Map.of(), Map.of(), outputs, build, result.report(), 0));
       return done(result.report(), result.status());
     }
-    List<OutputFile> files = result.files();
-    List<String> outputs = files.stream().map(OutputFile::path).toList();
-    ExitStatus written = project.write(files);
-    stored.stream()
-        .flatMap(state -> state.outputs().stream())
-        .filter(path -> !outputs.contains(path))
-        .forEach(project.files::delete);
-    build = result.build();
+    boolean held = stored.filter(it -> holds(it, claim.settings())).isPresent();
+    ExitStatus written = write(result);
+    SequencedSet<String> outputs =
+        new LinkedHashSet<>(result.files().stream().map(OutputFile::path).toList());
+    outputs.addAll(committedPaths());
+    for (String path : stored.map(ModuleState::outputs).orElse(List.of())) {
+      if (!result.blocked() && !outputs.contains(path)) {
+        project.files.delete(path);
+      }
+      if (Files.exists(layout.resolve(path))) {
+        outputs.add(path);
+      }
+    }
+    outputs.remove(RecordFile.path(source.name()));
     String folder = ProjectLayout.module(source.name());
     Set<String> kept = new HashSet<>(claim.seen().names);
     kept.addAll(
@@ -121,13 +186,15 @@ final class ModuleStore {
     if (project.linked.callees() == Callees.AUTO) {
       kept.add(StubFallback.FILE_NAME);
     }
-    layout.out().retain(folder, kept);
+    if (!result.blocked() || committed.filter(CommittedModule::derived).isEmpty()) {
+      layout.out().retain(folder, kept);
+    }
 
     layout.store(folder + "/" + ModuleScope.FILE_NAME, RecordJson.write(claim.seen().scope()));
     long asked = project.options.askedMillis();
     long budgetMillis =
         stored
-            .filter(it -> it.holds(claim.settings(), layout.root()) && !it.goesOnWith(asked))
+            .filter(it -> held && !it.goesOnWith(asked))
             .map(ModuleState::budgetMillis)
             .orElse(asked);
     boolean complete = result.complete() && written == ExitStatus.DECIDED;
@@ -135,10 +202,10 @@ final class ModuleStore {
         result,
         new ModuleState(
             ModuleState.FORMAT,
-            claim.settings(),
+            withCommitted(claim.settings(), project.options.policy().checks()),
             complete ? claim.inputs() : Map.of(),
             claim.seen().ofHeaders,
-            outputs,
+            List.copyOf(outputs),
             build,
             result.report(),
             budgetMillis));

@@ -11,10 +11,10 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.campaign.TaskPlace;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
+import org.farkas.app.project.kept.JudgedSuite;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
-import org.farkas.app.project.module.SuiteJudge;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -35,6 +35,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param settings see {@link ModuleOptions}
  * @param programHash of the program as it was read before
+ * @param committed empty or one
  */
 @NullMarked
 public record ModuleTask(
@@ -42,7 +43,8 @@ public record ModuleTask(
     LinkedFiles.Shared shared,
     List<String> functions,
     Map<String, List<String>> settings,
-    String programHash) {
+    String programHash,
+    List<JudgedSuite> committed) {
 
   /** Files that are found from the project's root travel; executors must have the others. */
   Parcel pack(
@@ -82,9 +84,9 @@ public record ModuleTask(
       OpenModule module = checked(opened, options, functions, layout, place.user());
       QueuedFile time = place.file(project);
       ModuleRun.Result first =
-          new ModuleRun(module, project, time, SuiteJudge.PASSED).run().orElseThrow();
+          new ModuleRun(module, project, time, committed.stream().findFirst()).run().orElseThrow();
       return new StubFallback(linked, layout, project, options, functions)
-          .after(opened, first, time);
+          .after(opened, first, !committed.isEmpty(), time);
     }
   }
 
@@ -140,6 +142,7 @@ public record ModuleTask(
     return new OpenModule(
         program.source(),
         program.linked(),
+        program.stubbed(),
         engine,
         opened.callees(),
         options,

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
@@ -69,14 +68,19 @@ record StubFallback(
         .orElse(List.of());
   }
 
-  /** Tries to improve on the result of a module, which may be closed already. */
-  Outcome after(LinkedFiles.Opened module, ModuleRun.Result first, QueuedFile time) {
+  /**
+   * Tries to improve on the result of a module, which may be closed already.
+   *
+   * @param committed whether it had a suite before; other stubs would change what its tests expect
+   */
+  Outcome after(
+      LinkedFiles.Opened module, ModuleRun.Result first, boolean committed, QueuedFile time) {
     ReadTask program = module.program();
     Outcome same = new Outcome(first, List.of());
     if (linked.callees() != Callees.AUTO
         || program.link().files().isEmpty()
         || first.blocked()
-        || (hasCommittedSuite(program) && !project.accept())) {
+        || committed) {
       return same;
     }
     Set<String> suspects = suspects(module.engine().program(), first.report());
@@ -102,13 +106,6 @@ record StubFallback(
       }
     }
     return better.orElse(same);
-  }
-
-  /** Other stubs would change what its tests expect. */
-  private boolean hasCommittedSuite(ReadTask program) {
-    return ModuleState.read(layout.resolve(ProjectLayout.module(program.name())))
-        .filter(state -> !state.build().isEmpty())
-        .isPresent();
   }
 
   /** The linked functions that the module calls from the functions with uncovered targets. */

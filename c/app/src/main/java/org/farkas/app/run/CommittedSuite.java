@@ -3,57 +3,56 @@ package org.farkas.app.run;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.farkas.app.ScratchFolder;
-import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.Budget;
 import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.report.ModuleReport;
 import org.farkas.report.TestOutcome;
-import org.farkas.report.TestOutcome.Status;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The suite of a C or C++ module, as an earlier run has left it in the output folder. Its run in
- * the sandbox is the only judge of whether the module's behaviour has changed.
+ * The suite of a C or C++ module, as it stands in a folder. Its run in the sandbox is the only
+ * judge of whether the module's behaviour has changed.
  *
  * @param tests the folder to which the paths of the build are relative
- * @param file the module's source file
- * @param functions the names of those that the suite tests
  */
 @NullMarked
-public record CommittedSuite(Path tests, SuiteBuild build, String file, List<String> functions) {
+public record CommittedSuite(Path tests, SuiteBuild build) {
   /** The time limit of one test, as in the trial before its delivery. */
   private static final long TEST_MILLIS = 10_000;
 
-  /** What became of an attempt to run the suite. */
-  public sealed interface Outcome {
-    /** Empty if the suite has passed. */
-    List<ModuleReport.Change> failures();
+  /** How far an attempt to run the suite has come. */
+  public enum End {
+    RAN,
+    NOT_BUILT,
+    /** The suite compiles copies of the sources, which are missing or out of date. */
+    STALE_COPIES,
+    /** A file of the suite or its framework is missing. This says nothing about the source. */
+    UNAVAILABLE
   }
 
-  /** The suite has run. */
-  public record Ran(int tests, List<ModuleReport.Change> failures) implements Outcome {}
+  /**
+   * What became of an attempt.
+   *
+   * @param problem why the suite has not run
+   * @param output of a build that has failed
+   */
+  public record Outcome(End end, List<TestOutcome> tests, String problem, String output) {
+    public static Outcome of(End end, String problem) {
+      return new Outcome(end, List.of(), problem, "");
+    }
 
-  /** The suite does not compile or link. */
-  public record NotBuilt(List<ModuleReport.Change> failures) implements Outcome {}
+    public List<TestOutcome> failures() {
+      return tests.stream()
+          .filter(it -> !it.passed() && it.status() != TestOutcome.Status.SKIPPED)
+          .toList();
+    }
 
-  /** The suite compiles copies of the sources, and an original has changed. */
-  public record StaleCopies(List<ModuleReport.Change> failures) implements Outcome {}
-
-  /** A file of the suite or its framework is missing. This says nothing about the source. */
-  public record Unavailable(List<ModuleReport.Change> failures) implements Outcome {}
-
-  /** Empty if the module has no suite. */
-  public static Optional<CommittedSuite> of(Path tests, ModuleState state) {
-    List<String> functions =
-        state.report().functions().stream().map(ModuleReport.FunctionEntry::name).toList();
-    return state.build().stream()
-        .filter(build -> !build.parts().isEmpty())
-        .findFirst()
-        .map(build -> new CommittedSuite(tests, build, state.report().file(), functions));
+    public boolean passed() {
+      return end == End.RAN && failures().isEmpty();
+    }
   }
 
   /** The name of its main file. */
@@ -61,61 +60,44 @@ public record CommittedSuite(Path tests, SuiteBuild build, String file, List<Str
     return build.parts().getFirst().source();
   }
 
-  /** The titles of its tests, as its files list them. */
-  public List<String> titles() {
-    return TestListing.in(tests, build);
-  }
-
   /** Builds the suite with the sources as they are now, and runs it. It changes no file. */
   public Outcome run(Budget budget) {
+    return run(budget, _ -> false);
+  }
+
+  /** The same with a listener, which returns whether it takes a line of standard error. */
+  public Outcome run(Budget budget, Predicate<String> listener) {
     for (SuiteBuild.Part part : build.ownParts()) {
       if (!Files.isRegularFile(tests.resolve(part.source()))) {
-        return new Unavailable(ofSuite("cannot be run: " + part.source() + " is missing"));
+        return Outcome.of(End.UNAVAILABLE, "cannot be run: " + part.source() + " is missing");
       }
     }
     Optional<String> original = new StoredSuite(tests, tests, build).changedOriginal(build);
     if (original.isPresent()) {
-      return new StaleCopies(
-          ofSuite("its copies are older than " + original.get() + "; run farkas generate again"));
+      return Outcome.of(
+          End.STALE_COPIES,
+          "its copies are older than " + original.get() + "; run farkas generate again");
     }
     try (ScratchFolder scratch = ScratchFolder.create()) {
       HostRunner runner = HostRunner.inSandbox(scratch.path(), TEST_MILLIS, budget);
+      runner.listener = listener;
       Optional<String> missing = runner.missingFramework(tests, build);
       if (missing.isPresent()) {
-        return new Unavailable(ofSuite("cannot be run: " + missing.get()));
+        return Outcome.of(End.UNAVAILABLE, "cannot be run: " + missing.get());
       }
       List<TestOutcome> outcomes = runner.run(tests, build);
-      if (outcomes.getFirst().status() == Status.NOT_BUILT) {
-        return new NotBuilt(ofSuite("does not build: " + oneLine(outcomes.getFirst().cause())));
-      }
-      return new Ran(
-          outcomes.size(),
-          outcomes.stream()
-              .filter(each -> !each.passed() && each.status() != Status.SKIPPED)
-              .map(each -> change(each.title(), explanation(each)))
-              .toList());
+      return outcomes.getFirst().status() == TestOutcome.Status.NOT_BUILT
+          ? new Outcome(
+              End.NOT_BUILT,
+              List.of(),
+              "does not build: " + oneLine(outcomes.getFirst().cause()),
+              runner.buildOutput)
+          : new Outcome(End.RAN, outcomes, "", "");
     }
   }
 
-  private List<ModuleReport.Change> ofSuite(String difference) {
-    return List.of(new ModuleReport.Change(file, name(), difference));
-  }
-
-  /** A change of one test. Its title names its function, unless the user has written it. */
-  public ModuleReport.Change change(String title, String difference) {
-    String function =
-        functions.stream()
-            .filter(each -> words(title).contains(words(each)))
-            .max(Comparator.comparingInt(String::length))
-            .orElse(file);
-    return new ModuleReport.Change(function, title, difference);
-  }
-
-  private static String words(String name) {
-    return ("_" + name + "_").replaceAll("[\\W_]+", "_");
-  }
-
-  private static String explanation(TestOutcome outcome) {
+  /** Why a test has failed, in one line. */
+  public static String explanation(TestOutcome outcome) {
     List<String> parts = new ArrayList<>();
     outcome.differences().stream()
         .map(each -> "%s is %s, expected %s".formatted(each.what(), each.actual(), each.expected()))

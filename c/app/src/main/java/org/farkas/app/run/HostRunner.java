@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.app.board.BoardDriver;
 import org.farkas.app.board.Boards;
@@ -45,6 +46,12 @@ final class HostRunner {
   private final Budget budget;
   private final SortedSet<String> usedCompilers = new TreeSet<>();
   private boolean contained;
+
+  /** What the last build has printed. */
+  String buildOutput = "";
+
+  /** Takes the lines of standard error that are no results. */
+  Predicate<String> listener = _ -> false;
 
   HostRunner(Path scratch, Optional<Long> timeoutMillis, Budget budget) {
     this.read = new DependencyLog(scratch);
@@ -86,6 +93,9 @@ final class HostRunner {
       long deadline = RunningCommand.deadline(timeoutMillis + MARGIN_MILLIS);
       RunningCommand.Event event = running.next(deadline);
       for (; event instanceof RunningCommand.Line line; event = running.next(deadline)) {
+        if (line.error() && listener.test(line.text())) {
+          continue;
+        }
         if ((!line.error() || syntax == ResultSyntax.BRACKETS) && results.accept(line.text())) {
           deadline = RunningCommand.deadline(timeoutMillis + MARGIN_MILLIS);
         }
@@ -136,6 +146,7 @@ final class HostRunner {
     if (missing.isPresent()) {
       return missing;
     }
+    headers.addAll(contained ? List.of("-w") : List.of());
     headers.add("-DFARKAS_SECONDS=" + Math.ceilDiv(timeoutMillis, 1000));
     SuiteCompiler compiler =
         contained
@@ -153,6 +164,7 @@ final class HostRunner {
             libraries,
             program,
             command -> read.run(command, folder, DependencyLog.Scope.ALL_HEADERS, budget));
+    buildOutput = built.output();
     return built.succeeded() ? Optional.empty() : Optional.of(BuildStep.cause(built));
   }
 

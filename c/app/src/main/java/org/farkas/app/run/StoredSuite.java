@@ -1,5 +1,6 @@
 package org.farkas.app.run;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,10 @@ public record StoredSuite(Path results, Path tests, SuiteBuild build) {
   }
 
   /** A source file that has changed since the copy that this build of the suite compiles. */
-  Optional<String> changedOriginal(SuiteBuild variant) {
+  public Optional<String> changedOriginal(SuiteBuild variant) {
+    if (variant.checksums().filter(it -> !Files.exists(tests.resolve(it))).isPresent()) {
+      return Optional.of("the sources");
+    }
     return checksums(variant)
         .filter(line -> !ContentHash.ofFile(tests.resolve(line.group(2))).equals(line.group(1)))
         .map(line -> line.group(2))

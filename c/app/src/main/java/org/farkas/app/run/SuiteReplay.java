@@ -38,7 +38,12 @@ public final class SuiteReplay {
     }
     Path tests = module.resolve("../../tests").normalize();
     Optional<ModuleState> state = ModuleState.read(module);
-    Optional<CommittedSuite> suite = state.flatMap(each -> CommittedSuite.of(tests, each));
+    Optional<CommittedSuite> suite =
+        state.stream()
+            .flatMap(it -> it.build().stream())
+            .filter(it -> !it.parts().isEmpty())
+            .findFirst()
+            .map(it -> new CommittedSuite(tests, it));
     if (suite.isEmpty()) {
       return "";
     }
@@ -46,23 +51,26 @@ public final class SuiteReplay {
     user.status(name, "running " + name);
     CommittedSuite.Outcome outcome = suite.get().run(budget);
     user.finished(name);
-    if (outcome instanceof CommittedSuite.Unavailable
+    if (outcome.end() == CommittedSuite.End.UNAVAILABLE
         && state.orElseThrow().hasSameSources(rootOf(function))) {
-      user.note(name + " " + outcome.failures().getFirst().difference());
+      user.note(name + " " + outcome.problem());
       return "";
     }
-    verdicts.put(module, outcome.failures().isEmpty() ? Verdict.PASSES : Verdict.FAILS);
-    return outcome.failures().isEmpty() || budget.cancelled() ? "" : text(name, outcome);
+    verdicts.put(module, outcome.passed() ? Verdict.PASSES : Verdict.FAILS);
+    return outcome.passed() || budget.cancelled() ? "" : text(name, outcome);
   }
 
-  private static String text(String name, CommittedSuite.Outcome outcome) {
-    if (!(outcome instanceof CommittedSuite.Ran ran)) {
-      return "%s: %s\n".formatted(name, outcome.failures().getFirst().difference());
+  private static String text(String name, CommittedSuite.Outcome ran) {
+    if (ran.end() != CommittedSuite.End.RAN) {
+      return "%s: %s\n".formatted(name, ran.problem());
     }
     StringBuilder text =
         new StringBuilder(
-            "%s: %d tests run, %d changed\n".formatted(name, ran.tests(), ran.failures().size()));
-    ran.failures().forEach(it -> text.append("  %s: %s\n".formatted(it.test(), it.difference())));
+            "%s: %d tests run, %d changed\n"
+                .formatted(name, ran.tests().size(), ran.failures().size()));
+    ran.failures()
+        .forEach(
+            it -> text.append("  %s: %s\n".formatted(it.title(), CommittedSuite.explanation(it))));
     return text.toString();
   }
 

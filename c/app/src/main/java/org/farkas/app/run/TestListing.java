@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.farkas.app.committed.text.Tokens;
 import org.farkas.emit.board.TestTable;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.TestOutcome;
@@ -16,7 +17,7 @@ final class TestListing {
   private static final Pattern TEST =
       Pattern.compile(
           "(?m)^(?:TEST(?:_F|_C_WRAPPER)?\\(\\s*\\w+,\\s*|START_TEST\\(|\\h*RUN_TEST\\("
-              + "|\\h*failed \\+= farkas_run\\(\\d+, \""
+              + "|\\h*failed \\+= farkas_run\\([+\\w]+, \""
               + "|\\h*\\{\"(?:[^\"\\\\]|\\\\.)*+\",\\s*(?=test_\\w+,\\s*farkas_)"
               + "|\\h*@Test\\b(?s:.*?)\\bvoid )([\\w$]+)");
 
@@ -25,10 +26,16 @@ final class TestListing {
   /** The names in order; only that of the first file if no test is found. */
   static List<String> in(List<Path> files) {
     for (Path file : files) {
-      String text = SourceHashes.text(file);
+      String text = new Tokens(SourceHashes.text(file)).withoutComments();
       List<String> names =
           TestTable.titles(text)
-              .orElseGet(() -> TEST.matcher(text).results().map(test -> test.group(1)).toList());
+              .orElseGet(
+                  () ->
+                      TEST.matcher(text)
+                          .results()
+                          .map(test -> test.group(1))
+                          .filter(it -> !it.startsWith("DISABLED_"))
+                          .toList());
       if (!names.isEmpty()) {
         return names;
       }

@@ -198,6 +198,31 @@ public final class RunUnits {
         Optional.empty());
   }
 
+  /** All entries through which tests run a function, the simplest first. */
+  public Stream<UnitCode> entries(
+      String function, ShapeOptions shapes, Optional<String> precondition) {
+    FunctionInfo unit = source().function(function).orElseThrow();
+    return Stream.concat(
+            Stream.of(unit),
+            source().sequences().stream()
+                .filter(
+                    it ->
+                        it.name().contains(function)
+                            && EntryKind.of(it.name()).unit().equals(function)
+                            && EntryKind.of(it.name()).isAdded()))
+        .flatMap(
+            entry -> {
+              EntryKind kind = EntryKind.of(entry.name());
+              return kind.isPrepared()
+                  ? kind
+                      .prepared()
+                      .flatMap(it -> Preparation.of(it, source()))
+                      .map(it -> of(it, kind.readsVolatile(), shapes))
+                      .stream()
+                  : Stream.of(of(unit, entry, shapes, precondition.filter(_ -> kind.calls() == 1)));
+            });
+  }
+
   /** Why the runs of a function prove nothing of its targets, if that is so. */
   public Optional<String> proofObstacle(String function) {
     if (program.module().isOutline()) {

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.base.DiagnosticException;
+import org.farkas.certificate.Certificate;
 import org.farkas.ir.Module;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.NumeralSearch;
@@ -152,6 +153,17 @@ public final class Strategies {
     List<Search.Factory> all = new ArrayList<>(SEARCHES.get(DEFAULT));
     other.searches().forEach(each -> all.add(LateSearch.after(400, each)));
     return new Strategy(DEFAULT + "+" + other.name(), all, Strategy.RandomUse.FIRST);
+  }
+
+  /** The name of the strategy that finds proofs of a kind. */
+  public static String proverOf(Certificate.Argument argument) {
+    return switch (argument) {
+      case Certificate.Intervals _ -> "intervals";
+      case Certificate.Exhaustion _ -> "explore";
+      case Certificate.Unrolling _, Certificate.KInduction _ -> "bounded";
+      case Certificate.Invariant it ->
+          it.method() == Certificate.Method.REFINEMENT ? ArcSystem.NAME : "invariants";
+    };
   }
 
   /** One of {@link #plain}. */

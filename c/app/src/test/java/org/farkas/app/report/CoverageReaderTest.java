@@ -45,7 +45,7 @@ class CoverageReaderTest {
                 new CertificateChecks(folder, _ -> Optional.empty()),
                 new IncludedFiles(ClangEngine::open));
     return CoverageReader.read(
-        new ResultFolder(out, c), Optional.empty(), new Proofs(out, _ -> false));
+        new ResultFolder(out, c), Optional.empty(), new Proofs(out, _ -> false), Optional.empty());
   }
 
   private TargetResult target() {

@@ -74,6 +74,11 @@ public final class MutatedProgram {
     return file;
   }
 
+  /** See {@link MutatedText#markedForSuites}. It needs no build. */
+  public String markedText() {
+    return text.markedForSuites();
+  }
+
   /** The text, without the mutants that do not compile. */
   public MutatedText text() {
     module();

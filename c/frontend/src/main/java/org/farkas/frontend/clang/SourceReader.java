@@ -458,7 +458,9 @@ final class SourceReader {
         declarations.staticLocalLines(),
         instrumented.text() + probed.after(),
         instrumented.columns(),
-        MutatedText.ofC(text, macros, mutants.changes(), sites, volatileReads, instrumenter),
+        MutatedText.ofC(text, macros, mutants.changes(), sites, volatileReads, instrumenter)
+            .withMarked(
+                () -> Instrumenter.forSuites(text, sites, probed.before()) + probed.after()),
         warnings);
   }
 }

@@ -10,6 +10,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import org.farkas.base.ContentHash;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
@@ -79,7 +80,8 @@ final class CppOperations {
             callee,
             arguments(construction, this::value),
             Optional.of(name),
-            1));
+            1,
+            overload(construction)));
     for (CppArgument.Step step : recipe.preparation()) {
       Optional<HistoryInputs> history = HistoryInputs.of(step, inputs);
       if (history.isPresent()) {
@@ -103,11 +105,64 @@ final class CppOperations {
       call.inOrder().forEach(this::build);
       operations.add(
           new Operation(
-              form(call), call.callee(), arguments(call, value), Optional.empty(), times));
+              form(call),
+              call.callee(),
+              arguments(call, value),
+              Optional.empty(),
+              times,
+              overload(call)));
     }
   }
 
-  private static Form form(CppCall call) {
+  /** A short hash of the types of the arguments, if the name does not tell the function. */
+  static String overload(CppCall call) {
+    return call.overloaded()
+        ? new ContentHash()
+            .add(call.arguments().stream().map(CppOperations::type).toList())
+            .toString()
+            .substring(0, 3)
+        : "";
+  }
+
+  private static String type(CppArgument argument) {
+    return switch (argument) {
+      case CppArgument.Value it -> it.type();
+      case CppArgument.Reference it -> it.type() + " &";
+      case CppArgument.Text it -> it.type();
+      case CppArgument.Length it -> it.type();
+      case CppArgument.Listed it -> it.type();
+      case CppArgument.Callback it -> it.type();
+      case CppArgument.Composite it -> it.composed().type();
+      case Instance it -> it.passing().parameterType();
+      case CppArgument.Shared _, CppArgument.Self _ -> "";
+    };
+  }
+
+  static SequencedMap<String, String> parameters(FunctionInfo function) {
+    SequencedMap<String, String> all = new LinkedHashMap<>();
+    CppCall unit = function.cpp().flatMap(CppFunction::entry).orElseThrow().unit();
+    boolean constructs =
+        unit.form() == CppCall.Form.VALUE && !function.qualifiedName().contains("~");
+    if (constructs
+        && unit.arguments().getFirst() instanceof Instance object
+        && !object.recipes().isEmpty()) {
+      unit = object.recipes().getFirst().construction().choices().getFirst();
+    }
+    unit.arguments().stream()
+        .skip(unit.hasReceiver() ? 1 : 0)
+        .forEach(it -> all.put(name(function, it, String.valueOf(all.size() + 1)), type(it)));
+    return all;
+  }
+
+  private static String name(FunctionInfo function, CppArgument argument, String position) {
+    return argument instanceof Instance object
+        ? object.name()
+        : argument.parameter() < 0
+            ? position
+            : function.parameters().get(argument.parameter()).name();
+  }
+
+  static Form form(CppCall call) {
     return switch (call.form()) {
       case CONSTRUCTOR, BRACES, VALUE -> Form.CONSTRUCT;
       case ASSIGNMENT, UNION_ASSIGNMENT -> Form.ASSIGN;
@@ -123,10 +178,7 @@ final class CppOperations {
     for (CppArgument each : call.arguments()) {
       String key = position == 0 ? Scenario.RECEIVER : String.valueOf(position);
       if (position++ > 0 && call.id() == entry.unit().id()) {
-        key =
-            each instanceof Instance object
-                ? object.name()
-                : each.parameter() < 0 ? key : function.parameters().get(each.parameter()).name();
+        key = name(function, each, key);
       }
       arguments.put(key, value.apply(each, key));
     }

@@ -18,7 +18,7 @@ import org.farkas.source.SourceModel;
 import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.scenario.Scenario.Operation;
 
-/** Assigns the operations of a scenario to the calls that an entry of a C function can make. */
+/** Assigns the operations of a scenario to the calls that an entry can make. */
 final class EntryArguments {
   /** By the index of the entry's parameter. Those of calls that are not made are absent. */
   private final Map<Integer, ScenarioValue> values = new HashMap<>();
@@ -30,6 +30,11 @@ final class EntryArguments {
   private final Deque<Operation> left = new ArrayDeque<>();
 
   EntryArguments(Scenario scenario, EntryKind kind, SourceModel source) throws Misfit {
+    FunctionInfo unit = source.function(kind.unit()).orElseThrow();
+    if (unit.cpp().isPresent()) {
+      values.putAll(CppSelectors.of(scenario, unit).orElseThrow(EntryArguments::otherCalls));
+      return;
+    }
     // An entry stores its handles by itself.
     scenario.operations().stream()
         .filter(each -> each.form() != Scenario.Form.ASSIGN)
@@ -38,7 +43,7 @@ final class EntryArguments {
     if (preparation.isPresent()) {
       prepared(preparation.get());
     } else {
-      calls(source.function(kind.unit()).orElseThrow(), kind);
+      calls(unit, kind);
     }
     if (!left.isEmpty()) {
       throw otherCalls();

@@ -1,13 +1,18 @@
 package org.farkas.testcase.scenario;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.Stop;
+import org.farkas.testcase.StubNames;
 
 /**
  * What a test does, in the names of the user's code. C++ stubs keep their generated names, and the
@@ -45,13 +50,24 @@ public record Scenario(
    *
    * @param arguments by the name of the parameter, or by its position from 1 if the name is unknown
    * @param result the name by which later steps {@linkplain ScenarioValue.Made use} what it makes
+   * @param overload tells C++ functions of one name apart; it is no part of the {@link #id}
    */
   public record Operation(
       Form form,
       String name,
       SequencedMap<String, ScenarioValue> arguments,
       Optional<String> result,
-      int times) {}
+      int times,
+      String overload) {
+    public Operation(
+        Form form,
+        String name,
+        SequencedMap<String, ScenarioValue> arguments,
+        Optional<String> result,
+        int times) {
+      this(form, name, arguments, result, times, "");
+    }
+  }
 
   /**
    * What one call of a stub does.
@@ -77,10 +93,57 @@ public record Scenario(
    * @param layout gives the entry, the variables and the bounds; it may be one for an earlier
    *     source. The types are those of {@code source}, and pointers point to the scenario's own
    *     objects.
-   * @throws Misfit if a name or a value has no place, or if the function is one of C++
+   * @throws Misfit if a name or a value has no place
    */
   public InputVector inputs(InputLayout layout, SourceModel source) throws Misfit {
     return new ScenarioInputs(this, layout, source).build();
+  }
+
+  /** The names that scenarios give the parameters of a function, with their types. */
+  public static SequencedMap<String, String> parameters(FunctionInfo function) {
+    if (function.cpp().isPresent()) {
+      return CppOperations.parameters(function);
+    }
+    SequencedMap<String, String> all = new LinkedHashMap<>();
+    function
+        .parameters()
+        .forEach(
+            it ->
+                all.put(
+                    ScenarioConverter.parameterName(function, all.size()),
+                    typeName(it.declaredType())));
+    return all;
+  }
+
+  /** The name that scenarios give a type. */
+  public static String typeName(CType type) {
+    return ElementTypes.name(type);
+  }
+
+  /** The types that the declarations and casts of a source reach. */
+  public static Collection<CType> types(SourceModel source) {
+    return ElementTypes.in(source).values();
+  }
+
+  /** The same without the variables and stubs that the code no longer uses. */
+  public Scenario restrictedTo(InputLayout layout, SourceModel source) {
+    SequencedMap<String, ScenarioValue> used = new LinkedHashMap<>(variables);
+    used.keySet()
+        .retainAll(
+            layout.objects().stream()
+                .flatMap(it -> ScenarioConverter.stateName(it, source).stream())
+                .toList());
+    List<StubAnswer> answers =
+        stubs.stream()
+            .filter(
+                it ->
+                    StubNames.isPointerStub(it.function())
+                        || source
+                            .function(it.function())
+                            .filter(stub -> !stub.defined())
+                            .isPresent())
+            .toList();
+    return new Scenario(operations, used, surroundings, objects, answers, failingAllocations, stop);
   }
 
   /** Identifies the test. Lines, offsets, and the order of parameters and members do not count. */

@@ -39,8 +39,8 @@ final class ScenarioInputs {
     FunctionInfo entry =
         source
             .function(layout.function())
-            .filter(each -> each.cpp().isEmpty())
-            .orElseThrow(() -> new Misfit("'" + layout.kind().unit() + "' is not a function of C"));
+            .filter(FunctionInfo::callable)
+            .orElseThrow(() -> new Misfit("'" + layout.kind().unit() + "' cannot be called"));
     EntryArguments arguments = new EntryArguments(scenario, layout.kind(), source);
     for (int i = 0; i < entry.parameters().size(); i++) {
       FunctionInfo.Parameter parameter = entry.parameters().get(i);

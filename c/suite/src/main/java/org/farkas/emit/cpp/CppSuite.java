@@ -105,11 +105,22 @@ public record CppSuite(
     Map<String, String> parts = new HashMap<>();
     Bodies bodies = bodies(CppSuite::function, Map.of(), parts);
     StringBuilder out = new StringBuilder(bodies.text()).append(startOfMain());
-    out.append("  int failed = 0;\n  std::printf(\"1..%d\\n\");\n".formatted(tests.size()));
-    int number = 1;
-    for (CppTestBody test : tests) {
-      out.append("  failed += farkas_run(%d, \"%s\", %2$s);\n".formatted(number++, name(test)));
+    // A module's list has no numbers, so that a new test changes no other line.
+    boolean numbered = tests.stream().allMatch(it -> Character.isDigit(it.test().id().charAt(0)));
+    out.append("  int failed = 0;\n")
+        .append(
+            numbered
+                ? "  std::printf(\"1..%d\\n\");\n".formatted(tests.size())
+                : "  int count = 0;\n");
+    for (int i = 0; i < tests.size(); i++) {
+      boolean first =
+          i == 0 || !tests.get(i).function.name().equals(tests.get(i - 1).function.name());
+      out.append(first && !numbered ? "\n" : "");
+      out.append(
+          "  failed += farkas_run(%s, \"%s\", %2$s);\n"
+              .formatted(numbered ? i + 1 : "++count", name(tests.get(i))));
     }
+    out.append(numbered ? "" : "\n  std::printf(\"1..%d\\n\", count);\n");
     out.append("  return failed == 0 ? 0 : 1;\n}\n");
     String helpers = resource("plain.cpp") + helpersOf(bodies.text());
     return program(new Frame(List.of(), WAIT, helpers), bodies.doubles(), out, parts);

@@ -57,7 +57,9 @@ final class Check extends TestFramework {
     out.raw("#endif\n");
     Set<SuiteTests.Entry> stale = suite.stale();
     int skipped = 0;
+    Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
     for (SuiteTests.Entry each : suite.entries()) {
+      out.raw(firsts.contains(each) ? "\n" : "");
       if (each.returns() && !stale.contains(each)) {
         add(each, out);
       } else {

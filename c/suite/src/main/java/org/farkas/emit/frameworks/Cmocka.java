@@ -1,6 +1,7 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.syntax.CodeText;
@@ -55,7 +56,9 @@ final class Cmocka extends TestFramework {
     }
     out.open("int main(void)\n{");
     out.open("static const struct CMUnitTest tests[] = {");
+    Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
     for (SuiteTests.Entry each : suite.entries()) {
+      out.raw(firsts.contains(each) ? "\n" : "");
       out.line(
           "{%s, %s, %s, NULL},"
               .formatted(

@@ -1,6 +1,7 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.syntax.CodeText;
@@ -33,7 +34,13 @@ final class GoogleTest extends CppStyle {
   @Override
   void runner(SuiteTests suite, CodeText out) {
     out.raw(own("head.cpp", suite));
-    suite.entries().forEach(each -> out.line("void %s(void);".formatted(each.function())));
+    Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
+    suite
+        .entries()
+        .forEach(
+            each ->
+                out.raw(firsts.contains(each) ? "\n" : "")
+                    .line("void %s(void);".formatted(each.function())));
     out.raw(own("fixture.cpp", suite));
     if (!suite.alone().isEmpty()) {
       out.blank().raw(suite.processes(PROCESSES)).raw(own("alone.cpp", suite));

@@ -2,6 +2,7 @@ package org.farkas.emit.frameworks;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.base.Shell;
 import org.farkas.emit.SuiteHeader;
@@ -107,10 +108,17 @@ final class Unity extends TestFramework {
     out.line("#include \"unity.h\"").blank();
     out.line("extern void setUp(void);");
     out.line("extern void tearDown(void);");
-    suite.entries().forEach(each -> out.line("extern void %s(void);".formatted(each.function())));
+    Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
+    suite
+        .entries()
+        .forEach(
+            each ->
+                out.raw(firsts.contains(each) ? "\n" : "")
+                    .line("extern void %s(void);".formatted(each.function())));
     out.blank().open("int main(void)\n{");
     out.line("UnityBegin(\"%s.c\");".formatted(suite.name()));
     for (SuiteTests.Entry each : suite.entries()) {
+      out.raw(firsts.contains(each) ? "\n" : "");
       out.line("/* %s */".formatted(CharacterText.inComment(each.title())));
       out.line("RUN_TEST(%s);".formatted(each.function()));
     }

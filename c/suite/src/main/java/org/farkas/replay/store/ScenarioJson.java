@@ -53,6 +53,9 @@ final class ScenarioJson {
       ObjectNode operation = operations.addObject().put(key(each.form()), each.name());
       put(operation, "arguments", each.arguments());
       each.result().ifPresent(name -> operation.put("result", name));
+      if (!each.overload().isEmpty()) {
+        operation.put("overload", each.overload());
+      }
       if (each.times() != 1) {
         operation.put("times", each.times());
       }
@@ -119,7 +122,8 @@ final class ScenarioJson {
         string(node, key(form)),
         named(node, "arguments"),
         Optional.ofNullable(node.get("result")).map(JsonNode::asText),
-        node.has("times") ? index(node, "times") : 1);
+        node.has("times") ? index(node, "times") : 1,
+        node.path("overload").asText());
   }
 
   private static Scenario.StubAnswer answer(JsonNode node) {

@@ -228,22 +228,37 @@ public record SuiteBuild(
     return parts.stream().filter(part -> !part.source().contains("/")).toList();
   }
 
-  /** The same tests and framework, with the flags and the linked files of another build. */
-  public SuiteBuild withSourcesOf(SuiteBuild other) {
-    List<String> ownFlags = other.parts.getFirst().flags();
-    Stream<Part> own = ownParts().stream().map(part -> new Part(part.source(), ownFlags));
-    Stream<Part> linked = other.parts.stream().filter(part -> !other.ownParts().contains(part));
+  /** The same with the libraries of another build too. */
+  public SuiteBuild withLibrariesOf(SuiteBuild other) {
+    List<String> all =
+        libraries.containsAll(other.libraries)
+            ? libraries
+            : Stream.concat(other.libraries.stream(), libraries.stream()).distinct().toList();
+    return new SuiteBuild(
+        program, needsClang, flags, parts, all, pkgConfig, needsUnity, unity, redirected, compiler);
+  }
+
+  /** The same framework with other files, which have all their flags. */
+  public SuiteBuild withParts(List<Part> others, boolean clang) {
     return new SuiteBuild(
         program,
-        other.needsClang,
-        other.flags,
-        Stream.concat(own, linked).toList(),
+        clang,
+        widthFlags(),
+        others,
         libraries,
         pkgConfig,
         needsUnity,
         unity,
         List.of(),
-        other.compiler);
+        compiler);
+  }
+
+  /** Its framework, as {@code --framework} names it. */
+  public String framework() {
+    if (pkgConfig.equals("gtest") || libraries.contains("-lgtest")) {
+      return "googletest";
+    }
+    return needsUnity ? "unity" : pkgConfig.isEmpty() ? "plain" : pkgConfig;
   }
 
   public boolean cpp() {

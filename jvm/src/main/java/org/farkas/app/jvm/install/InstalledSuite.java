@@ -11,19 +11,22 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The text of a {@code <Class>FarkasTest.java}.
  *
- * <p>A comment in it holds a checksum, so the file itself shows whether it was edited, also in a
- * fresh clone. The checksum ignores what Git and formatters change: line endings, white space
- * outside literals, the order of imports, the splitting of long strings, and comments at the top of
- * the file. Those comments, usually a licence, are kept when the suite is replaced.
+ * <p>The suite of a project has a record beside it. In that of a single class, a comment holds a
+ * checksum, so the file itself shows whether it was edited, also in a fresh clone. The checksum
+ * ignores what Git and formatters change: line endings, white space outside literals, the order of
+ * imports, the splitting of long strings, and comments at the top of the file. Those comments,
+ * usually a licence, are kept when the suite is replaced.
  */
 @NullMarked
 record InstalledSuite(String text) {
   static final String SUFFIX = "FarkasTest";
 
   private static final String STAMP = "// Farkas replaces this file unless you edit it. Checksum ";
+  private static final String MARK = "// Farkas adds tests to this file, and keeps your edits.";
   private static final int CHECKSUM_DIGITS = 16;
   private static final Pattern STAMP_LINE =
-      Pattern.compile(Pattern.quote(STAMP) + "(\\p{XDigit}+)\\R");
+      Pattern.compile(
+          "(?:" + Pattern.quote(MARK) + "|" + Pattern.quote(STAMP) + "(\\p{XDigit}+))\\R");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]+;");
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -31,14 +34,13 @@ record InstalledSuite(String text) {
               + "|\\p{javaJavaIdentifierPart}+|\\S");
 
   /** Renames and stamps the generated suite of a class with this simple name. */
-  static InstalledSuite of(String simpleName, String generated) {
+  static InstalledSuite of(String simpleName, String generated, boolean hasRecord) {
     String text = renamed(generated, simpleName + "Test", simpleName + SUFFIX);
     int imports = IMPORT.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0);
     return new InstalledSuite(
         text.substring(0, imports)
             + "\n\n"
-            + STAMP
-            + new InstalledSuite(text).checksum()
+            + (hasRecord ? MARK : STAMP + new InstalledSuite(text).checksum())
             + "\n"
             + text.substring(imports).stripLeading());
   }
@@ -55,11 +57,11 @@ record InstalledSuite(String text) {
   /** Whether Farkas wrote it, and nobody has edited it. */
   boolean isUnedited() {
     Matcher stamp = STAMP_LINE.matcher(text);
-    return stamp.find() && stamp.group(1).equals(checksum());
+    return stamp.find() && checksum().equals(stamp.group(1));
   }
 
   boolean hasSameCode(InstalledSuite other) {
-    return checksum().equals(other.checksum());
+    return checksum().equals(other.checksum()) && text.contains(MARK) == other.text.contains(MARK);
   }
 
   /** This suite with the leading comments and the line endings of the one that it replaces. */

@@ -10,14 +10,23 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.committed.Ownership;
+import org.farkas.app.committed.RecordFile;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.text.Piece;
+import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.jvm.builds.BuiltModule;
+import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.ConflictMarkers;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
 
-/** The installed suites of a module. It changes no file that Farkas did not write as it is. */
+/** The installed suites of a module. It loses nothing that the team has written. */
 @NullMarked
 public record TestFolder(BuiltModule module) {
   /** What has become of the installed suite of a class. */
@@ -38,11 +47,47 @@ public record TestFolder(BuiltModule module) {
     return module.testFolder().resolve(className.replace('.', '/') + ENDING);
   }
 
-  /** The installed suite of a class under its generated name, unless it was edited. */
-  public Optional<String> suiteOf(String className) {
-    return read(file(className))
-        .filter(InstalledSuite::isUnedited)
-        .map(each -> each.asGenerated(simpleName(className)));
+  /** The record lies beside the test sources, because the output folder need not be committed. */
+  private Path recordFile(String className) {
+    return module.testFolder().resolveSibling("farkas").resolve(className + RecordFile.ENDING);
+  }
+
+  /**
+   * The files of a class with its installed suite, under the generated name, in place of theirs.
+   */
+  public Optional<ClassFiles> installed(ClassFiles own) {
+    String name = own.className();
+    ConflictMarkers.requireNone(List.of(file(name), recordFile(name)), "the suite");
+    return read(file(name))
+        .filter(InstalledSuite::isStamped)
+        .map(
+            suite -> {
+              String text = suite.asGenerated(simpleName(name));
+              return own.with(
+                  text,
+                  suite.isUnedited()
+                      ? SuiteRecord.ofGenerated(own.with(text, SuiteRecord.empty()).text(false))
+                      : RecordFile.read(recordFile(name)).orElseGet(() -> own.record(false)));
+            });
+  }
+
+  /**
+   * Whether a new suite lacks a test or a member that the team has written in the installed one.
+   */
+  private boolean losesEdits(String className, String suite) {
+    ClassFiles old = installed(new ClassFiles(className, new TreeMap<>())).orElseThrow();
+    SuiteText before = old.text(false);
+    SuiteText now = old.with(suite, SuiteRecord.empty()).text(false);
+    Ownership team = old.team();
+    return !team.tests().stream().allMatch(it -> before.stampOf(it).equals(now.stampOf(it)))
+        || !Ownership.NONE
+            .generatedIn(now)
+            .containsAll(
+                before
+                    .support()
+                    .filter(it -> it.tokens().size() > 0 && team.owns(before, it))
+                    .map(Piece::stamp)
+                    .toList());
   }
 
   /** The suites that Farkas has installed below a folder, edited or not. */
@@ -75,17 +120,25 @@ public record TestFolder(BuiltModule module) {
    *
    * @throws DiagnosticException if the folder cannot be written
    */
-  public Effect put(String className, Optional<String> generated) {
+  public Effect put(String className, Optional<String> generated, Optional<SuiteRecord> record) {
     Path file = file(className);
     Optional<InstalledSuite> old = read(file);
-    if (old.filter(each -> !each.isUnedited()).isPresent()) {
+    if (old.filter(each -> !each.isStamped() || losesEdits(className, generated.orElse("")))
+        .isPresent()) {
       return old.get().isStamped() ? Effect.KEPT_EDITED : Effect.KEPT_FOREIGN;
     }
     try {
       if (generated.isEmpty()) {
         return old.isEmpty() ? Effect.NONE : remove(className);
       }
-      InstalledSuite suite = InstalledSuite.of(simpleName(className), generated.get());
+      InstalledSuite suite =
+          InstalledSuite.of(simpleName(className), generated.get(), record.isPresent());
+      if (record.isPresent()) {
+        OutputFolder records = new OutputFolder(recordFile(className).resolveSibling(""), "", true);
+        records.store(
+            OutputFile.text(className + RecordFile.ENDING, RecordFile.text(record.get()), false));
+        records.store(CommittedFolder.ATTRIBUTES);
+      }
       if (old.filter(suite::hasSameCode).isPresent()) {
         return Effect.UNCHANGED;
       }
@@ -106,6 +159,7 @@ public record TestFolder(BuiltModule module) {
   /** Maven would still run the compiled class if no other test source has changed. */
   private Effect remove(String className) throws IOException {
     Files.delete(file(className));
+    Files.deleteIfExists(recordFile(className));
     String compiled = className.replace('.', '/') + InstalledSuite.SUFFIX + ".class";
     for (Path folder : module.classPath().stream().limit(1).filter(Files::isDirectory).toList()) {
       Files.deleteIfExists(folder.resolve(compiled));

@@ -67,20 +67,60 @@ public final class PortableRunner {
 
   private static @Nullable Throwable run(String className, String method) {
     try {
-      Constructor<?> constructor = Class.forName(className).getDeclaredConstructor();
-      constructor.setAccessible(true);
-      Object instance = constructor.newInstance();
-      try {
-        call(instance, annotated(instance, "Before(Each)?"));
-        call(instance, Arrays.asList(instance.getClass().getDeclaredMethod(method)));
-      } finally {
-        call(instance, annotated(instance, "After(Each)?"));
-      }
+      invoke(Class.forName(className), method);
       return null;
     } catch (InvocationTargetException e) {
       return e.getCause();
     } catch (ReflectiveOperationException | LinkageError e) {
       return e;
+    }
+  }
+
+  /**
+   * Calls a test, with the methods that JUnit calls before and after it. The first failure counts.
+   */
+  public static void invoke(Class<?> type, String method) throws ReflectiveOperationException {
+    Constructor<?> constructor = type.getDeclaredConstructor();
+    constructor.setAccessible(true);
+    Object instance = constructor.newInstance();
+    InvocationTargetException failure = null;
+    try {
+      call(instance, annotated(instance, "Before(All|Class)"));
+      call(instance, annotated(instance, "Before(Each)?"));
+      callTest(instance, type.getDeclaredMethod(method));
+    } catch (InvocationTargetException e) {
+      failure = e;
+    }
+    try {
+      call(instance, annotated(instance, "After(Each)?"));
+      call(instance, annotated(instance, "After(All|Class)"));
+    } catch (InvocationTargetException e) {
+      throw failure == null ? e : failure;
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Follows {@code @Test(expected = ...)} of JUnit 4. */
+  private static void callTest(Object instance, Method test) throws ReflectiveOperationException {
+    Class<?> expected = null;
+    for (Annotation each : test.getAnnotations()) {
+      if (each.annotationType().getName().equals("org.junit.Test")) {
+        expected = (Class<?>) each.annotationType().getMethod("expected").invoke(each);
+      }
+    }
+    try {
+      call(instance, Arrays.asList(test));
+    } catch (InvocationTargetException e) {
+      if (expected != null && expected.isInstance(e.getCause())) {
+        return;
+      }
+      throw e;
+    }
+    if (expected != null && !expected.getName().equals("org.junit.Test$None")) {
+      throw new InvocationTargetException(
+          new AssertionError("expected ".concat(expected.getName())));
     }
   }
 

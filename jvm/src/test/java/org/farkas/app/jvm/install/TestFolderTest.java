@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.install.TestFolder.Effect;
+import org.farkas.app.jvm.kept.ClassFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +54,11 @@ class TestFolderTest {
   }
 
   private Effect put(String suite) {
-    return tests.put("p.Tax", Optional.of(suite));
+    return tests.put("p.Tax", Optional.of(suite), Optional.empty());
+  }
+
+  private ClassFiles installed() {
+    return tests.installed(ClassFiles.in(folder.resolve("out"), "p.Tax")).orElseThrow();
   }
 
   private String change(String from, String to) throws IOException {
@@ -69,7 +74,7 @@ class TestFolderTest {
         .content()
         .contains(
             "class TaxFarkasTest {", "\"a b // TaxTest\"", " TaxFarkasTest.class", "other.TaxTest");
-    assertThat(tests.suiteOf("p.Tax")).hasValue(SUITE);
+    assertThat(installed().sources()).containsValue(SUITE);
   }
 
   @Test
@@ -104,8 +109,9 @@ class TestFolderTest {
     String edited = change(from, to);
 
     assertThat(put(NEWER)).isEqualTo(Effect.KEPT_EDITED);
-    assertThat(tests.put("p.Tax", Optional.empty())).isEqualTo(Effect.KEPT_EDITED);
-    assertThat(tests.suiteOf("p.Tax")).isEmpty();
+    assertThat(tests.put("p.Tax", Optional.empty(), Optional.empty()))
+        .isEqualTo(Effect.KEPT_EDITED);
+    assertThat(installed().team().hasText()).isTrue();
     assertThat(file).content().isEqualTo(edited);
   }
 
@@ -134,7 +140,7 @@ class TestFolderTest {
 
     Files.delete(subject);
     assertThat(tests.deletedClasses()).containsExactly("p.Tax");
-    assertThat(tests.put("p.Tax", Optional.empty())).isEqualTo(Effect.REMOVED);
+    assertThat(tests.put("p.Tax", Optional.empty(), Optional.empty())).isEqualTo(Effect.REMOVED);
     assertThat(List.of(file, compiled)).noneMatch(Files::exists);
   }
 }

@@ -94,7 +94,7 @@ final class NamedFunctionRun {
   }
 
   private void restore(Path folder) {
-    seeds = StoredSeeds.of(folder, engine.source(), unit.function());
+    seeds = StoredSeeds.of(folder, engine, unit.function(), options);
     seeds.messages().forEach(this::note);
     if (seeds.tests().isEmpty()) {
       if (seeds.messages().isEmpty()) {

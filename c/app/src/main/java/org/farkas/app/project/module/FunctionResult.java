@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.project.function.Stage;
+import org.farkas.app.search.Strategies;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
@@ -137,6 +138,36 @@ record FunctionResult(
             finished,
             progress.foundWithZ3(),
             progress.stages()));
+  }
+
+  FunctionResult withTests(List<Candidate> others) {
+    return new FunctionResult(
+        numbered(others), findings, preconditions, mismatches, certificates, verdicts, progress);
+  }
+
+  /** The same with the proofs of a later result, and nothing else of it. */
+  FunctionResult withProofsOf(FunctionResult later) {
+    Map<Target, Verdict> all = new HashMap<>(later.verdicts);
+    all.entrySet()
+        .removeIf(
+            it -> it.getValue() instanceof Verdict.Open && !verdicts.containsKey(it.getKey()));
+    return with(later.certificates, all)
+        .with(
+            new Progress(
+                progress.passes(),
+                progress.progressed(),
+                progress.finished(),
+                later.progress.foundWithZ3(),
+                progress.stages()));
+  }
+
+  /** The strategies of its proofs, if those have needed more than a first pass. */
+  List<String> costlyProvers() {
+    return certificates.stream()
+        .filter(_ -> progress.passes() > 1)
+        .map(it -> Strategies.proverOf(it.argument()))
+        .distinct()
+        .toList();
   }
 
   FunctionResult without(List<Finding> some) {

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
@@ -26,6 +27,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Work;
+import org.farkas.job.project.SuitePolicy;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.SearchPasses;
 import org.farkas.model.OpenReason;
@@ -56,6 +58,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   private static final long UNSAVED_MILLIS_PER_TEST = 20;
 
   private static final long REVIEW_MILLIS = 800;
+  private static final long HINTED_PROOF_MILLIS = 60_000;
 
   /** The check of one proof must not take much of a total budget. */
   private static final int CHECKS_PER_BUDGET = 60;
@@ -70,6 +73,7 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   private final GenerateOptions options;
   private final QueuedFile time;
+  private final SuitePolicy policy;
   private final Predicate<Target> provedFromCallers;
   private final Ledger scope;
   private final FunctionStore store;
@@ -81,6 +85,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   private final Set<InputVector> simple = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private long savedMillis;
+  private FunctionResult restored = FunctionResult.NONE;
 
   /** Whether a pass has had time left to look for faults. */
   private boolean explored;
@@ -94,7 +99,7 @@ final class FunctionSearch implements SearchPasses.Unit {
       OpenModule module,
       String name,
       QueuedFile time,
-      boolean accept,
+      SuitePolicy policy,
       Predicate<Target> provedFromCallers) {
     this.module = module;
     this.name = name;
@@ -104,7 +109,8 @@ final class FunctionSearch implements SearchPasses.Unit {
     this.time = time;
     this.provedFromCallers = provedFromCallers;
     this.scope = module.ledger(module.scopeOf(name));
-    this.store = new FunctionStore(module, name, options, scope, accept);
+    this.store = new FunctionStore(module, name, options, scope);
+    this.policy = policy;
     long checkMillis =
         Math.clamp(
             time.spareMillis() / CHECKS_PER_BUDGET,
@@ -169,7 +175,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     guarded(
         () -> {
           FunctionResult stored = store.restore(time.whole()).checked(steps.admission(), scope);
-          adopt(strengthening.restored(stored, store.restoredKills()));
+          adopt(strengthening.restored(stored, store.restoredKills(), policy.prune()));
           searched = isDue(Stage.DELIVERY);
           boolean hadItsPass = fixedMillis().isPresent() && passes() > 0 && !goesOn;
           result = result.withFinished(hadItsPass || (result.progress().finished() && !goesOn));
@@ -178,6 +184,7 @@ final class FunctionSearch implements SearchPasses.Unit {
           if (!isDue(Stage.SHRINKING)) {
             result.asStrategyResult().inputs().forEach(simple::add);
           }
+          restored = result;
         });
   }
 
@@ -190,7 +197,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     long before = steps.strengthenedMillis();
     guarded(
         () -> {
-          adopt(strengthening.strengthened(result, mostMillis));
+          adopt(withoutDeleted(strengthening.strengthened(result, mostMillis)));
           ended(Stage.STRENGTHENING);
         });
     return steps.strengthenedMillis() - before;
@@ -206,6 +213,7 @@ final class FunctionSearch implements SearchPasses.Unit {
 
     boolean helper = module.helpers.isHelper(name);
     return undecided.stream()
+        .filter(target -> !module.settled.contains(target))
         .filter(
             target ->
                 !module.helpers.isSearchedThroughCallers(target.function())
@@ -248,7 +256,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   /** Another strategy than the default gets no help, so that its results are its own. */
   @Override
   public void sweep(Budget budget) {
-    if (takesLatePasses()) {
+    if (takesLatePasses() && !policy.checks()) {
       module.status(time, name);
       Strategy cheap = Strategies.sweep(module.isLarge());
       guarded(() -> pass(scope.only(wantedTargets()), cheap, budget, 1, PassMerge.Kind.SWEEP));
@@ -310,19 +318,62 @@ final class FunctionSearch implements SearchPasses.Unit {
             task(ledger, options, budget, 1).then(new UnitEngine.Simplification(_ -> raw, budget)),
             StrategyResult.NONE.with(result.tests(), findings, List.of()));
     adopt(
-        PassMerge.of(
-            result.without(findings),
-            simpler,
-            scope,
-            scope.only(List.of()),
-            simpler.candidates(),
-            PassMerge.Kind.EXTRA));
+        withoutDeleted(
+            PassMerge.of(
+                result.without(findings),
+                simpler,
+                scope,
+                scope.only(List.of()),
+                simpler.candidates(),
+                PassMerge.Kind.EXTRA)));
     ended(Stage.SHRINKING);
+  }
+
+  /** A polished test gets its former inputs back if the new ones are those of a deleted test. */
+  private FunctionResult withoutDeleted(FunctionResult polished) {
+    return polished.withTests(
+        polished.tests().stream()
+            .flatMap(
+                test ->
+                    module.suite().isDeleted(test.inputs())
+                        ? result.tests().stream().skip(test.number()).limit(1)
+                        : Stream.of(test))
+            .toList());
+  }
+
+  /**
+   * Repeats the costly proofs of an earlier run, of which a fresh clone has only the strategies.
+   */
+  void proveAgain(Set<Target> knownOpen) {
+    List<String> provers = module.suite().proversOf(name);
+    for (Strategy prover :
+        Strategies.plain().stream().filter(it -> provers.contains(it.name())).toList()) {
+      List<Target> targets =
+          wantedTargets().stream()
+              .filter(it -> !knownOpen.contains(it) && !result.verdicts().containsKey(it))
+              .toList();
+      if (!targets.isEmpty()) {
+        guarded(
+            () ->
+                pass(
+                    scope.only(targets),
+                    prover,
+                    time.budget(Math.clamp(time.spareMillis() / 2, 0, HINTED_PROOF_MILLIS)),
+                    1,
+                    PassMerge.Kind.EXTRA));
+        result = result.withStages(EnumSet.of(Stage.RESTORE));
+      }
+    }
+  }
+
+  /** After a check, a later run must still search for the tests that are missing. */
+  void keepOnlyProofs() {
+    adopt(restored.withProofsOf(result));
   }
 
   /** Stores what it has found so far. */
   void save() {
-    if (searched && status == ExitStatus.DECIDED) {
+    if (searched && !policy.checks() && status == ExitStatus.DECIDED) {
       savedMillis = steps.searchedMillis();
       guarded(() -> store.write(result));
     }
@@ -409,8 +460,10 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   /** Notes that the run has ended in order, so that the next one does not go on with it. */
   void finish(boolean complete) {
-    ended(Stage.DELIVERY);
-    if (complete) {
+    if (!policy.checks()) {
+      ended(Stage.DELIVERY);
+    }
+    if (complete && !policy.checks()) {
       result = result.withFinished(true);
     }
     boolean skipped =
@@ -441,6 +494,11 @@ final class FunctionSearch implements SearchPasses.Unit {
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
+    choice.refuse(
+        found.candidates().stream()
+            .map(Candidate::inputs)
+            .filter(module.suite()::isDeleted)
+            .collect(Collectors.toSet()));
     List<Candidate> tests = choice.among(before.tests(), found.candidates());
     adopt(
         PassMerge.of(

@@ -16,6 +16,7 @@ import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.function.Stage;
+import org.farkas.app.project.kept.KeptSuite;
 import org.farkas.app.project.store.Fingerprint;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.app.project.store.ProjectLayout;
@@ -30,49 +31,39 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.store.StoredSuite;
-import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
-import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /** The folder of one function: its tests as data, its certificates, and the state of its search. */
 @NullMarked
 final class FunctionStore {
-  /** Runs the seeds and nothing else. */
-  private static final Strategy SEEDS_ONLY =
-      new Strategy("stored", List.of(), Strategy.RandomUse.NEVER);
 
   /** The key of {@link #entryPlan} among the stored calls. */
   private static final String ENTRY_PLAN = "entry plan";
-
-  private static final long SEEDS_MILLIS = 600_000;
 
   private final OpenModule module;
   private final String function;
   private final GenerateOptions options;
   private final Ledger scope;
-  private final boolean accept;
+
   private final String folder;
   private Fingerprint fingerprint = new Fingerprint("", "");
 
   /** That of a new function is not needed before its result is written. */
   private boolean fingerprintIsDue;
 
-  private KeptTests kept = KeptTests.NONE;
   private boolean unchanged;
   private boolean held;
 
   private boolean restoredKills;
-
-  /** Whether the stored tests must stay as they are, because the new suite may be refused. */
-  private volatile boolean frozen;
 
   /** The inputs of the tests in the module's suite, once it is chosen. */
   private Optional<Set<InputVector>> chosen = Optional.empty();
@@ -82,24 +73,13 @@ final class FunctionStore {
 
   private Map<String, Candidate> writtenTests = Map.of();
 
-  FunctionStore(
-      OpenModule module, String function, GenerateOptions options, Ledger scope, boolean accept) {
+  FunctionStore(OpenModule module, String function, GenerateOptions options, Ledger scope) {
     this.module = module;
     this.function = function;
     this.options = options;
     this.scope = scope;
-    this.accept = accept;
+
     this.folder = ProjectLayout.function(module.name, function);
-  }
-
-  /** The function's tests in the committed suite. */
-  KeptTests kept() {
-    return kept;
-  }
-
-  /** While it is frozen, nothing is written. */
-  void freeze(boolean freeze) {
-    frozen = freeze;
   }
 
   /** Whether the function has the fingerprint of the result that an earlier run has stored. */
@@ -150,29 +130,13 @@ final class FunctionStore {
     Optional<StoredSuite> suite = suite(path.resolve(InputsFile.PATH));
     unchanged =
         state.filter(each -> each.fingerprint().code().equals(fingerprint.code())).isPresent();
-    Stream<InputVector> stored =
-        suite.stream()
-            .flatMap(each -> each.tests().stream())
-            .flatMap(test -> test.fitted(module.engine.source()).inputs().stream());
-    List<InputVector> inputs = Stream.concat(stored, seeds().stream()).distinct().toList();
     StrategyResult confirmed =
-        inputs.isEmpty() || !module.isCallable(function)
-            ? StrategyResult.NONE
-            : confirm(
-                inputs,
-                whole,
-                unchanged && !state.orElseThrow().finishedStages().contains(Stage.SHRINKING));
-    if (!held && suite.isPresent()) {
-      keep(module.committed.among(suite.get(), state), state, inputs, confirmed.candidates());
-    } else if (!held && state.isPresent()) {
-      Stream<String> names =
-          state.get().roles().entrySet().stream()
-              .filter(each -> each.getValue().inSuite())
-              .map(Map.Entry::getKey)
-              .sorted();
-      kept = KeptTests.lost(names, "its stored inputs cannot be read");
-    }
-    frozen |= kept.losesAny() && !accept;
+        confirmed(
+            suite,
+            unchanged && !state.orElseThrow().finishedStages().contains(Stage.SHRINKING)
+                ? UnitEngine.Simplification.later(whole)
+                : UnitEngine.Simplification.ofFindings(whole.ofWork(0)),
+            whole);
 
     Optional<List<Candidate>> withKills =
         suite
@@ -197,33 +161,26 @@ final class FunctionStore {
         : tests;
   }
 
-  /** The committed tests stay in the suite, as far as they can. */
-  private void keep(
-      List<StoredTest> committed,
-      Optional<FunctionState> state,
-      List<InputVector> seeds,
-      List<Candidate> runs) {
-    List<String> plan = entryPlan();
-    boolean samePlan =
-        state.map(each -> each.calls().getOrDefault(ENTRY_PLAN, plan)).orElse(plan).equals(plan);
-    kept =
-        samePlan
-            ? KeptTests.of(committed, module.engine.source(), seeds, runs, superseded(runs))
-            : KeptTests.lost(
-                committed.stream().map(StoredTest::id),
-                "tests now build the inputs of its function differently");
-    module.kept.addAll(kept.inputs());
-  }
-
-  /** With {@code --existing}, the suite holds only tests for what the project's own ones miss. */
-  private Set<InputVector> superseded(List<Candidate> runs) {
-    if (unchanged || module.options.existing().isEmpty()) {
-      return Set.of();
-    }
-    return runs.stream()
-        .filter(test -> scope.preview(test.usable()).newlyCovered().isEmpty())
-        .map(Candidate::inputs)
-        .collect(Collectors.toSet());
+  /** The runs of the committed tests, and then those of the other stored inputs. */
+  private StrategyResult confirmed(
+      Optional<StoredSuite> cached, UnitEngine.Simplification then, Budget whole) {
+    KeptSuite committed = module.suite();
+    Stream<InputVector> stored =
+        cached.stream()
+            .flatMap(each -> each.tests().stream())
+            .filter(test -> !committed.isTaken(test.id()))
+            .flatMap(test -> test.fitted(module.engine.source()).inputs().stream());
+    List<InputVector> inputs =
+        Stream.of(stored, committed.otherInputsOf(function).stream(), seeds().stream())
+            .flatMap(each -> each)
+            .distinct()
+            .filter(each -> committed.testOf(each).isEmpty() && !committed.isDeleted(each))
+            .toList();
+    StrategyResult others = module.confirm(function, inputs, whole, then);
+    return others.with(
+        Stream.concat(committed.runsOf(function).stream(), others.candidates().stream()).toList(),
+        others.findings(),
+        others.mismatches());
   }
 
   /** A hash of the calls that the inputs of a C++ function select; empty for C. */
@@ -276,31 +233,29 @@ final class FunctionStore {
         options
             .contract()
             .seeds()
-            .map(each -> StoredSeeds.of(each, module.engine.source(), function));
+            .map(each -> StoredSeeds.of(each, module.engine, function, options));
     seeds.ifPresent(each -> each.messages().forEach(it -> module.user.note(function + ": " + it)));
-    List<InputVector> inputs = seeds.map(StoredSeeds::inputs).orElse(List.of());
+    Set<Optional<String>> committed =
+        module.suite().runsOf(function).stream()
+            .filter(_ -> seeds.isPresent())
+            .map(it -> id(it.inputs()))
+            .collect(Collectors.toSet());
+    List<InputVector> inputs =
+        seeds.stream()
+            .flatMap(it -> it.inputs().stream())
+            .filter(it -> !committed.contains(id(it)))
+            .toList();
     module.kept.addAll(inputs);
     return inputs;
   }
 
-  private StrategyResult confirm(List<InputVector> seeds, Budget whole, boolean shrinksLater) {
-    UnitEngine.Task task =
-        new UnitEngine.Task(
-                function,
-                scope.fresh(),
-                options.with(SEEDS_ONLY),
-                whole.ofWork(SEEDS_MILLIS),
-                module.progress(function))
-            .then(
-                shrinksLater
-                    ? UnitEngine.Simplification.later(whole)
-                    : UnitEngine.Simplification.ofFindings(whole.ofWork(0)));
-    return module.engine.search(task.with(seeds)).result();
+  private Optional<String> id(InputVector inputs) {
+    return Scenario.of(inputs, module.engine.source()).map(Scenario::id);
   }
 
   /** Stores a result. The state comes last. */
   void write(FunctionResult result) {
-    if (held || frozen) {
+    if (held) {
       return;
     }
     if (fingerprintIsDue) {
@@ -332,7 +287,7 @@ final class FunctionStore {
             result.tests(),
             result.findings(),
             ledger,
-            module.engine.source());
+            module);
     UnitEngine.Delivery delivery =
         new UnitEngine.Delivery(
             function, options, result.asStrategyResult(), plan, module.layout.out());

@@ -51,8 +51,9 @@ final class FunctionStrengthening {
    * drop some of them. Their inputs never change.
    *
    * @param hasKills whether they were stored too, and so need not be measured
+   * @param prunes whether the kills decide which committed tests stay
    */
-  FunctionResult restored(FunctionResult result, boolean hasKills) {
+  FunctionResult restored(FunctionResult result, boolean hasKills, boolean prunes) {
     if (!result.progress().stages().contains(Stage.STRENGTHENING)) {
       // The run was killed before it had strengthened these tests.
       result.tests().stream()
@@ -62,8 +63,13 @@ final class FunctionStrengthening {
       return result;
     }
     result.tests().forEach(test -> stored.add(test.inputs()));
+    if (prunes) {
+      return run(result, new StrengtheningTime(0, 0));
+    }
     result.tests().forEach(test -> module.killed.addAll(test.kills()));
-    return hasKills ? result : run(result, new StrengtheningTime(0, 0));
+    return hasKills || (module.suite().exists() && scope.mutants().isEmpty())
+        ? result
+        : run(result, new StrengtheningTime(0, 0));
   }
 
   /** Takes note of a pass, with all tests that it found and those that the function keeps. */
@@ -86,7 +92,11 @@ final class FunctionStrengthening {
         steps.strengtheningTime(options.criterion(), module.options.hasFixedBudget(name));
     boolean fresh = result.tests().stream().noneMatch(test -> stored.contains(test.inputs()));
     // Even without time it would run each test on the mutants.
-    if (fresh && scope.mutants().isEmpty() && mostMillis <= 0) {
+    if (scope.mutants().isEmpty()
+        && ((fresh && mostMillis <= 0)
+            || result.tests().stream()
+                .allMatch(
+                    test -> !test.clean() || module.suite().testOf(test.inputs()).isPresent()))) {
 
       return result;
     }

@@ -14,12 +14,14 @@ record ModuleBuilds(OpenModule module, QueuedFile time) {
   private static final long LEAST_MUTANTS_MILLIS = 3_000;
 
   /** Builds what stored tests need. Without any, the searches are due, so their builds join in. */
-  void makeFirst() {
+  void makeFirst(boolean committed) {
     module.status(time, "compiling");
-    if (!module.hasStoredResults()) {
+    if (!committed && !module.hasStoredResults()) {
       makeForSearches();
     }
-    time.forEach(Rank.COMPILING, List.of(module.engine), ClangEngine::prepare);
+    if (!committed) {
+      time.forEach(Rank.COMPILING, List.of(module.engine), ClangEngine::prepare);
+    }
   }
 
   /** Builds what the sweeps need. */
@@ -40,10 +42,8 @@ record ModuleBuilds(OpenModule module, QueuedFile time) {
         List.of(module.engine),
         engine -> {
           long millis = time.polishingMillis(part);
-          // Stored tests may be in the suite only for the mutants that they kill.
-          boolean optional =
-              module.kept.isEmpty()
-                  && module.ledger(Set.copyOf(module.functions)).mutants().isEmpty();
+
+          boolean optional = module.ledger(Set.copyOf(module.functions)).mutants().isEmpty();
           if (optional && engine.omitsMutantsBeyond(Math.max(LEAST_MUTANTS_MILLIS, millis / 2))) {
             module.user.note(
                 module.paths.file()

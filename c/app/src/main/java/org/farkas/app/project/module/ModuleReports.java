@@ -78,12 +78,7 @@ final class ModuleReports {
         report.totalsByCriterion(),
         Gaps.of(report, layout::portable, layout::portable),
         findings,
-        changes.stream()
-            .map(
-                each ->
-                    new ModuleReport.Change(
-                        report.header().shown(each.function()), each.test(), each.difference()))
-            .toList(),
+        changes.stream().map(each -> each.in(report.header().shown(each.function()))).toList(),
         module.engine.source().dataModel().assumption().subject(),
         coveredOnlyDirectly(module, outcome.result(), report),
         shared);

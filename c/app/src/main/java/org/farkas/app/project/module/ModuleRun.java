@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,6 +14,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.project.function.Stage;
+import org.farkas.app.project.kept.JudgedSuite;
+import org.farkas.app.project.kept.KeptSuite;
+import org.farkas.app.project.kept.RecordUpdate;
+import org.farkas.app.project.kept.SuiteUpdate;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DebugLog;
 import org.farkas.base.json.RecordJson;
@@ -55,15 +60,15 @@ public final class ModuleRun {
   private final ProofsAgainstTests contradictions;
   private final SequencedMap<String, FunctionSearch> searches = new LinkedHashMap<>();
   private final ModuleVerdicts verdicts;
-  private final SuiteJudge judge;
-  private List<ModuleReport.Change> changes = List.of();
+  private final Optional<JudgedSuite> judged;
+  private final boolean tentative;
 
   private Optional<UnitJob.Suite> delivered = Optional.empty();
 
   /**
    * What became of a module.
    *
-   * @param blocked whether its suite must not be written, because behaviour has changed
+   * @param blocked whether its committed files stay as they are
    * @param build how its suite is built; empty or one
    * @param result the text of its {@code result.json}
    * @param outline the text of its {@code outline.json}
@@ -79,26 +84,36 @@ public final class ModuleRun {
       boolean complete,
       ExitStatus status) {}
 
-  public ModuleRun(OpenModule module, ProjectOptions options, QueuedFile time, SuiteJudge judge) {
-    this(module, options, time, judge, options.deterministic() && !options.onlyMeasures());
+  /** A run that starts from the committed suite, if there is one. */
+  public ModuleRun(
+      OpenModule module, ProjectOptions options, QueuedFile time, Optional<JudgedSuite> judged) {
+    this(module, options, time, judged, false);
   }
 
   private ModuleRun(
       OpenModule module,
       ProjectOptions options,
       QueuedFile time,
-      SuiteJudge judge,
-      boolean restarts) {
-    if (restarts) {
+      Optional<JudgedSuite> judged,
+      boolean tentative) {
+    if (options.deterministic() && !options.onlyMeasures() && !tentative) {
       UnfinishedRun.begin(module);
     }
 
     this.module = module;
-    this.judge = judge;
+    this.judged = judged;
+    this.tentative = tentative;
     this.options = options;
     this.time = time;
     this.contradictions = new ProofsAgainstTests(module);
-    this.verdicts = new ModuleVerdicts(module, searches, time, options.onlyMeasures());
+    this.verdicts = new ModuleVerdicts(module, searches, time, options);
+  }
+
+  /** What the committed suite covers decides what is left to search. */
+  private void open() {
+    module.engine.keepMutantsOf(Set.copyOf(module.functions));
+    module.status(time, "measuring its suite");
+    module.keep(new KeptSuite(module, judged, options, time), options.policy().checks());
     if (options.onlyMeasures()) {
       return;
     }
@@ -113,10 +128,10 @@ public final class ModuleRun {
               module,
               name,
               time,
-              options.accept(),
+              options.policy(),
               target -> verdicts.fromCallers(target).isPresent()));
     }
-    searches.values().forEach(it -> it.store().freeze(!judge.hasPassed() && !options.accept()));
+    searches.values().stream().filter(_ -> tentative).forEach(each -> each.store().hold());
   }
 
   /**
@@ -124,9 +139,7 @@ public final class ModuleRun {
    * results may change, and stores nothing before {@link #store}.
    */
   public static ModuleRun tentative(OpenModule module, ProjectOptions options, QueuedFile time) {
-    ModuleRun run = new ModuleRun(module, options, time, SuiteJudge.PASSED, /* restarts= */ false);
-    run.searches.values().forEach(each -> each.store().hold());
-    return run;
+    return new ModuleRun(module, options, time, Optional.empty(), /* tentative= */ true);
   }
 
   /** Stores the results of the functions after a {@link #tentative} run. */
@@ -136,13 +149,18 @@ public final class ModuleRun {
 
   /** Runs it; empty after an interrupt, when each function's result is on disk. */
   public Optional<Result> run() {
+    open();
     if (searches.isEmpty() && module.options.existing().isPresent()) {
       time.swept();
       UnfinishedRun.end(module.layout, module.name);
-      return Optional.of(result(judgedSuite(), true));
+      return Optional.of(result(triedSuite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
-    for (Stage stage : Stage.values()) {
+    boolean checks = options.policy().checks();
+    for (Stage stage :
+        checks
+            ? List.of(Stage.RESTORE, Stage.SEARCH, Stage.PROOFS, Stage.DELIVERY)
+            : List.of(Stage.values())) {
       DebugLog.log("%s: stage %s", module.name, stage);
       run(stage, all);
       if (time.whole().cancelled()) {
@@ -182,16 +200,18 @@ public final class ModuleRun {
 
   /** The stored results tell how much is left to search, and so how much time the module takes. */
   private void restore(List<FunctionSearch> all) {
-    module.engine.keepMutantsOf(Set.copyOf(module.functions));
     ModuleBuilds builds = new ModuleBuilds(module, time);
-    builds.makeFirst();
+    builds.makeFirst(judged.isPresent() || options.policy().checks());
     module.engine.uncontainedNote().ifPresent(module.user::note);
     boolean goesOn =
         ModuleState.read(module.layout.resolve(ProjectLayout.module(module.name)))
-            .filter(state -> state.goesOnWith(options.askedMillis()))
+            .filter(state -> options.writesSuites() && state.goesOnWith(options.askedMillis()))
             .isPresent();
     time.forEach(Rank.COMPILING, all, each -> each.restore(goesOn));
-    if (all.stream().anyMatch(FunctionSearch::untried)) {
+    if (options.policy().prune()) {
+      SuiteSelection.prune(module, verdicts.found().candidates(), time.whole());
+    }
+    if (options.writesSuites() && all.stream().anyMatch(FunctionSearch::untried)) {
       builds.makeForSearches();
     }
     time.allow(functionsToSearch(all));
@@ -199,9 +219,12 @@ public final class ModuleRun {
 
   private void deliver(List<FunctionSearch> all) {
     module.status(time, "checking the suite");
+    if (options.policy().checks()) {
+      all.forEach(FunctionSearch::keepOnlyProofs);
+    }
     // One processor writes and tries the suite.
     time.together(
-        () -> delivered = Optional.of(judgedSuite()),
+        () -> delivered = Optional.of(triedSuite()),
         () -> time.forEach(Rank.DELIVERY, all, FunctionSearch::save));
     boolean complete = isComplete();
     Set<InputVector> chosen = inputsInSuite(delivered.get());
@@ -214,6 +237,10 @@ public final class ModuleRun {
   }
 
   private void search(List<FunctionSearch> all) {
+    if (judged.isPresent()) {
+      Set<Target> open = module.suite().knownOpen();
+      time.forEach(Rank.SWEEP, all, each -> each.proveAgain(open));
+    }
     Map<Boolean, List<FunctionSearch>> byHelper =
         all.stream()
             .collect(
@@ -238,43 +265,26 @@ public final class ModuleRun {
     return functions.size();
   }
 
-  /** Makes the new suite, and finds out whether it may replace the committed one. */
-  private UnitJob.Suite judgedSuite() {
-    UnitJob.Suite suite =
-        time.deliver(
-            () ->
-                UnitJob.run(
-                    new ModuleSuite(
-                        module,
-                        verdicts,
-                        Set.of(),
-                        this::replace,
-                        () -> !time.isLate(),
-                        time.whole()),
-                    UnaryOperator.identity()));
-    if (!options.onlyMeasures()) {
-      changes =
-          time.call(Rank.DELIVERY, () -> SuiteChanges.of(module, searches.values(), suite, judge));
-    }
-    if (!isBlocked()) {
-      searches.values().forEach(each -> each.store().freeze(false));
-    }
-    return suite;
+  private UnitJob.Suite triedSuite() {
+    return time.deliver(
+        () ->
+            UnitJob.run(
+                new ModuleSuite(
+                    module,
+                    verdicts,
+                    Set.of(),
+                    this::replace,
+                    () -> !time.isLate() && module.suite().isWritten(),
+                    time.whole()),
+                UnaryOperator.identity()));
   }
 
-  /** If changed behaviour blocks the new suite, the old one stays. */
   private Set<InputVector> inputsInSuite(UnitJob.Suite suite) {
-    if (isBlocked()) {
-      return module.kept;
-    }
+
     List<Candidate> tests = ((ModuleSuite) suite.outcome()).result().candidates();
     return suite.plan().tests().stream()
         .map(each -> tests.get(each.test()).inputs())
         .collect(Collectors.toSet());
-  }
-
-  private boolean isBlocked() {
-    return !options.accept() && !changes.isEmpty();
   }
 
   private void shrink(List<FunctionSearch> due) {
@@ -282,7 +292,11 @@ public final class ModuleRun {
         () -> {
           if (due(Stage.STRENGTHENING).stream()
               .flatMap(each -> each.result().tests().stream())
-              .anyMatch(test -> test.clean() && !test.nativeOnly())) {
+              .anyMatch(
+                  test ->
+                      test.clean()
+                          && !test.nativeOnly()
+                          && module.suite().testOf(test.inputs()).isEmpty())) {
             new ModuleBuilds(module, time).makeMutants(STRENGTHENING_PART);
           }
         },
@@ -317,10 +331,24 @@ public final class ModuleRun {
 
   private Result result(UnitJob.Suite suite, boolean complete) {
     ModuleSuite outcome = (ModuleSuite) suite.outcome();
-    boolean blocked = isBlocked();
-    if (!changes.isEmpty() && options.accept()) {
-      ModuleReport.Change.accepted(module.paths.file().toString(), changes)
-          .forEach(module.user::note);
+    Optional<SuiteUpdate> update = outcome.update().filter(_ -> module.suite().isWritten());
+    List<OutputFile> files = new ArrayList<>(suite.delivered().files());
+    if (update.isPresent()) {
+      files.add(
+          RecordUpdate.of(
+              update.get(),
+              outcome.unit().ledger(),
+              name ->
+                  Optional.ofNullable(searches.get(name))
+                      .map(it -> it.result().costlyProvers())
+                      .orElse(List.of())));
+      update.get().notes().forEach(module.user::note);
+    }
+    List<ModuleReport.Change> changes = new ArrayList<>(module.suite().changes());
+    if (options.policy().checks() && judged.isEmpty() && !searches.isEmpty()) {
+      String file = module.paths.file().toString();
+      changes.add(
+          ModuleReport.Change.notCompared(file, file, "its suite is missing; run farkas generate"));
     }
     ExitStatus status =
         searches.values().stream()
@@ -328,14 +356,13 @@ public final class ModuleRun {
             .reduce(suite.tellProblem(module.user), ExitStatus::and)
             .and(contradictions.report(searches));
     return new Result(
-        ModuleReports.of(
-            module, suite, outcome, verdicts, this::reused, blocked ? changes : List.of()),
-        blocked,
-        blocked ? List.of() : suite.delivered().files(),
+        ModuleReports.of(module, suite, outcome, verdicts, this::reused, changes),
+        update.isEmpty(),
+        files,
         outcome.build().stream().toList(),
         module.layout.portableJson(ResultJson.write(suite.report())),
         module.layout.portableJson(RecordJson.write(outline())),
-        complete && status == ExitStatus.DECIDED,
+        complete && status == ExitStatus.DECIDED && changes.isEmpty(),
         status);
   }
 

@@ -1,9 +1,7 @@
 package org.farkas.app.project.module;
 
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -11,10 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.delivery.SuiteOrder;
-import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.generate.SearchResults;
-import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.project.kept.SuiteUpdate;
 import org.farkas.app.search.ReadSearch;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
@@ -46,7 +42,7 @@ final class ModuleSuite implements UnitOutcome {
   private final StrategyResult result;
   private final SearchResult found;
   private final Subject.Unit unit;
-  private Optional<SuiteBuild> build = Optional.empty();
+  private Optional<SuiteUpdate> update = Optional.empty();
 
   /**
    * Gathers what the functions have found so far.
@@ -86,7 +82,12 @@ final class ModuleSuite implements UnitOutcome {
 
   /** How the delivered suite is built; empty if no test program was written. */
   Optional<SuiteBuild> build() {
-    return build;
+    return update.flatMap(SuiteUpdate::build);
+  }
+
+  /** Empty if the delivery has failed. */
+  Optional<SuiteUpdate> update() {
+    return update;
   }
 
   @Override
@@ -107,6 +108,7 @@ final class ModuleSuite implements UnitOutcome {
             .filter(
                 test ->
                     leftOut.contains(test.inputs())
+                        || module.suite().isDeleted(test.inputs())
                         || test.run().end().kind() == RunEnd.Kind.TIMEOUT)
             .map(Candidate::number)
             .collect(Collectors.toSet());
@@ -117,31 +119,24 @@ final class ModuleSuite implements UnitOutcome {
             .stream()
             .map(SuitePlan.PlannedTest::test)
             .toList();
-    return SuiteSelection.named(
-        chosen, tests, result.findings(), unit.ledger(), module.engine.source());
+    if (module.suite().exists() && unit.ledger().mutants().isEmpty()) {
+      chosen =
+          SuiteSelection.forGap(module, chosen.stream().map(tests::get).toList(), unit.ledger());
+    }
+    return SuiteSelection.named(chosen, tests, result.findings(), unit.ledger(), module);
   }
 
   @Override
   public Delivered deliver(SuitePlan plan) {
-    if (module.options.existing().isPresent()
-        && plan.tests().isEmpty()
-        && plan.findings().isEmpty()) {
-      return new Delivered(List.of(), Map.of(), Optional.empty());
-    }
-    TriedSuite written = module.engine.suite(order(plan), module.options.general());
-    build = written.build();
-    return written.delivered();
+    SuiteUpdate next = new SuiteUpdate(module.suite(), result, plan, unit.whole());
+    Delivered delivered = next.deliver(!unit.ledger().mutants().isEmpty());
+    update = Optional.of(next);
+    return delivered;
   }
 
   @Override
   public Optional<Delivered> draft(SuitePlan plan) {
-    return module.engine.draft(() -> order(plan), module.options.general());
-  }
-
-  private SuiteOrder order(SuitePlan plan) {
-    Path folder = module.layout.resolve(ProjectLayout.TESTS);
-    return SuiteOrder.ofModule(
-        module.suite, folder, result, plan, module.engine.program(), module.layout.root());
+    return new SuiteUpdate(module.suite(), result, plan, unit.whole()).draft();
   }
 
   /**

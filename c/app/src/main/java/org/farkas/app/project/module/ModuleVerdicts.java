@@ -15,6 +15,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
@@ -33,14 +34,14 @@ final class ModuleVerdicts {
   private final SequencedMap<String, FunctionSearch> searches;
 
   private final FindingRanks ranks;
-  private final boolean onlyMeasures;
+  private final ProjectOptions options;
 
   ModuleVerdicts(
       OpenModule module,
       SequencedMap<String, FunctionSearch> searches,
       QueuedFile time,
-      boolean onlyMeasures) {
-    this.onlyMeasures = onlyMeasures;
+      ProjectOptions options) {
+    this.options = options;
     this.module = module;
     this.searches = searches;
     this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, time)::confirms);
@@ -178,8 +179,10 @@ final class ModuleVerdicts {
   }
 
   private OpenReason unsearched(Target target, Set<String> untried) {
-    if (onlyMeasures) {
+    if (options.onlyMeasures()) {
       return OpenReason.onlyMeasured();
+    } else if (options.policy().checks()) {
+      return OpenReason.onlyChecked();
     }
     String function = target.function();
     if (!module.isCallable(function)

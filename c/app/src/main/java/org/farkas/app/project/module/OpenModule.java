@@ -4,16 +4,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
 import org.farkas.app.StoredPaths;
+import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.callees.ModuleCallees;
+import org.farkas.app.project.kept.KeptSuite;
+import org.farkas.app.project.kept.ModuleCode;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.app.project.store.CommittedTests;
+import org.farkas.app.project.store.ModuleHeader;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.search.StaticHelpers;
+import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
@@ -23,6 +30,8 @@ import org.farkas.model.Mutant;
 import org.farkas.report.TargetKeys;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Corpus;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language.Trait;
 import org.farkas.testcase.InputVector;
@@ -35,11 +44,16 @@ import org.jspecify.annotations.Nullable;
  * threads.
  */
 @NullMarked
-public final class OpenModule {
+public final class OpenModule implements ModuleCode {
+  /** Runs the seeds and nothing else. */
+  private static final Strategy SEEDS_ONLY =
+      new Strategy("stored", List.of(), Strategy.RandomUse.NEVER);
+
+  private static final long SEEDS_MILLIS = 600_000;
   private static final int MANY_TARGETS = 60;
 
   final String name;
-  final String suite;
+
   final ClangEngine engine;
 
   final ModuleCallees callees;
@@ -57,15 +71,20 @@ public final class OpenModule {
   /** The inputs of the tests that stay in the suite: seeds, and those of the committed suite. */
   final Set<InputVector> kept = ConcurrentHashMap.newKeySet();
 
-  final CommittedTests committed;
-
   /** The mutants that the tests of some function are expected to kill. */
   final Set<Mutant> killed = ConcurrentHashMap.newKeySet();
 
-  final ModuleCoverage coverage;
+  ModuleCoverage coverage;
+
+  /** The targets that need no search: committed tests cover them, or a check knows them as open. */
+  final Set<Target> settled = new HashSet<>();
+
   final Corpus corpus = new Corpus();
 
-  private final Optional<ExistingCoverage> existing;
+  private final ModuleSource source;
+  private final List<String> stubbed;
+  private Optional<ExistingCoverage> existing;
+  private @Nullable KeptSuite suite;
   private final TargetKeys keys;
   private @Nullable StoredRoles roles;
   private @Nullable String programHash;
@@ -75,10 +94,12 @@ public final class OpenModule {
    *
    * @param source with all its flags
    * @param others the files that it is linked with, from the root
+   * @param stubbed see {@link ModuleHeader}
    */
   public OpenModule(
       ModuleSource source,
       List<Path> others,
+      List<String> stubbed,
       ClangEngine engine,
       ModuleCallees callees,
       ModuleOptions options,
@@ -86,7 +107,8 @@ public final class OpenModule {
       ProjectLayout layout,
       UserInterface user) {
     this.name = source.name();
-    this.suite = source.suite();
+    this.source = source;
+    this.stubbed = stubbed;
     this.engine = engine;
 
     this.callees = callees;
@@ -94,7 +116,7 @@ public final class OpenModule {
     this.functions = List.copyOf(functions);
     this.layout = layout;
     this.user = user;
-    this.committed = new CommittedTests(layout.resolve(ProjectLayout.module(name)));
+
     this.existing = options.existing().map(each -> each.of(engine.source()));
     this.helpers = StaticHelpers.of(engine.program());
     this.coverage =
@@ -103,6 +125,117 @@ public final class OpenModule {
     this.keys = new TargetKeys(engine.source());
     Path root = layout.resolve(ProjectLayout.function(name, "f")).relativize(layout.root());
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
+  }
+
+  /** Takes the reviewed suite, before any search is made. */
+  void keep(KeptSuite reviewed, boolean checks) {
+    suite = reviewed;
+    if (!reviewed.measured().isEmpty()) {
+      existing =
+          Optional.of(
+              new ExistingCoverage(
+                  Stream.concat(
+                          existing.stream().flatMap(it -> it.tests().stream()),
+                          reviewed.measured().stream())
+                      .toList()));
+      coverage =
+          new ModuleCoverage(
+              ledger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
+    }
+    if (reviewed.exists()) {
+      Ledger all = targets();
+      functions.stream()
+          .flatMap(it -> reviewed.runsOf(it).stream())
+          .forEach(
+              run -> {
+                kept.add(run.inputs());
+                settled.addAll(all.preview(run.usable()).newlyCovered());
+              });
+      settled.addAll(checks ? reviewed.knownOpen() : Set.of());
+    } else if (checks) {
+      settled.addAll(targets().targets());
+    }
+  }
+
+  KeptSuite suite() {
+    return Objects.requireNonNull(suite);
+  }
+
+  @Override
+  public ClangEngine engine() {
+    return engine;
+  }
+
+  @Override
+  public ProjectLayout layout() {
+    return layout;
+  }
+
+  @Override
+  public ModuleSource source() {
+    return source;
+  }
+
+  @Override
+  public List<String> functions() {
+    return functions;
+  }
+
+  @Override
+  public GenerateOptions options(String function) {
+    return function.isEmpty() ? options.general() : options.of(function);
+  }
+
+  @Override
+  public ModuleHeader header() {
+    String file = source.file().toString();
+    List<String> headers =
+        functions.stream()
+            .flatMap(it -> engine.source().function(it).stream())
+            .map(it -> layout.portable(it.where()).file())
+            .filter(it -> !it.equals(file))
+            .distinct()
+            .sorted()
+            .toList();
+    return new ModuleHeader(
+        file,
+        headers,
+        List.of(),
+        ModuleHeader.program(paths.flags(), paths.otherNames()),
+        options.general().source().entries().cpp().edition(),
+        stubbed);
+  }
+
+  @Override
+  public Ledger targets() {
+    return Ledger.of(engine.source(), options.general().criterion(), Set.copyOf(functions));
+  }
+
+  @Override
+  public StrategyResult confirm(String function, List<InputVector> inputs, Budget whole) {
+    return confirm(function, inputs, whole, UnitEngine.Simplification.later(whole));
+  }
+
+  StrategyResult confirm(
+      String function, List<InputVector> inputs, Budget whole, UnitEngine.Simplification then) {
+    return inputs.isEmpty() || !isCallable(function)
+        ? StrategyResult.NONE
+        : engine
+            .search(
+                new UnitEngine.Task(
+                        function,
+                        ledger(scopeOf(function)),
+                        options.of(function).with(SEEDS_ONLY),
+                        whole.ofWork(SEEDS_MILLIS),
+                        progress(function))
+                    .then(then)
+                    .with(inputs))
+            .result();
+  }
+
+  @Override
+  public void note(String message) {
+    user.note(source.file() + ": " + message);
   }
 
   boolean has(Trait trait) {
@@ -137,7 +270,8 @@ public final class OpenModule {
   boolean hasWork(String function) {
     return existing.isEmpty()
         || !ledger(scopeOf(function)).targets().isEmpty()
-        || hasStoredResult(function);
+        || hasStoredResult(function)
+        || suite().hasTestsOf(function);
   }
 
   /** Whether the build of the fuzzer pays before any function has stalled. */
@@ -173,8 +307,8 @@ public final class OpenModule {
     return existing.map(all::without).orElse(all);
   }
 
-  /** A target's name in stored states. */
-  synchronized String key(Target target) {
+  @Override
+  public synchronized String key(Target target) {
     String key = keys.of(target);
     return target.function() + key.substring(key.lastIndexOf(':'));
   }

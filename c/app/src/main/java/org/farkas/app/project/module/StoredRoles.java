@@ -13,9 +13,9 @@ import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Carries the kills of a function's tests, and their places in the suite, to the next run. To
- * measure the kills again would give another suite: that gives a mutant to the first test that
- * kills it, while strengthening moves kills to other tests so that the suite can drop some.
+ * Carries the kills of a function's tests to the next run. To measure the kills again would give
+ * another suite: that gives a mutant to the first test that kills it, while strengthening moves
+ * kills to other tests so that the suite can drop some.
  */
 @NullMarked
 final class StoredRoles {
@@ -42,8 +42,8 @@ final class StoredRoles {
   }
 
   /**
-   * Tells the module which tests of an unchanged function stay in its suite. Returns the tests with
-   * their kills; empty if those of some test are not known.
+   * Returns the tests of an unchanged function with their kills; empty if those of some test are
+   * not known.
    */
   Optional<List<Candidate>> restore(
       List<Candidate> tests, StoredSuite suite, Map<String, FunctionState.Role> roles) {
@@ -59,9 +59,7 @@ final class StoredRoles {
     List<Candidate> restored = new ArrayList<>();
     for (Candidate test : tests) {
       FunctionState.Role role = byInputs.get(test.inputs());
-      if (role != null && role.inSuite()) {
-        module.kept.add(test.inputs());
-      }
+
       if (role != null && mutants.keySet().containsAll(role.kills())) {
         restored.add(test.withKills(role.kills().stream().map(mutants::get).toList()));
       }

@@ -1,12 +1,15 @@
 package org.farkas.app.project.module;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.delivery.TestedCalls;
 import org.farkas.app.generate.SearchResults;
 import org.farkas.base.Budget;
@@ -20,7 +23,6 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.confirm.BoundaryMutants;
-import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -77,7 +79,7 @@ final class SuiteSelection {
       List<Candidate> tests,
       List<Finding> findings,
       Ledger ledger,
-      SourceModel source) {
+      OpenModule module) {
     Set<Target> done = new HashSet<>();
     List<SuitePlan.PlannedTest> planned = new ArrayList<>();
     for (Candidate test :
@@ -97,7 +99,73 @@ final class SuiteSelection {
                 each ->
                     "finding_" + each.inputs().kind().unit() + "_" + SuitePlan.words(each.kind()))
             .toList();
-    return TestedCalls.described(
-        new SuitePlan(planned, findingNames, false), ledger, source, tests);
+    SuitePlan plan =
+        TestedCalls.described(
+            new SuitePlan(planned, findingNames, false), ledger, module.engine.source(), tests);
+    Set<String> given = new HashSet<>();
+    List<SuitePlan.PlannedTest> all = new ArrayList<>();
+    for (SuitePlan.PlannedTest test : plan.tests()) {
+      String name =
+          module
+              .suite()
+              .nameOf(tests.get(test.test()).inputs())
+              .filter(it -> test.clean() && given.add(it))
+              .orElseGet(
+                  () ->
+                      Stream.iterate(1, i -> i + 1)
+                          .map(i -> test.name() + (i == 1 ? "" : "_" + i))
+                          .filter(it -> !module.suite().isTaken(it) && given.add(it))
+                          .findFirst()
+                          .orElseThrow());
+      all.add(test.described(name, test.title(), test.mutant()));
+    }
+    return plan.withTests(all);
+  }
+
+  /**
+   * Those of some chosen tests that a committed suite has or needs. A test that only kills mutants
+   * is added only together with the first tests of its function.
+   */
+  static List<Integer> forGap(OpenModule module, List<Candidate> chosen, Ledger ledger) {
+    Ledger gap = ledger.fresh();
+    Set<Candidate> needed = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<String> first = new HashSet<>();
+    for (Candidate test :
+        chosen.stream()
+            .sorted(Comparator.comparing(it -> !module.kept.contains(it.inputs())))
+            .toList()) {
+      boolean adds =
+          test.clean() && !gap.credit(test.number(), test.usable()).newlyCovered().isEmpty();
+      if (adds || !test.clean() || module.kept.contains(test.inputs())) {
+        needed.add(test);
+      }
+      if (adds && !module.suite().hasTestsOf(test.inputs().kind().unit())) {
+        first.add(test.inputs().kind().unit());
+      }
+    }
+    return chosen.stream()
+        .filter(it -> needed.contains(it) || first.contains(it.inputs().kind().unit()))
+        .map(Candidate::number)
+        .toList();
+  }
+
+  /** Removes the generated tests without which the committed suite covers and kills as much. */
+  static void prune(OpenModule module, List<Candidate> found, Budget whole) {
+    List<Candidate> tests =
+        FunctionResult.numbered(
+            found.stream().filter(it -> it.clean() && module.kept.contains(it.inputs())).toList());
+    Set<InputVector> optional =
+        module.kept.stream().filter(module.suite()::mayPrune).collect(Collectors.toSet());
+    module.kept.removeAll(optional);
+    Ledger ledger = module.ledger(Set.copyOf(module.functions));
+    tests.forEach(it -> it.creditTo(ledger));
+    plan(module, tests, ledger, Set.of(), whole, module.options.general().work())
+        .tests()
+        .forEach(it -> module.kept.add(tests.get(it.test()).inputs()));
+    tests.stream()
+        .map(Candidate::inputs)
+        .distinct()
+        .filter(it -> optional.contains(it) && !module.kept.contains(it))
+        .forEach(module.suite()::prune);
   }
 }

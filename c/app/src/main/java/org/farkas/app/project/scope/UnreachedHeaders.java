@@ -62,7 +62,7 @@ public final class UnreachedHeaders {
 
   private boolean isOutput(Path folder) {
     return folder.equals(out)
-        || Stream.of(Manifest.FILE_NAME, "CMakeCache.txt")
+        || Stream.of(Manifest.FILE_NAME, Manifest.OPTIONS_FILE, "CMakeCache.txt")
             .map(folder::resolve)
             .anyMatch(Files::exists);
   }

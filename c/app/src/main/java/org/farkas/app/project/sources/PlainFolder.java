@@ -76,7 +76,7 @@ public final class PlainFolder {
   /** Whether a folder holds results or a build, and no project. */
   public static boolean isOutput(Path folder) {
     return !Files.exists(folder.resolve("CMakeLists.txt"))
-        && Stream.of(Manifest.FILE_NAME, "CMakeCache.txt", "meson-private")
+        && Stream.of(Manifest.FILE_NAME, Manifest.OPTIONS_FILE, "CMakeCache.txt", "meson-private")
             .map(folder::resolve)
             .anyMatch(Files::exists);
   }

@@ -13,10 +13,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.Manifest;
-import org.farkas.job.output.ResultFolders;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -83,7 +81,7 @@ public final class SuiteNames {
       for (int number = 2; used.contains(name) || clash(name).isPresent(); number++) {
         name = module.name() + SUFFIX + number;
       }
-      if (clash.isEmpty() && !hasSuite(module, name)) {
+      if (clash.isEmpty() && !hasSuite(name)) {
         named.add(module);
         continue;
       }
@@ -98,10 +96,9 @@ public final class SuiteNames {
     return named;
   }
 
-  private boolean hasSuite(ModuleSource module, String suite) {
-    return ModuleState.read(out.resolve(ResultFolders.MODULES).resolve(module.name())).stream()
-        .flatMap(state -> state.build().stream())
-        .anyMatch(build -> build.program().equals("test_" + suite));
+  private boolean hasSuite(String suite) {
+    return Stream.of(".c", ".cpp")
+        .anyMatch(it -> Files.exists(out.resolve("tests/test_" + suite + it)));
   }
 
   private Optional<Path> clash(String module) {
@@ -115,7 +112,8 @@ public final class SuiteNames {
     boolean generated =
         folder.equals(out)
             || BUILD_FOLDER.matcher(String.valueOf(folder.getFileName())).matches()
-            || Files.exists(folder.resolve(Manifest.FILE_NAME));
+            || Files.exists(folder.resolve(Manifest.FILE_NAME))
+            || Files.exists(folder.resolve(Manifest.OPTIONS_FILE));
     return !folder.equals(out.resolve("tests")) && (!generated || folder.equals(top));
   }
 

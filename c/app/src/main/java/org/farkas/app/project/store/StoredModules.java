@@ -1,126 +1,167 @@
 package org.farkas.app.project.store;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.delivery.ModuleState;
+import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The modules of earlier runs that this run does not have under the same name. The results of files
- * that it merely leaves out are kept.
- *
- * @param names of all modules of the project now
- * @param sources all source files of the project now, from its root
+ * Gives the source files of a run their committed modules. The results of files that the run merely
+ * leaves out are kept.
  */
 @NullMarked
-public record StoredModules(ProjectLayout layout, Set<String> names, Set<Path> sources) {
+public final class StoredModules {
+  private final ProjectLayout layout;
+  private final List<CommittedModule> all;
+  private final Map<Path, CommittedModule> byFile = new HashMap<>();
+  private final List<CommittedModule> orphans = new ArrayList<>();
+
+  /**
+   * Reads the output folder, and moves the cached results of modules that have other names now.
+   *
+   * @param names of the modules of this run, by their files from the root
+   */
+  public StoredModules(ProjectLayout layout, Map<Path, String> names) {
+    this.layout = layout;
+    moveCaches(names);
+    this.all = CommittedModule.in(layout.resolve(""));
+    for (CommittedModule each : all) {
+      Path file = Path.of(each.header().file());
+      if (names.containsKey(file) || !isGone(each.header().file())) {
+        byFile.merge(file, each, (one, other) -> one.derived() ? other : one);
+      } else {
+        orphans.add(each);
+      }
+    }
+    for (CommittedModule each : List.copyOf(orphans)) {
+      successor(each, names)
+          .ifPresent(
+              file -> {
+                byFile.put(file, each);
+                orphans.remove(each);
+              });
+    }
+    // Another file of that name would overwrite the suite.
+    names.forEach(
+        (file, name) ->
+            all.stream()
+                .filter(it -> it.name().equals(name))
+                .filter(
+                    it -> names.keySet().stream().noneMatch(other -> it.equals(byFile.get(other))))
+                .findFirst()
+                .filter(it -> byFile.putIfAbsent(file, it) == null)
+                .ifPresent(orphans::remove));
+  }
+
   /** The sources and headers that have tests in an output folder, named from the project's root. */
   public static List<String> testedFiles(Path out) {
-    return ResultFolders.in(out.resolve(ProjectLayout.MODULES)).stream()
-        .flatMap(folder -> ModuleState.read(folder).stream())
-        .map(ModuleState::report)
-        .filter(report -> !report.suite().isEmpty())
-        .flatMap(
-            report ->
-                Stream.concat(
-                    Stream.of(report.file()),
-                    report.functions().stream().map(ModuleReport.FunctionEntry::file)))
+    return CommittedModule.in(out).stream()
+        .map(CommittedModule::header)
+        .filter(it -> !it.build().isEmpty())
+        .flatMap(it -> Stream.concat(Stream.of(it.file()), it.headers().stream()))
         .distinct()
         .toList();
   }
 
-  /** Moves the results of files whose modules have other names now, so that their tests stay. */
-  public void followRenamings(Map<Path, String> nameOfFile) {
-    others()
-        .forEach(
-            (folder, state) -> {
-              String name = nameOfFile.get(Path.of(state.report().file()));
-              if (name != null && !Files.exists(folder.resolveSibling(name))) {
-                try {
-                  Files.move(folder, folder.resolveSibling(name));
-                } catch (IOException e) {
-                  throw layout.out().notWritable(e);
-                }
-              }
-            });
+  private boolean isGone(String file) {
+    return !Files.exists(layout.root().resolve(file));
   }
 
-  /** The tests of the modules whose files no longer exist. */
-  public List<ModuleReport.Change> orphanedTests() {
-    List<ModuleReport.Change> tests = new ArrayList<>();
-    withoutSource().forEach((folder, state) -> tests.addAll(orphanedTests(folder, state)));
-    return tests;
+  private void moveCaches(Map<Path, String> names) {
+    for (Path folder : ResultFolders.in(layout.resolve(ProjectLayout.MODULES))) {
+      Optional<Path> target =
+          Optional.of(folder)
+              .filter(it -> !names.containsValue(String.valueOf(it.getFileName())))
+              .flatMap(ModuleState::read)
+              .map(it -> names.get(Path.of(it.report().file())))
+              .map(folder::resolveSibling)
+              .filter(Files::notExists);
+      try {
+        if (target.isPresent()) {
+          Files.move(folder, target.get());
+        }
+      } catch (IOException e) {
+        throw layout.out().notWritable(e);
+      }
+    }
   }
 
-  private static List<ModuleReport.Change> orphanedTests(Path folder, ModuleState state) {
-    return allTests(folder, state, state.report().file() + " no longer exists");
-  }
-
-  /** All tests of a module as dropped; the whole suite as one, if its tests are not known. */
-  public static List<ModuleReport.Change> allTests(Path folder, ModuleState state, String reason) {
-    List<ModuleReport.Change> tests = new CommittedTests(folder).droppedBesides(Set.of(), reason);
-    return !tests.isEmpty()
-        ? tests
-        : state.build().stream()
-            .map(it -> ModuleReport.Change.dropped(state.report().file(), it.program(), reason))
+  /** The only file without a suite that defines most functions of a file which is gone. */
+  private Optional<Path> successor(CommittedModule orphan, Map<Path, String> names) {
+    List<Pattern> definitions =
+        orphan.record().sections().stream()
+            .filter(it -> !it.entries().isEmpty())
+            .map(
+                it ->
+                    Pattern.compile(
+                        "\\b" + Pattern.quote(it.function().word()) + "\\s*\\([^;{}]*\\{"))
             .toList();
+    List<Path> found =
+        names.keySet().stream()
+            .filter(file -> !byFile.containsKey(file))
+            .filter(
+                file -> {
+                  String text =
+                      ProjectFiles.text(layout.root().resolve(file), StandardCharsets.ISO_8859_1);
+                  return 2 * definitions.stream().filter(it -> it.matcher(text).find()).count()
+                      > definitions.size();
+                })
+            .toList();
+    return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+  }
+
+  public Optional<CommittedModule> of(Path file) {
+    return Optional.ofNullable(byFile.get(file));
+  }
+
+  /** The builds of all suites before the run. */
+  public List<SuiteBuild> builds() {
+    return all.stream().flatMap(it -> it.build().stream()).toList();
   }
 
   /**
-   * Deletes the modules whose files no longer exist; those with a suite only if the user accepts
-   * that. Returns the builds of the suites that stay.
+   * Deletes the modules whose files are gone, as far as the user accepts that. Returns the rest.
    */
-  public List<SuiteBuild> deleteOrphans(
-      boolean accept, EditableFiles files, Consumer<String> notes) {
-    List<SuiteBuild> builds = new ArrayList<>();
-    withoutSource()
-        .forEach(
-            (folder, state) -> {
-              List<ModuleReport.Change> tests = orphanedTests(folder, state);
-              if (accept || tests.isEmpty()) {
-                ModuleReport.Change.accepted(state.report().file(), tests).forEach(notes);
-                state.outputs().forEach(files::delete);
-                layout
-                    .out()
-                    .deleteFolder(ProjectLayout.module(String.valueOf(folder.getFileName())));
-              } else {
-                builds.addAll(state.build());
-              }
-            });
-    return builds;
-  }
-
-  /** Their states by their folders. */
-  private SequencedMap<Path, ModuleState> withoutSource() {
-    SequencedMap<Path, ModuleState> all = others();
-    all.values()
-        .removeIf(
-            state ->
-                sources.contains(Path.of(state.report().file()))
-                    || Files.exists(layout.root().resolve(state.report().file())));
-    return all;
-  }
-
-  private SequencedMap<Path, ModuleState> others() {
-    SequencedMap<Path, ModuleState> all = new LinkedHashMap<>();
-    for (Path folder : ResultFolders.in(layout.resolve(ProjectLayout.MODULES))) {
-      if (!names.contains(String.valueOf(folder.getFileName()))) {
-        ModuleState.read(folder).ifPresent(state -> all.put(folder, state));
+  public List<ModuleReport.Change> deleteOrphans(
+      ProjectOptions options, EditableFiles files, Consumer<String> notes) {
+    List<ModuleReport.Change> left = new ArrayList<>();
+    for (CommittedModule each : List.copyOf(orphans)) {
+      if (!left.addAll(each.objections(each.header().file() + " no longer exists", options, notes))
+          && options.writesSuites()) {
+        each.delete(layout, files);
+        orphans.remove(each);
       }
     }
-    return all;
+    for (Path folder : ResultFolders.in(layout.resolve(ProjectLayout.MODULES))) {
+      String name = String.valueOf(folder.getFileName());
+      if (left.isEmpty()
+          && !Files.exists(layout.resolve(RecordFile.path(name)))
+          && ModuleState.read(folder).filter(it -> isGone(it.report().file())).isPresent()) {
+        layout.out().deleteFolder(ProjectLayout.module(name));
+      }
+    }
+    return left;
+  }
+
+  /** The builds of the suites that stay although their files are gone. */
+  public List<SuiteBuild> orphanedBuilds() {
+    return orphans.stream().flatMap(it -> it.build().stream()).toList();
   }
 }

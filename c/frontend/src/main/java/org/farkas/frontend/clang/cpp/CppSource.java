@@ -213,10 +213,11 @@ public final class CppSource {
     mutants = mutantFinder.mutants();
     mutated =
         MutatedText.ofCpp(
-            text,
-            macros,
-            mutantFinder.changes(),
-            (sites, declared) -> Instrumenter.instrumentCpp(text, sites, ends, declared));
+                text,
+                macros,
+                mutantFinder.changes(),
+                (sites, declared) -> Instrumenter.instrumentCpp(text, sites, ends, declared))
+            .withMarked(() -> instrumented.text().replaceFirst("#define main .*", ""));
     effectiveTypes =
         flags.effectiveTypes()
             && !text.contains("may_alias")

@@ -133,6 +133,12 @@ public final class Instrumenter {
     return new Instrumented(instrumented, new Columns(text, instrumented, instrumenter.origins));
   }
 
+  /** Instruments a C text that a suite will include. Volatile objects keep their values. */
+  public static String forSuites(String text, List<Site> sites, String declared) {
+    List<Site> marks = sites.stream().filter(it -> !VolatileAccesses.ofVolatile(it)).toList();
+    return wrapped(text, marks, false, DECLARATIONS + declared);
+  }
+
   /** Wraps the sites and changes nothing else. The declarations must define the marks. */
   static String wrapped(String text, List<Site> sites, boolean cpp, String declared) {
     Instrumenter instrumenter = new Instrumenter(text, 0);

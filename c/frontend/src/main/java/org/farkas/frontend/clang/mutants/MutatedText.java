@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.frontend.clang.instrument.Instrumenter;
@@ -50,6 +51,7 @@ public final class MutatedText {
   private final Function<Change.Excerpt, String> excerpts;
   private final BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter;
   private final String declaration;
+  private Supplier<String> marked = () -> "";
 
   private MutatedText(
       String text,
@@ -133,6 +135,17 @@ public final class MutatedText {
         + Instrumenter.excerpt(text, 0, text.length(), VolatileAccesses.nested(sites), 0)
         + "\n"
         + macros;
+  }
+
+  /** Gives it the same file with the marks of the trace, and with no other change. */
+  public MutatedText withMarked(Supplier<String> file) {
+    marked = file;
+    return this;
+  }
+
+  /** Like {@link #forSuites}, with marks in place of the switches. */
+  public String markedForSuites() {
+    return marked.get() + "\n" + macros;
   }
 
   /** Whether the text has a mutant, which it does not if the compiler refused it. */

@@ -1,0 +1,64 @@
+package org.farkas.app.project;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.farkas.app.project.build.CMakeLists;
+import org.farkas.app.project.build.Makefile;
+import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.ProjectFiles;
+import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.output.OutputFile;
+import org.farkas.replay.trial.SuiteBuild;
+import org.jspecify.annotations.NullMarked;
+
+/** The files of the tests folder that all suites share. */
+@NullMarked
+record BuildFiles(CProject project) {
+  private static OutputFile text(String name, String content) {
+    return OutputFile.text(ProjectLayout.TESTS + "/" + name, content, true);
+  }
+
+  /** Without a manifest, nothing tells an edited header from that of another version. It stays. */
+  ExitStatus writeHeader() {
+    OutputFile header = text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header());
+    if (!project.files.knows(header.path())) {
+      project.files.expect(header);
+      if (project.files.isEdited(header.path())) {
+        project.user.note(
+            header.path() + " was edited, or is from another version; delete it to get a new one");
+      }
+    }
+    return project.write(List.of(header));
+  }
+
+  /**
+   * Writes the build files.
+   *
+   * @param before the builds of the committed suites, which tell what these files held
+   * @param needed whether it is an error that there is no suite
+   */
+  ExitStatus write(List<SuiteBuild> before, List<SuiteBuild> now, boolean needed) {
+    String makefile =
+        ProjectFiles.text(
+            project.layout.resolve(ProjectLayout.TESTS).resolve(Makefile.FILE_NAME),
+            StandardCharsets.UTF_8);
+    List<SuiteBuild> listed =
+        before.stream().filter(it -> makefile.contains("\n" + it.program() + ":")).toList();
+    Stream.of(true, false).flatMap(it -> files(listed, it).stream()).forEach(project.files::expect);
+    return project.write(files(now, needed));
+  }
+
+  private static List<OutputFile> files(List<SuiteBuild> suites, boolean needed) {
+    List<SuiteBuild> builds =
+        suites.stream().sorted(Comparator.comparing(SuiteBuild::program)).toList();
+    List<OutputFile> outputs = new ArrayList<>();
+    outputs.add(text(Makefile.FILE_NAME, Makefile.of(builds, needed)));
+    outputs.add(text(CMakeLists.FILE_NAME, CMakeLists.of(builds)));
+    Makefile.boardFiles(builds).forEach((name, content) -> outputs.add(text(name, content)));
+    return outputs;
+  }
+}

@@ -1,0 +1,98 @@
+package org.farkas.app.project.kept;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.committed.text.SuiteMerge;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.delivery.TriedSuite;
+import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.run.CommittedSuite;
+import org.farkas.base.Budget;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.replay.trial.SuiteBuild;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A version of a module's suite that is not written yet.
+ *
+ * @param others its further files, such as copies of sources and the program that shows findings
+ */
+@NullMarked
+record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
+  /** Empty if no test program was written. */
+  static Optional<Draft> of(TriedSuite printed) {
+    return printed
+        .build()
+        .map(
+            build -> {
+              Map<String, String> texts = new HashMap<>();
+              List<OutputFile> others = new ArrayList<>();
+              for (OutputFile file : printed.delivered().files()) {
+                if (build.ownParts().stream().anyMatch(it -> it.source().equals(name(file)))) {
+                  texts.put(name(file), new String(file.content(), StandardCharsets.ISO_8859_1));
+                } else {
+                  others.add(file);
+                }
+              }
+              return new Draft(new SuiteText(texts), build, others);
+            });
+  }
+
+  /** The path of a file in the tests folder. */
+  static String name(OutputFile file) {
+    return file.path().substring(ProjectLayout.TESTS.length() + 1);
+  }
+
+  static OutputFile file(String name, String text) {
+    return new OutputFile(
+        ProjectLayout.TESTS + "/" + name, text.getBytes(StandardCharsets.ISO_8859_1), true);
+  }
+
+  Draft with(SuiteText other) {
+    return new Draft(other, build, others);
+  }
+
+  /** This suite with what a request takes from a freshly printed one, and with that one's build. */
+  Draft merged(Draft fresh, SuiteMerge.Request request) {
+    Map<String, String> texts = new HashMap<>();
+    text.texts()
+        .forEach(
+            (name, each) -> texts.put(name.replace(build.program(), fresh.build.program()), each));
+    return new Draft(
+        SuiteMerge.of(new SuiteText(texts), fresh.text, request),
+        fresh.build.withLibrariesOf(build),
+        fresh.others);
+  }
+
+  /** Runs it in a folder beside the tests folder, where its relative paths mean the same. */
+  CommittedSuite.Outcome run(ProjectLayout layout, Budget whole, Predicate<String> listener) {
+    try (ScratchFolder scratch = ScratchFolder.createIn(layout.resolve(""))) {
+      OutputFolder folder = new OutputFolder(scratch.path(), "", true);
+      Stream.concat(
+              others.stream(),
+              text.texts().entrySet().stream().map(it -> file(it.getKey(), it.getValue())))
+          .forEach(it -> folder.store(new OutputFile(name(it), it.content(), false)));
+      for (Path each : ProjectFiles.entries(layout.resolve(ProjectLayout.TESTS))) {
+        Path link = scratch.path().resolve(each.getFileName());
+        if (!Files.exists(link)) {
+          Files.createSymbolicLink(link, each);
+        }
+      }
+      return new CommittedSuite(scratch.path(), build).run(whole, listener);
+    } catch (IOException e) {
+      throw layout.out().notWritable(e);
+    }
+  }
+}

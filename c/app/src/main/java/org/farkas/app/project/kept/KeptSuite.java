@@ -1,0 +1,228 @@
+package org.farkas.app.project.kept;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.committed.Ownership;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.SuiteRecord.Fact;
+import org.farkas.app.project.store.CommittedModule;
+import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.Target;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.queue.QueuedFile;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.report.ModuleReport.Change;
+import org.farkas.search.Candidate;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.scenario.Scenario;
+import org.farkas.trace.ExistingCoverage;
+import org.jspecify.annotations.NullMarked;
+
+/** What a run keeps, replaces and removes of the committed suite of a module, if there is one. */
+@NullMarked
+public final class KeptSuite {
+  final SuiteReview review;
+  final Optional<CommittedModule> committed;
+
+  /** The tests that leave the suite, or are printed again. */
+  final Set<String> removed = new HashSet<>();
+
+  /** Whether the suite is printed as a whole, and not merged. */
+  final boolean rewrites;
+
+  /** By function, the ids of the inputs whose tests the team has deleted. */
+  final Map<String, Set<String>> deleted = new HashMap<>();
+
+  private final ProjectOptions options;
+  private final List<Change> changes = new ArrayList<>();
+  private final List<Change> accepted = new ArrayList<>();
+
+  /** The runs of the generated tests, also of those that fail, in the order of the suite. */
+  private final SequencedMap<String, Candidate> runs;
+
+  private final Map<InputVector, String> names = new HashMap<>();
+  private final Set<String> words;
+
+  /** Reviews the suite. */
+  public KeptSuite(
+      ModuleCode code, Optional<JudgedSuite> judged, ProjectOptions options, QueuedFile time) {
+    this.options = options;
+    this.committed = judged.map(JudgedSuite::module);
+    this.review = new SuiteReview(code, judged, options.policy().checks(), time);
+    this.runs = review.cleanRuns();
+    this.words = review.text().words();
+    Ownership team = review.team;
+    boolean whole = !options.policy().checks() && needsRewriting();
+    review.text().tests().stream()
+        .filter(it -> whole && review.hasRun && !runs.containsKey(it))
+        .forEach(
+            it ->
+                review.problems.putIfAbsent(
+                    it,
+                    Change.dropped(
+                        review.functionOf(it),
+                        it,
+                        options.force()
+                            ? "--force overwrites its file"
+                            : "it cannot be written for another framework")));
+    review.problems.forEach(this::decide);
+    this.rewrites = whole && changes.isEmpty();
+    if (rewrites && team.hasText() && !options.force()) {
+      throw DiagnosticException.user(
+          "output-edited",
+          "tests/%s was edited, and would be overwritten"
+              .formatted(review.draft.orElseThrow().build().parts().getFirst().source()),
+          "keep its framework and install it, or use --force to overwrite the file");
+    }
+    if (!options.force()) {
+      runs.keySet().removeAll(team.deleted());
+      review.record.sections().forEach(this::addDeleted);
+    }
+    runs.keySet()
+        .removeIf(
+            it ->
+                !rewrites
+                    && !review.backed.contains(it)
+                    && (!review.problems.containsKey(it) || team.recoded().contains(it))
+                    && review.hasRun);
+    runs.forEach((name, run) -> names.putIfAbsent(run.inputs(), name));
+  }
+
+  private boolean needsRewriting() {
+    Optional<SuiteBuild> build = review.draft.map(Draft::build);
+    return !review.hasRun
+        || (options.force() && review.team.hasEdits())
+        || !build.orElseThrow().framework().equals(new SuitePrinter(review.code, build).wanted());
+  }
+
+  private void decide(String test, Change change) {
+    boolean known = review.text().tests().contains(test);
+    boolean edited =
+        !options.force() && (known ? review.team.tests().contains(test) : review.team.hasText());
+    if (!edited
+        && options.policy().accepts(change, test, review.declarations.called(change.function()))) {
+      accepted.add(change);
+      removed.add(test);
+    } else {
+      changes.add(edited && (known || options.accept()) ? change.ofEditedTest() : change);
+    }
+  }
+
+  private void addDeleted(SuiteRecord.Section section) {
+    Set<String> ids = new HashSet<>(section.all(Fact.DELETED));
+    for (SuiteRecord.Entry each : section.entries()) {
+      if (review.team.deleted().contains(each.name())) {
+        review.runs.scenario(section, each).map(Scenario::id).ifPresent(ids::add);
+      }
+    }
+    deleted.put(section.function().name(), ids);
+  }
+
+  /** Whether the module has committed files. */
+  public boolean exists() {
+    return committed.isPresent();
+  }
+
+  /** Whether this run writes them. Changes prevent that, unless some of them are accepted. */
+  public boolean isWritten() {
+    return options.writesSuites() && (changes.isEmpty() || !accepted.isEmpty());
+  }
+
+  /** What is not accepted. */
+  public List<Change> changes() {
+    return changes;
+  }
+
+  public List<Change> accepted() {
+    return accepted;
+  }
+
+  /** The tests that count by their text. */
+  public List<ExistingCoverage.Test> measured() {
+    return rewrites ? List.of() : review.measured;
+  }
+
+  /** The runs of the generated tests of a function. */
+  public List<Candidate> runsOf(String function) {
+    return runs.values().stream().filter(it -> it.inputs().kind().unit().equals(function)).toList();
+  }
+
+  /** The stored inputs of a function that fault, or that the suite cannot hold. */
+  public List<InputVector> otherInputsOf(String function) {
+    return review.runs.others.getOrDefault(function, List.of());
+  }
+
+  /** The committed test that has these inputs. */
+  public Optional<String> testOf(InputVector inputs) {
+    return names.isEmpty() ? Optional.empty() : Optional.ofNullable(names.get(inputs));
+  }
+
+  /** The name that these inputs keep. A test with new expectations is named after them. */
+  public Optional<String> nameOf(InputVector inputs) {
+    return testOf(inputs).filter(it -> !removed.contains(it));
+  }
+
+  /** Whether a new test must not get this name. */
+  public boolean isTaken(String name) {
+    return (words.contains(name) || runs.containsKey(name)) && !removed.contains(name);
+  }
+
+  /** Whether the team has deleted the test with these inputs. */
+  public boolean isDeleted(InputVector inputs) {
+    Set<String> ids = deleted.getOrDefault(inputs.kind().unit(), Set.of());
+    return !ids.isEmpty()
+        && testOf(inputs).isEmpty()
+        && Scenario.of(inputs, review.code.engine().source())
+            .map(Scenario::id)
+            .filter(ids::contains)
+            .isPresent();
+  }
+
+  /** Whether the suite has generated tests of a function. */
+  public boolean hasTestsOf(String function) {
+    return section(function)
+        .flatMap(it -> it.entries().stream())
+        .anyMatch(it -> !it.name().isEmpty());
+  }
+
+  Stream<SuiteRecord.Section> section(String function) {
+    return review.record.sections().stream().filter(it -> it.function().name().equals(function));
+  }
+
+  /** The strategies that have found costly proofs for a function. */
+  public List<String> proversOf(String function) {
+    return section(function).flatMap(it -> it.all(Fact.PROOF).stream()).sorted().toList();
+  }
+
+  /** The targets that the searches of earlier runs have left open. */
+  public Set<Target> knownOpen() {
+    OpenTargets open = new OpenTargets(review.code);
+    return review.record.sections().stream()
+        .flatMap(it -> open.of(it).stream())
+        .flatMap(Set::stream)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether {@code --prune} may remove the test with these inputs. */
+  public boolean mayPrune(InputVector inputs) {
+    return options.policy().prune()
+        && changes.isEmpty()
+        && nameOf(inputs).filter(it -> !review.team.tests().contains(it)).isPresent();
+  }
+
+  /** Removes a test that adds nothing. */
+  public void prune(InputVector inputs) {
+    String test = Objects.requireNonNull(names.remove(inputs));
+    removed.add(test);
+    review.code.note("pruned: " + test);
+  }
+}

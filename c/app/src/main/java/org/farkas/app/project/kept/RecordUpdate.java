@@ -1,0 +1,213 @@
+package org.farkas.app.project.kept;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.app.committed.Ownership;
+import org.farkas.app.committed.RecordFile;
+import org.farkas.app.committed.Signature;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.SuiteRecord.Entry;
+import org.farkas.app.committed.SuiteRecord.Fact;
+import org.farkas.app.committed.SuiteRecord.Section;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.project.store.ModuleHeader;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
+import org.farkas.job.output.OutputFile;
+import org.farkas.replay.store.CompactScenario;
+import org.farkas.report.Remark;
+import org.farkas.search.Candidate;
+import org.farkas.search.Finding;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Makes the record of a delivered suite. What depends on the luck of a search changes only together
+ * with the tests of its function, or with a new verdict.
+ */
+@NullMarked
+public final class RecordUpdate {
+  private final SuiteUpdate update;
+  private final SuiteReview review;
+  private final SuiteText text;
+  private final SortedMap<String, Section> sections = new TreeMap<>();
+
+  /** The functions that are new, or of which a new test covers something. */
+  private final Set<String> changed = new HashSet<>();
+
+  private RecordUpdate(SuiteUpdate update) {
+    this.update = update;
+    this.review = update.kept.review;
+    this.text = update.result.map(Draft::text).orElse(SuiteText.EMPTY);
+  }
+
+  /**
+   * The file.
+   *
+   * @param ledger has the verdicts
+   * @param provers by function, the strategies of its costly proofs
+   */
+  public static OutputFile of(
+      SuiteUpdate update, Ledger ledger, Function<String, List<String>> provers) {
+    ModuleCode code = update.kept.review.code;
+    return OutputFile.text(
+        RecordFile.path(code.source().name()),
+        RecordFile.text(new RecordUpdate(update).record(ledger, provers)),
+        false);
+  }
+
+  private Section section(String function) {
+    return sections.computeIfAbsent(function, _ -> Section.of(Signature.named(function)));
+  }
+
+  private SuiteRecord record(Ledger ledger, Function<String, List<String>> provers) {
+    review.declarations.functions.forEach(it -> sections.put(it.name(), Section.of(it)));
+    changed.addAll(review.code.functions());
+    if (update.kept.committed.filter(it -> !it.derived()).isPresent()) {
+      changed.retainAll(sections.keySet());
+      review.record.sections().forEach(it -> changed.remove(it.function().name()));
+    }
+    review.record.sections().forEach(this::keepTests);
+    update.added.forEach(
+        (name, test) -> {
+          add(name, update.run(test).inputs());
+          changed.add(update.run(test).inputs().kind().unit());
+          test.reasons().forEach(it -> changed.add(it.function()));
+        });
+    addOtherInputs();
+    addHints(ledger, provers);
+    ModuleHeader now = review.code.header();
+    return new SuiteRecord(
+        new ModuleHeader(
+                now.file(),
+                now.headers(),
+                update.build().stream().toList(),
+                now.program(),
+                now.edition(),
+                now.stubbed())
+            .json(),
+        review.declarations.typesIn(text),
+        (update.kept.rewrites ? Ownership.NONE : review.team).generatedIn(text),
+        List.copyOf(sections.values()));
+  }
+
+  private void keepTests(Section old) {
+    String function = old.function().name();
+    for (Entry each : old.entries()) {
+      if (text.tests().contains(each.name()) && !update.added.containsKey(each.name())) {
+        Section section = sections.computeIfAbsent(function, _ -> Section.of(old.function()));
+        Optional<InputVector> inputs =
+            Optional.ofNullable(review.runs.clean.get(each.name())).map(Candidate::inputs);
+        Entry entry =
+            inputs.filter(_ -> each.id().isEmpty()).map(it -> entry(each.name(), it)).orElse(each);
+        section
+            .entries()
+            .add(
+                entry.withStamp(
+                    review.team.tests().contains(each.name())
+                        ? each.stamp()
+                        : text.stampOf(each.name())));
+        inputs
+            .filter(_ -> old.all(Fact.ENTRY).isEmpty())
+            .filter(_ -> each.id().isEmpty())
+            .ifPresent(this::addEntry);
+        old.all(Fact.UNCOMPARED).stream()
+            .filter(each.name()::equals)
+            .forEach(it -> section.add(Fact.UNCOMPARED, it));
+      }
+    }
+    if (sections.containsKey(function)) {
+      old.all(Fact.ENTRY).stream()
+          .filter(it -> review.code.engine().source().function(it).isPresent())
+          .forEach(it -> section(function).add(Fact.ENTRY, it));
+      old.all(Fact.PROOF).forEach(it -> section(function).add(Fact.PROOF, it));
+      update
+          .kept
+          .deleted
+          .getOrDefault(function, Set.of())
+          .forEach(it -> section(function).add(Fact.DELETED, it));
+    }
+  }
+
+  private Entry entry(String name, InputVector inputs) {
+    Optional<Scenario> scenario = Scenario.of(inputs, review.code.engine().source());
+    return new Entry(
+        name,
+        scenario.map(Scenario::id).orElse(""),
+        name.isEmpty() ? "" : text.stampOf(name),
+        scenario
+            .map(it -> CompactScenario.write(it, review.declarations.called(inputs.kind().unit())))
+            .orElse(JsonNodeFactory.instance.nullNode()));
+  }
+
+  private void add(String name, InputVector inputs) {
+    section(inputs.kind().unit()).entries().add(entry(name, inputs));
+    addEntry(inputs);
+    if (update.remarks.get(name) instanceof Remark.NotCompared) {
+      section(inputs.kind().unit()).add(Fact.UNCOMPARED, name);
+    }
+  }
+
+  private void addEntry(InputVector inputs) {
+    inputs.kind().prepared().ifPresent(it -> section(it.unit()).add(Fact.ENTRY, it.name()));
+  }
+
+  /** With these, a fresh clone knows the faults, and the targets that no test can hold. */
+  private void addOtherInputs() {
+    review.record.sections().stream()
+        .filter(
+            it ->
+                sections.containsKey(it.function().name())
+                    && !changed.contains(it.function().name()))
+        .forEach(
+            old ->
+                old.entries().stream()
+                    .filter(it -> it.name().isEmpty())
+                    .forEach(section(old.function().name()).entries()::add));
+    Stream.concat(
+            update.plan.tests().stream()
+                .filter(it -> !text.tests().contains(it.name()))
+                .map(it -> update.run(it).inputs()),
+            update.found.findings().stream().map(Finding::inputs))
+        .filter(it -> changed.contains(it.kind().unit()) && !update.kept.isDeleted(it))
+        .forEach(it -> add("", it));
+  }
+
+  private void addHints(Ledger ledger, Function<String, List<String>> provers) {
+    OpenTargets hints = new OpenTargets(review.code);
+    Set<Target> open = new HashSet<>(ledger.targets());
+    update.plan.tests().stream()
+        .filter(it -> text.tests().contains(it.name()))
+        .forEach(it -> open.removeAll(ledger.satisfiedBy(ledger.observations(it.test()))));
+    Predicate<Target> proved = it -> ledger.verdict(it) instanceof Verdict.Infeasible;
+    for (String function : review.code.functions()) {
+      Set<Target> before =
+          changed.contains(function)
+              ? open
+              : update
+                  .kept
+                  .section(function)
+                  .findFirst()
+                  .map(hints::of)
+                  .orElse(Optional.of(Set.of()))
+                  .orElse(open);
+      hints
+          .text(function, proved.negate().and(before::contains))
+          .ifPresent(it -> section(function).add(Fact.OPEN, it));
+      if (changed.contains(function)
+          || hints.targetsOf(function).stream().anyMatch(proved.and(before::contains))) {
+        provers.apply(function).forEach(it -> section(function).add(Fact.PROOF, it));
+      }
+    }
+  }
+}

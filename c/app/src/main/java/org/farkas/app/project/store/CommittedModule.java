@@ -1,0 +1,193 @@
+package org.farkas.app.project.store;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.committed.Ownership;
+import org.farkas.app.committed.RecordFile;
+import org.farkas.app.committed.Signature;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.delivery.InputsFile;
+import org.farkas.app.delivery.ModuleState;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.EditableFiles;
+import org.farkas.job.output.ResultFolders;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.replay.store.StoredSuite;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.report.ModuleReport;
+import org.farkas.source.CppOptions;
+import org.farkas.source.Edition;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The committed files of a C or C++ module.
+ *
+ * @param name of the module when they were written
+ * @param files those of its suite that exist, by name, with one byte in each char
+ * @param derived whether the record comes from the results of a release that wrote none
+ */
+@NullMarked
+public record CommittedModule(
+    String name,
+    SuiteRecord record,
+    ModuleHeader header,
+    Map<String, String> files,
+    boolean derived) {
+  /** All modules of an output folder. */
+  public static List<CommittedModule> in(Path out) {
+    SortedMap<String, CommittedModule> all = new TreeMap<>();
+    RecordFile.in(out)
+        .forEach(
+            (name, record) -> {
+              if (record.header().has("build")) {
+                ModuleHeader header =
+                    ModuleHeader.of(record)
+                        .orElseThrow(
+                            () -> RecordFile.damaged(out.resolve(RecordFile.path(name)) + ":1"));
+                all.put(name, new CommittedModule(name, record, header, read(out, header), false));
+              }
+            });
+    for (Path folder : ResultFolders.in(out.resolve(ProjectLayout.MODULES))) {
+      all.computeIfAbsent(
+          String.valueOf(folder.getFileName()),
+          _ ->
+              ModuleState.read(folder)
+                  .filter(state -> !state.build().isEmpty())
+                  .map(state -> derived(out, folder, state))
+                  // Without these files, the folder is a cache from another branch.
+                  .filter(
+                      it ->
+                          !it.files.isEmpty() || !Files.isDirectory(out.resolve(RecordFile.FOLDER)))
+                  .orElse(null));
+    }
+    return List.copyOf(all.values());
+  }
+
+  private static Map<String, String> read(Path out, ModuleHeader header) {
+    Path tests = out.resolve(ProjectLayout.TESTS);
+    return header.suiteFiles().stream()
+        .distinct()
+        .filter(it -> Files.isRegularFile(tests.resolve(it)))
+        .collect(
+            Collectors.toMap(
+                it -> it, it -> ProjectFiles.text(tests.resolve(it), StandardCharsets.ISO_8859_1)));
+  }
+
+  /** An edited suite gets no stamps, because only printing it again shows what was edited. */
+  private static CommittedModule derived(Path out, Path folder, ModuleState state) {
+    Optional<StoredSuite> any = StoredEntries.suites(folder).findFirst();
+    ModuleHeader header =
+        new ModuleHeader(
+            state.report().file(),
+            state.report().functions().stream()
+                .map(ModuleReport.FunctionEntry::file)
+                .distinct()
+                .toList(),
+            state.build(),
+            any.map(
+                    it ->
+                        ModuleHeader.program(
+                            it.flags(),
+                            it.settings().getOrDefault(InputsFile.OTHERS, "").lines().toList()))
+                .orElse(""),
+            any.map(StoredSuite::cpp)
+                .filter(it -> it.has(Edition.Feature.REWRITABLE_TESTS))
+                .map(CppOptions::edition)
+                .orElse(Edition.CURRENT),
+            List.of());
+    Map<String, String> files = read(out, header);
+    SuiteText text = text(files);
+    EditableFiles manifest = new EditableFiles(out, false);
+    boolean edited =
+        files.keySet().stream().anyMatch(it -> manifest.isEdited(ProjectLayout.TESTS + "/" + it));
+    List<SuiteRecord.Section> sections =
+        ResultFolders.in(folder).stream()
+            .map(it -> SuiteRecord.Section.of(Signature.named(String.valueOf(it.getFileName()))))
+            .toList();
+    for (String test : text.tests()) {
+      sections.stream()
+          .filter(it -> test.startsWith("test_" + it.function().name() + "_"))
+          .max(Comparator.comparingInt(it -> it.function().name().length()))
+          .ifPresent(
+              it ->
+                  it.entries()
+                      .add(
+                          new SuiteRecord.Entry(
+                              test,
+                              "",
+                              edited ? "" : text.stampOf(test),
+                              JsonNodeFactory.instance.nullNode())));
+    }
+    SuiteRecord record =
+        new SuiteRecord(
+            header.json(),
+            List.of(),
+            edited ? Set.of() : Ownership.NONE.generatedIn(text),
+            sections);
+    return new CommittedModule(String.valueOf(folder.getFileName()), record, header, files, true);
+  }
+
+  private static SuiteText text(Map<String, String> files) {
+    Map<String, String> plain = new HashMap<>(files);
+    plain.replaceAll((_, text) -> text.replace("\r\n", "\n"));
+    return new SuiteText(plain);
+  }
+
+  public SuiteText text() {
+    return text(files);
+  }
+
+  public Optional<SuiteBuild> build() {
+    return header.build().stream().filter(it -> !it.parts().isEmpty()).findFirst();
+  }
+
+  /** Its paths in the output folder. */
+  public List<String> paths() {
+    return Stream.concat(
+            header.suiteFiles().stream().map(it -> ProjectLayout.TESTS + "/" + it),
+            Stream.of(RecordFile.path(name)))
+        .toList();
+  }
+
+  /** The tests that stand in the way of deleting the module. Those that are accepted get a note. */
+  public List<ModuleReport.Change> objections(
+      String reason, ProjectOptions options, Consumer<String> notes) {
+    List<ModuleReport.Change> all = record.dropped(reason);
+    List<ModuleReport.Change> left = new ArrayList<>(all);
+    left.removeIf(options.policy()::accepts);
+    if (left.isEmpty() && !options.force()) {
+      Ownership.of(text(), record)
+          .tests()
+          .forEach(
+              it ->
+                  left.add(ModuleReport.Change.dropped(header.file(), it, reason).ofEditedTest()));
+    }
+    if (left.isEmpty()) {
+      ModuleReport.Change.accepted(header.file(), all).forEach(notes);
+    }
+    return left;
+  }
+
+  /** Deletes its suite, its record and its cached results. */
+  public void delete(ProjectLayout layout, EditableFiles written) {
+    ModuleState.read(layout.resolve(ProjectLayout.module(name)))
+        .ifPresent(it -> it.outputs().forEach(written::delete));
+    paths().forEach(written::discard);
+    layout.out().deleteFolder(ProjectLayout.module(name));
+  }
+}

@@ -1,0 +1,49 @@
+package org.farkas.app.project.store;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.base.ContentHash;
+import org.farkas.base.json.RecordJson;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.source.Edition;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The first line of a module's {@link SuiteRecord}.
+ *
+ * @param headers the other files whose functions it tests
+ * @param build how its suite is built; empty or one
+ * @param program a hash of the flags and linked files for which the suite was written
+ * @param stubbed the functions that {@code --callees auto} must not link
+ */
+@NullMarked
+public record ModuleHeader(
+    String file,
+    List<String> headers,
+    List<SuiteBuild> build,
+    String program,
+    Edition edition,
+    List<String> stubbed) {
+  /** Empty for the record of a Java class. */
+  public static Optional<ModuleHeader> of(SuiteRecord record) {
+    return RecordJson.read(record.header(), ModuleHeader.class);
+  }
+
+  public static String program(List<String> flags, List<String> linked) {
+    return new ContentHash().add(flags).add(linked).toString().substring(0, 8);
+  }
+
+  public ObjectNode json() {
+    return (ObjectNode) RecordJson.node(this);
+  }
+
+  /** The names of the suite's files in the tests folder. */
+  public List<String> suiteFiles() {
+    return build.stream()
+        .flatMap(it -> it.ownParts().stream())
+        .map(SuiteBuild.Part::source)
+        .toList();
+  }
+}

@@ -1,0 +1,191 @@
+package org.farkas.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.app.FlagPaths;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.committed.CommittedFolder;
+import org.farkas.app.committed.RunRecord;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.HarmlessFlags;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
+import org.farkas.job.options.Values;
+import org.farkas.report.json.ProjectJson;
+import org.farkas.source.Language;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** {@code farkas check}. */
+@Command(
+    name = "check",
+    description = {
+      "Runs the committed suites, and checks the proofs and --require. It changes no committed"
+          + " file.",
+      "PATH and the options default to those of the last farkas generate."
+    },
+    customSynopsis = "farkas check [OPTION]... [PATH] [-- CLANG-FLAG...]")
+@NullMarked
+final class CheckCommand extends Subcommand {
+  private static final List<Option<?>> LISTED =
+      List.of(
+          Options.REQUIRE,
+          Options.REQUIREMENTS,
+          Options.FORMAT,
+          Options.OUT,
+          Options.INCLUDE,
+          Options.EXCLUDE,
+          Options.BUILD,
+          Options.TEST_COMMAND,
+          Options.CONFIG,
+          Options.JOBS);
+
+  private static final List<Option<?>> REFUSED =
+      List.of(
+          Options.ACCEPT,
+          Options.ACCEPT_ONLY,
+          Options.PRUNE,
+          Options.FORCE,
+          Options.INSTALL,
+          Options.SEEDS,
+          Options.FUNCTION,
+          Options.ALL,
+          Options.CLASS,
+          Options.SPARK,
+          Options.SPARK_CONF);
+
+  @Mixin FileArguments file = new FileArguments();
+
+  /**
+   * It also takes the other options of {@code generate}, so that a script can give both the same.
+   */
+  @Mixin
+  CommandSpec options =
+      OptionSpecs.withHidden(
+          LISTED,
+          Options.declared().stream()
+              .filter(it -> !REFUSED.contains(it) && !LISTED.contains(it))
+              .toList());
+
+  CheckCommand(Session session) {
+    super(session);
+  }
+
+  @Override
+  ExitStatus call() {
+    Settings given = OptionSpecs.given(options);
+    Optional<String> path = Optional.ofNullable(file.file);
+    file.file = path.orElse(".");
+    if (!Files.exists(file.path())) {
+      throw DiagnosticException.user("file-missing", "there is no file " + file.path(), "");
+    }
+    Path out = CodeUnderTest.of(file, given).configuration().settings().get(Options.OUT);
+    if (new CommittedFolder(out).exists()) {
+      return check(session, out, path, given, true);
+    } else if (!Files.exists(out.resolve(ProjectJson.FILE_NAME))) {
+      session
+          .console()
+          .note(
+              "exit code 1, because the suites are missing: %s holds none of a project. Run farkas generate, and commit that folder."
+                  .formatted(out));
+      return ExitStatus.OPEN;
+    }
+    session
+        .console()
+        .note(
+            out
+                + " is from an earlier release, so all its files may be committed. A copy is"
+                + " checked, and no report is written.");
+    try (ScratchFolder copy = ScratchFolder.createIn(ProjectFiles.real(out).resolveSibling(""))) {
+      new CommittedFolder(out).copyTo(copy.path());
+      return check(
+          session,
+          copy.path(),
+          Optional.of(file.file),
+          given.overriddenBy(setting(Options.FORMAT, "none")),
+          true);
+    }
+  }
+
+  /**
+   * Makes the results that a fresh clone lacks, for a command that reads them.
+   *
+   * @param current whether results are also made again if they are about other suites
+   */
+  static ExitStatus restore(Session session, Path folder, boolean current) {
+    return CommittedFolder.around(folder)
+        .filter(it -> it.lacksResults() || (current && it.hasOutdatedResults()))
+        .map(
+            committed -> {
+              session
+                  .console()
+                  .note(
+                      committed.out()
+                          + " has no results for its suites, so farkas check runs first");
+              Session quiet =
+                  new Session(
+                      session.console().withoutOutput(),
+                      session.engines(),
+                      session.budget(),
+                      List.of());
+              return check(
+                  quiet, committed.out(), Optional.empty(), setting(Options.FORMAT, "none"), false);
+            })
+        .filter(it -> it != ExitStatus.OPEN)
+        .orElse(ExitStatus.DECIDED);
+  }
+
+  private static Settings setting(Option<?> option, String text) {
+    return new Settings(List.of(new Setting(option, text)));
+  }
+
+  private static ExitStatus check(
+      Session session, Path out, Optional<String> path, Settings given, boolean asked) {
+    CommittedFolder folder = new CommittedFolder(out);
+    FileArguments file = new FileArguments();
+    file.file = path.orElseGet(() -> RunRecord.resolved(out, folder.command().path()));
+    Settings all =
+        (folder.exists() ? folder.settings() : Settings.NONE)
+            .overriddenBy(given)
+            .overriddenBy(setting(Options.OUT, out.toString()))
+            .overriddenBy(setting(Options.ONLY_CHECK, "true"));
+    List<String> flags =
+        folder.exists() && session.clangFlags().isEmpty()
+            ? recordedFlags(folder)
+            : session.clangFlags();
+    // New proofs are checked as they are found; cached ones must be checked again.
+    boolean cached = asked && !folder.lacksResults();
+    return folder.preserving(
+        () -> {
+          ExitStatus status =
+              new GenerateCommand.Line(file, all)
+                  .run(new Session(session.console(), session.engines(), session.budget(), flags));
+          return cached && status == ExitStatus.DECIDED
+              ? CertifyCommand.ofProject(session, out)
+              : status;
+        });
+  }
+
+  private static List<String> recordedFlags(CommittedFolder folder) {
+    List<String> flags = FlagPaths.rebased(folder.command().flags(), folder.out(), Path.of(""));
+    for (Language language : Language.values()) {
+      HarmlessFlags.firstOther(flags.stream().filter(language::takesFlag).toList(), language)
+          .ifPresent(
+              flag -> {
+                throw Values.bad(
+                    "the suites were generated with %s, which can load code or write files"
+                        .formatted(flag),
+                    "run farkas check with all their flags after --");
+              });
+    }
+    return flags;
+  }
+}

@@ -1,0 +1,250 @@
+package org.farkas.app.committed;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.base.ContentHash;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.Shell;
+import org.farkas.base.json.RecordJson;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
+import org.farkas.job.output.ConflictMarkers;
+import org.farkas.job.output.Manifest;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.job.output.ResultFolders;
+import org.farkas.report.json.ProjectJson;
+import org.farkas.report.json.ResultJson;
+import org.jspecify.annotations.NullMarked;
+
+/** The output folder of a project as a part of its repository. */
+@NullMarked
+public record CommittedFolder(Path out) {
+  public static final OutputFile ATTRIBUTES =
+      OutputFile.text(
+          ".gitattributes",
+          "# Farkas reads the lines of both sides of a merge.\n"
+              + "*.jsonl merge=union linguist-generated\n",
+          false);
+
+  private static final String IGNORE = ".gitignore";
+
+  private static final String IGNORED =
+      """
+      # Results of Farkas. In a fresh clone, farkas check makes them again.
+      /.farkas-*
+      /farkas[0-9]*/
+      /existing/
+      /project.json
+      /report/
+      /runs/
+      """;
+
+  private static final String IGNORED_FOR_C =
+      """
+      # C and C++
+      /modules/
+      /tests/findings_*
+      /tests/board_*/
+      /tests/host_*/
+      /tests/build/
+      /tests/obj/
+      /tests/test_*
+      !/tests/test_*.*
+      """;
+
+  private static final String IGNORED_FOR_JAVA =
+      """
+      # Java
+      /*/.farkas-*
+      /*/certificates/
+      /*/module.json
+      /*/outline.json
+      /*/result.json
+      """;
+
+  /** The output folder that holds the folder of a module, function or class, or is that path. */
+  public static Optional<CommittedFolder> around(Path path) {
+    return Stream.iterate(path, Objects::nonNull, Path::getParent)
+        .limit(4)
+        .map(CommittedFolder::new)
+        .filter(CommittedFolder::exists)
+        .findFirst()
+        .filter(
+            it ->
+                it.out.equals(path)
+                    || path.startsWith(it.out.resolve(ResultFolders.MODULES))
+                    || it.records().anyMatch(file -> file.startsWith(path)));
+  }
+
+  public boolean exists() {
+    return Files.exists(out.resolve(Manifest.OPTIONS_FILE));
+  }
+
+  /**
+   * The committed part of the last command line that has written suites.
+   *
+   * @throws DiagnosticException if its file is damaged
+   */
+  public RunRecord command() {
+    Path file = out.resolve(Manifest.OPTIONS_FILE);
+    ConflictMarkers.requireNone(List.of(file), "it");
+    return RecordJson.read(file, RunRecord.class)
+        .orElseThrow(
+            () ->
+                DiagnosticException.user(
+                    "suite-damaged",
+                    file + " is damaged, or was written by a newer Farkas",
+                    "restore it, or run farkas generate"));
+  }
+
+  /** The options of a check. With those of the last search, it can use the cached results. */
+  public Settings settings() {
+    return LastRun.read(out)
+        .map(it -> it.given().settings(out, RunRecord::steersSearch))
+        .orElse(Settings.NONE)
+        .overriddenBy(command().settings(out, RunRecord::isCommitted));
+  }
+
+  private Stream<Path> records() {
+    return ResultFolders.in(out).stream()
+        .flatMap(it -> ProjectFiles.entries(it).stream())
+        .filter(it -> it.toString().endsWith(RecordFile.ENDING) && !it.endsWith("paths.jsonl"));
+  }
+
+  private String recordsHash() {
+    return new ContentHash().add(records().map(ContentHash::ofFile).toList()).toString();
+  }
+
+  /** Whether it is as in a fresh clone. */
+  public boolean lacksResults() {
+    return records().findAny().isPresent()
+        && ResultFolders.holding(out, ResultJson.FILE_NAME).isEmpty();
+  }
+
+  /** Whether other suites were checked out since the results were made. */
+  public boolean hasOutdatedResults() {
+    return LastRun.read(out).filter(it -> !it.records().equals(recordsHash())).isPresent();
+  }
+
+  /**
+   * Records a run, and tells Git what to ignore.
+   *
+   * @param flags for clang, with paths from the output folder
+   */
+  public void afterRun(
+      Path path,
+      RunConfiguration configuration,
+      List<String> flags,
+      Option.Language language,
+      List<String> compilers) {
+    if (!Files.exists(out.resolve(ProjectJson.FILE_NAME))) {
+      return;
+    }
+    Settings all = configuration.settings();
+    OutputFolder folder = new OutputFolder(out, "", true);
+    if (!all.get(Options.ONLY_CHECK) && !all.get(Options.ONLY_MEASURE)) {
+      folder.store(
+          OutputFile.text(
+              Manifest.OPTIONS_FILE,
+              RecordJson.write(
+                  RunRecord.of(
+                      out, path, configuration.given().filter(RunRecord::isCommitted), flags)),
+              false));
+      append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
+      append(IGNORE, IGNORED);
+      append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
+    }
+    Settings kept =
+        configuration
+            .given()
+            .filter(RunRecord::steersSearch)
+            .overriddenBy(all.filter(it -> it.option().equals(Options.REQUIREMENTS)));
+    List<String> options =
+        all.entries().stream()
+            .filter(
+                it ->
+                    Options.declared().contains(it.option())
+                        && !it.option().equals(Options.SPARK_CONF))
+            .map(
+                it ->
+                    Shell.word(
+                        it.option().flag() + (it.text().equals("true") ? "" : "=" + it.text())))
+            .toList();
+    folder.store(
+        OutputFile.text(
+            LastRun.FILE_NAME,
+            RecordJson.write(
+                new LastRun(
+                    recordsHash(),
+                    RunRecord.of(out, path, kept, flags),
+                    options,
+                    LastRun.commitOf(
+                        Files.isDirectory(path) ? path : path.toAbsolutePath().resolveSibling("")),
+                    compilers)),
+            false));
+  }
+
+  /** What to do about the results of an earlier release. Ask before a run writes the folder. */
+  public Optional<String> adviceToUntrack() {
+    return Optional.of(
+            ("%1$s now gets a .gitignore. To untrack the results that you have committed, run:"
+                    + " git rm -r -q --cached %1$s && git add %1$s")
+                .formatted(Shell.word(out.toString())))
+        .filter(
+            _ ->
+                Files.exists(out.resolve(ProjectJson.FILE_NAME))
+                    && !Files.exists(out.resolve(IGNORE))
+                    && !RecordJson.tree(out.resolve(ProjectJson.FILE_NAME))
+                        .at("/existingTests/onlyMeasured")
+                        .asBoolean());
+  }
+
+  /** A block is known by its first line, so the team may edit the others. */
+  private void append(String name, String block) {
+    String text = ProjectFiles.text(out.resolve(name), StandardCharsets.ISO_8859_1);
+    if (!text.contains(block.lines().findFirst().orElseThrow())) {
+      new OutputFolder(out, "", true)
+          .store(
+              new OutputFile(
+                  name,
+                  (text + (text.isEmpty() ? "" : "\n") + block)
+                      .getBytes(StandardCharsets.ISO_8859_1),
+                  false));
+    }
+  }
+
+  private OutputFile read(Path file) {
+    return new OutputFile(
+        out.relativize(file).toString(),
+        ProjectFiles.text(file, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1),
+        false);
+  }
+
+  public void copyTo(Path folder) {
+    ProjectFiles.walk(
+        out,
+        it -> !it.equals(out.resolve("report")),
+        it -> new OutputFolder(folder, "", true).store(read(it)));
+  }
+
+  /** Runs a check, after which the generated headers and wrappers are the committed ones again. */
+  public <T> T preserving(Supplier<T> check) {
+    List<OutputFile> before =
+        ProjectFiles.below(out.resolve("generated"), "").stream().map(this::read).toList();
+    try {
+      return check.get();
+    } finally {
+      before.forEach(new OutputFolder(out, "", true)::store);
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package org.farkas.app.committed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.committed.SuiteRecord.Entry;
+import org.farkas.app.committed.SuiteRecord.Fact;
+import org.farkas.app.committed.SuiteRecord.Section;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A {@link SuiteRecord} as sorted lines of JSON. Each function has a paragraph, so that Git merges
+ * changes to different functions. A merge may also leave a line twice, which does no harm.
+ */
+@NullMarked
+public final class RecordFile {
+  public static final String FOLDER = "scenarios";
+  public static final String ENDING = ".jsonl";
+
+  private static final int FORMAT = 1;
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  /** Stands for {@code test_FUNCTION_} at the start of a name. */
+  private static final String SHORTENED = "~";
+
+  private RecordFile() {}
+
+  /** The path of a module's or class's record in the output folder. */
+  public static String path(String name) {
+    return FOLDER + "/" + name + ENDING;
+  }
+
+  /** The records of an output folder, by the names of their modules and classes. */
+  public static SortedMap<String, SuiteRecord> in(Path out) {
+    SortedMap<String, SuiteRecord> all = new TreeMap<>();
+    for (Path file : ProjectFiles.entries(out.resolve(FOLDER))) {
+      String name = String.valueOf(file.getFileName());
+      if (name.endsWith(ENDING) && !name.startsWith(".")) {
+        read(file).ifPresent(it -> all.put(name.substring(0, name.length() - ENDING.length()), it));
+      }
+    }
+    return all;
+  }
+
+  /**
+   * Empty if there is no such file.
+   *
+   * @throws DiagnosticException if it is damaged
+   */
+  public static Optional<SuiteRecord> read(Path file) {
+    return Optional.of(file)
+        .filter(Files::isRegularFile)
+        .map(it -> parse(ProjectFiles.text(it, StandardCharsets.UTF_8), it.toString()));
+  }
+
+  public static SuiteRecord parse(String text, String file) {
+    ObjectNode header = NODES.objectNode();
+    Map<String, Signature> types = new TreeMap<>();
+    Set<String> support = new TreeSet<>();
+    SequencedMap<String, Section> sections = new LinkedHashMap<>();
+    int number = 0;
+    for (String line : text.replace("\uFEFF", "").lines().toList()) {
+      number++;
+      JsonNode node = RecordJson.tree(line);
+      if (node.has("format")) {
+        requireKnown(node, file);
+        header.setAll((ObjectNode) node);
+      } else if (node.isTextual()) {
+        support.add(node.asText());
+      } else if (node.has("type")) {
+        types.put(node.path("type").asText(), signature(node, "type"));
+      } else if (node.has("function")) {
+        Signature function = signature(node, "function");
+        sections.putLast(
+            function.name(), sections.getOrDefault(function.name(), Section.of(function)));
+      } else if (!line.isBlank()
+          && (sections.isEmpty() || !add(node, sections.lastEntry().getValue()))) {
+        throw damaged(file + ":" + number);
+      }
+    }
+    if (header.remove("format") == null) {
+      throw damaged(file + ":1");
+    }
+    return new SuiteRecord(
+        header, List.copyOf(types.values()), support, List.copyOf(sections.values()));
+  }
+
+  private static void requireKnown(JsonNode header, String file) {
+    if (header.path("format").asInt() > FORMAT) {
+      throw DiagnosticException.user(
+          "result-too-new", file + " was written by a newer version of Farkas", "use that version");
+    }
+  }
+
+  public static DiagnosticException damaged(String place) {
+    return DiagnosticException.user(
+        "suite-damaged",
+        place + " is not a valid line of stored scenarios",
+        "restore the file from version control");
+  }
+
+  private static Signature signature(JsonNode node, String kind) {
+    return Signature.parse(node.path(kind).asText(), node.path("is").asText());
+  }
+
+  private static boolean add(JsonNode node, Section section) {
+    if (node.isArray() && node.size() == 4) {
+      section
+          .entries()
+          .add(
+              new Entry(
+                  node.path(0).asText().replace(SHORTENED, prefix(section)),
+                  node.path(1).asText(),
+                  node.path(2).asText(),
+                  node.path(3)));
+      return true;
+    }
+    Stream.of(Fact.values())
+        .filter(it -> node.has(key(it)))
+        .forEach(it -> section.add(it, node.path(key(it)).asText()));
+    return node.isObject();
+  }
+
+  public static String text(SuiteRecord record) {
+    List<Object> lines = new ArrayList<>();
+    lines.add(NODES.objectNode().put("format", FORMAT).setAll(record.header()));
+    record.types().stream()
+        .sorted(Comparator.comparing(Signature::name))
+        .forEach(it -> lines.add(NODES.objectNode().put("type", it.name()).put("is", it.text())));
+    lines.add("");
+    new TreeSet<>(record.support()).forEach(it -> lines.add(NODES.textNode(it)));
+    for (Section each :
+        record.sections().stream()
+            .sorted(Comparator.comparing(it -> it.function().name()))
+            .toList()) {
+      lines.add("");
+      lines.add(
+          NODES
+              .objectNode()
+              .put("function", each.function().name())
+              .put("is", each.function().text()));
+      for (Fact kind : Fact.values()) {
+        new TreeSet<>(each.all(kind))
+            .forEach(it -> lines.add(NODES.objectNode().put(key(kind), it)));
+      }
+      each.entries().stream()
+          .sorted(Comparator.comparing(Entry::id).thenComparing(Entry::name))
+          .map(
+              it ->
+                  NODES
+                      .arrayNode()
+                      .add(it.name().replaceFirst("^" + Pattern.quote(prefix(each)), SHORTENED))
+                      .add(it.id())
+                      .add(it.stamp())
+                      .add(it.scenario())
+                      .toString())
+          .distinct()
+          .forEach(lines::add);
+    }
+    return lines.stream().map(it -> it + "\n").collect(Collectors.joining());
+  }
+
+  private static String prefix(Section section) {
+    return "test_" + section.function().name() + "_";
+  }
+
+  private static String key(Fact kind) {
+    return kind.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,2 @@
+/** What a team commits of an output folder, and how later runs keep it. */
+package org.farkas.app.committed;

@@ -1,0 +1,2 @@
+/** Reads requirements, and the comments that link tests to them. */
+package org.farkas.app.requirements;

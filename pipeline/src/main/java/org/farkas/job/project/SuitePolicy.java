@@ -1,0 +1,45 @@
+package org.farkas.job.project;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
+import org.farkas.report.ModuleReport;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a run may do to the committed suites.
+ *
+ * @param acceptOnly patterns for the names of tests and functions; they limit {@code accept}
+ * @param checks whether it is {@code farkas check}, which changes no suite
+ */
+@NullMarked
+public record SuitePolicy(boolean accept, List<String> acceptOnly, boolean prune, boolean checks) {
+  public static final SuitePolicy KEEP = new SuitePolicy(false, List.of(), false, false);
+
+  public static SuitePolicy of(Settings settings) {
+    List<String> patterns = settings.all(Options.ACCEPT_ONLY);
+    return settings.get(Options.ONLY_CHECK)
+        ? new SuitePolicy(false, List.of(), false, true)
+        : new SuitePolicy(
+            settings.get(Options.ACCEPT) && patterns.isEmpty(),
+            patterns,
+            settings.get(Options.PRUNE),
+            false);
+  }
+
+  /** Whether a generated test may be rewritten or dropped. It may be known by further names. */
+  public boolean accepts(ModuleReport.Change change, String... names) {
+    return accept
+        || Stream.concat(Stream.of(change.test(), change.function()), Stream.of(names))
+            .flatMap(it -> Stream.of(it, it.replaceFirst("\\(.*", "")))
+            .anyMatch(name -> acceptOnly.stream().anyMatch(pattern -> matches(pattern, name)));
+  }
+
+  /** A qualifier may be left out. Only {@code *} and {@code ?} are special. */
+  private static boolean matches(String pattern, String name) {
+    return name.matches(
+        "(.*[.:])?" + Pattern.quote(pattern).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"));
+  }
+}
