@@ -69,7 +69,7 @@ public record Command(int status, String output, double seconds) {
    *
    * @param readable what the program must be able to read even if it lies in /tmp
    */
-  static List<String> contained(Path folder, List<Path> readable, List<String> words) {
+  public static List<String> contained(Path folder, List<Path> readable, List<String> words) {
     List<String> all = new ArrayList<>(List.of(SANDBOX.split(" ", -1)));
     readable.stream()
         .map(path -> path.toAbsolutePath().toString())

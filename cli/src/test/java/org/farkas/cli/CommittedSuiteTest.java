@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
+import org.farkas.testing.Tools;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,7 +59,7 @@ class CommittedSuiteTest extends ProjectFixture {
             void valve_half(int valve) { struct order order = {valve, 50}; order_post(&order); }
             void valve_show(int percent) { printf("open %d\\n", percent); }
             """);
-    assertThat(shell("cp -r farkas-out/modules before")).isZero();
+    assertThat(shell("cp -r farkas-out/scenarios before")).isZero();
     edit("toll.c", "0x51", "0x15");
     edit("toll.c", "50", "99");
     edit("toll.c", "\"open", "\"shut");
@@ -70,7 +71,8 @@ class CommittedSuiteTest extends ProjectFixture {
         .containsExactly("valve_open", "valve_half", "valve_show");
     assertThat(differences().get(1)).endsWith("percent is 99, expected 50");
     assertThat(text(SUITE)).isEqualTo(suite);
-    assertThat(shell("diff -r farkas-out/modules before")).isZero();
+    assertThat(shell("diff -r farkas-out/scenarios before")).isZero();
+    assertThat(replay()).as(said()).isOne();
 
     assertThat(run("--accept")).as(said()).isZero();
     assertThat(text(SUITE)).contains("percent, 99)", "shut");
@@ -78,17 +80,12 @@ class CommittedSuiteTest extends ProjectFixture {
   }
 
   @Test
-  void theTestsOfARenamedFunctionAreListedAndNeedAccept() throws IOException {
+  void aRenamedFunctionHidesNoChange() throws IOException {
     String suite = firstRun(TOLL);
     file("toll.c", TOLL.replace("toll(", "toll_cents(").replace("900", "90"));
 
     assertThat(run()).as(said()).isOne();
-    assertThat(differences())
-        .satisfiesExactly(
-            first -> assertThat(first).contains("does not build", "toll"),
-            second -> assertThat(second).startsWith("dropped: "),
-            third -> assertThat(third).startsWith("dropped: "));
-    assertThat(said()).contains("test_toll_returns_900", "test_toll_returns_400");
+    assertThat(differences()).singleElement().asString().endsWith("is 90, expected 900");
     assertThat(text(SUITE)).isEqualTo(suite);
     assertThat(replay()).as(said()).isOne();
 
@@ -97,8 +94,8 @@ class CommittedSuiteTest extends ProjectFixture {
   }
 
   @ParameterizedTest
-  @Sampled(every = 3)
-  @ValueSource(strings = {"mv toll.c fee.c", "rm toll.c", "echo 'int table[2];' > toll.c"})
+  @Sampled(every = 2)
+  @ValueSource(strings = {"rm toll.c", "echo 'int table[2];' > toll.c"})
   void theTestsOfAFileThatIsGoneAreListedAndNeedAccept(String change) throws Exception {
     file("other.c", "int other(void) { return 1; }\n");
     String suite = firstRun(TOLL);
@@ -131,13 +128,12 @@ class CommittedSuiteTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void aPassingTestThatTheOptionsRuleOutIsDroppedOnlyWithAccept() throws IOException {
+  void aPassingTestStaysWhenTheOptionsRuleOutItsInputs() throws IOException {
     String suite = firstRun(TOLL + "int valid(int axles) { return axles > 2; }\n");
     file("farkas.yaml", "files: {toll.c: {functions: {toll: {precondition: valid}}}}\n");
 
     for (int again = 0; again < 2; again++) {
-      assertThat(run()).as(said()).isOne();
-      assertThat(said()).containsPattern("test_toll_returns_400\\w*: dropped");
+      assertThat(run()).as(said()).isZero();
       assertThat(text(SUITE)).isEqualTo(suite);
     }
   }
@@ -265,7 +261,7 @@ class CommittedSuiteTest extends ProjectFixture {
   }
 
   @Test
-  void damagedInputsCostNoTestWithoutAccept() throws IOException {
+  void aDamagedCacheCostsNoTest() throws IOException {
     String suite = firstRun(TOLL);
     String inputs = "farkas-out/modules/toll/toll/tests/inputs.json";
     file(inputs, "<<<<<<<<< nested merges have longer markers\n" + text(inputs));
@@ -274,9 +270,22 @@ class CommittedSuiteTest extends ProjectFixture {
 
     file(inputs, "{");
     file("toll.c", "int toll(int axles) { return 400 + 500 * (axles > 2); }\n");
-    assertThat(run("--criterion=statement", "--strengthen=off")).as(said()).isOne();
-    assertThat(differences()).contains("dropped: its stored inputs cannot be read");
+    assertThat(run("--criterion=statement", "--strengthen=off")).as(said()).isZero();
     assertThat(text(SUITE)).isEqualTo(suite);
+  }
+
+  @Test
+  void theGitHubJobOfTheGuidePassesActionlint() throws Exception {
+    Tools.require("actionlint");
+    Matcher job =
+        Pattern.compile("(?s)```yaml\n(on:.*?)```")
+            .matcher(Files.readString(Path.of("../docs/guides/projects-and-ci.md")));
+    assertThat(job.find()).isTrue();
+    file("job.yml", job.group(1));
+
+    assertThat(shell("actionlint job.yml"))
+        .as(Files.readString(folder.resolve("shell.txt")))
+        .isZero();
   }
 
   @Test
@@ -299,15 +308,15 @@ class CommittedSuiteTest extends ProjectFixture {
   @InTier(Tier.ALL)
   void theCiJobsOfTheGuideFailOnARegression() throws IOException {
     String guide = Files.readString(Path.of("../docs/guides/projects-and-ci.md"));
-    Matcher command = Pattern.compile("(?m)^ +- .*farkas generate \\. (.*)$").matcher(guide);
+    Matcher command = Pattern.compile("(?m)^ +- .*farkas check \\. (.*)$").matcher(guide);
     List<String[]> jobs = command.results().map(each -> each.group(1).split(" ", -1)).toList();
     assertThat(jobs).hasSize(2);
     firstRun("#include <stdio.h>\nvoid toll(void) { puts(\"open\"); }\n");
-    jobs.forEach(job -> assertThat(run(job)).as(said()).isZero());
+    jobs.forEach(job -> assertThat(check(job)).as(said()).isZero());
 
     edit("toll.c", "open", "shut");
 
-    jobs.forEach(job -> assertThat(run(job)).as(said()).isOne());
+    jobs.forEach(job -> assertThat(check(job)).as(said()).isOne());
     assertThat(text("farkas-out/report/junit.xml")).contains("changed behaviour");
   }
 }

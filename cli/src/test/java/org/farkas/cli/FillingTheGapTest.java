@@ -75,9 +75,9 @@ class FillingTheGapTest extends OwnTestsFixture {
     assertThat(results().resolve("tests/test_gate.c")).hasContent(suite);
 
     project("both(1, 1); both(0, 0); both(1, 0); dead(1);");
-    assertThat(run("generate", "--existing")).as(said()).isOne();
-    assertThat(said()).contains("dropped: existing tests cover its targets");
-    assertThat(run("generate", "--existing", "--accept")).as(said()).isZero();
+    assertThat(run("generate", "--existing")).as(said()).isZero();
+    assertThat(results().resolve("tests/test_gate.c")).hasContent(suite);
+    assertThat(run("generate", "--existing", "--prune")).as(said()).isZero();
     assertThat(results().resolve("tests/test_gate.c")).doesNotExist();
     assertThat(results().resolve("tests/test_done.c")).exists();
   }

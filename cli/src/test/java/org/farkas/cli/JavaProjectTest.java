@@ -55,7 +55,7 @@ class JavaProjectTest extends JavaFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void aPassingSuiteLosesNoTestWithoutAccept() throws IOException {
+  void aPassingSuiteOnlyGainsTests() throws IOException {
     Path root = java("m.Sign", SIGN).getParent().getParent();
     assertThat(generateFor(root)).as(said()).isZero();
     String suite = tests("m.Sign", "Test");
@@ -68,23 +68,20 @@ class JavaProjectTest extends JavaFixture {
     java(
         "m.Sign",
         SIGN.replace("a < 0 ? -1 : 1", "Integer.signum(a) | 1").replace("public static", more));
-    assertThat(generateFor(root, "--require=branch=0")).as(said()).isOne();
-    assertThat(generateFor(root, "--force", "--require=branch=0")).as(said()).isOne();
-    assertThat(said()).containsPattern("SignTest.of\\w+: dropped");
-    assertThat(tests("m.Sign", "Test")).isEqualTo(suite);
-
-    assertThat(generateFor(root, "--accept")).as(said()).isZero();
-    assertThat(tests("m.Sign", "Test")).contains("Sign.big(");
+    assertThat(generateFor(root)).as(said()).isZero();
+    assertThat(tests("m.Sign", "Test"))
+        .contains("Sign.big(")
+        .containsSubsequence(suite.lines().toList());
   }
 
   @Test
   @InTier(Tier.ALL)
-  void theTestsOfARenamedClassAreListedAndNeedAccept() throws IOException {
+  void theTestsOfARemovedClassAreListedAndNeedAccept() throws IOException {
     Path source = java("m.Sign", SIGN);
     Path root = source.getParent().getParent();
     assertThat(generateFor(root)).as(said()).isZero();
     Files.delete(source);
-    java("m.Signum", SIGN.replace("Sign", "Signum"));
+    java("m.Signum", SIGN.replace("Sign", "Signum").replace(" of(", " from("));
 
     assertThat(generateFor(root)).as(said()).isOne();
     assertThat(project().get("orphanedTests").findValuesAsText("function"))

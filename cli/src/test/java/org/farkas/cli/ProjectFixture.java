@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.report.json.JsonSchema;
 
@@ -52,6 +53,14 @@ abstract class ProjectFixture extends CommandLineFixture {
         new ArrayList<>(List.of("generate", path.toString(), "--out", output().toString()));
     arguments.addAll(List.of(options));
     return farkas(arguments);
+  }
+
+  int check(String... options) {
+    return farkas(
+        Stream.concat(
+                Stream.of("check", root().toString(), "--out", output().toString()),
+                Stream.of(options))
+            .toList());
   }
 
   /** The last run's project.json, which must be of the published form. */

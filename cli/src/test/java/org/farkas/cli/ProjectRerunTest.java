@@ -87,7 +87,7 @@ class ProjectRerunTest extends ProjectFixture {
     assertThat(run()).as(said()).isEqualTo(1);
     assertThat(out.toString())
         .contains("result is 60, expected 50", "send_arguments[0].code is 2, expected 1");
-    assertThat(said()).contains("with --accept").doesNotContain("generate again");
+    assertThat(said()).contains("use --accept").doesNotContain("generate again");
     assertThat(text(SUITE)).isEqualTo(suite);
 
     assertThat(run("--accept")).as(said()).isZero();
@@ -96,15 +96,14 @@ class ProjectRerunTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void anEditedSuiteBlocksOnlyItself() throws IOException {
+  void anEditedSuiteStillGetsNewTests() throws IOException {
     file(SUITE, text(SUITE) + "/* mine */\n");
     file("src/a.c", text("src/a.c") + "int more(void) { return 1; }\n");
     file("src/b.c", "int other(void) { return 2; }\n");
 
-    assertThat(run()).as(said()).isEqualTo(2);
+    assertThat(run()).as(said()).isZero();
 
-    assertThat(errors.toString()).containsOnlyOnce("[output-edited]");
-    assertThat(text(SUITE)).endsWith("/* mine */\n");
+    assertThat(text(SUITE)).contains("more()").endsWith("/* mine */\n");
     assertThat(text("farkas-out/tests/test_b.c")).contains("other()");
   }
 
@@ -130,7 +129,10 @@ class ProjectRerunTest extends ProjectFixture {
   @Test
   @InTier(Tier.ALL)
   void aRunThatWasKilledGoesOnWithTheFunctionsThatAreLeft() throws Exception {
-    assertThat(shell("cd farkas-out && rm -r project.json tests modules/a/*.json modules/a/over"))
+    assertThat(
+            shell(
+                "cd farkas-out && rm -r project.json tests scenarios modules/a/*.json"
+                    + " modules/a/over"))
         .isZero();
 
     assertThat(run()).as(said()).isZero();

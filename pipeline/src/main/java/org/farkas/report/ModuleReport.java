@@ -125,6 +125,8 @@ public record ModuleReport(
    * @param compared whether the test has run and failed; else nothing is known of the behaviour
    */
   public record Change(String function, String test, String difference, boolean compared) {
+    private static final String EDITED = " (edited by hand: fix or delete it)";
+
     public static Change failed(String function, String test, String difference) {
       return new Change(function, test, difference, true);
     }
@@ -143,8 +145,12 @@ public record ModuleReport(
 
     /** The same for a test that {@code --accept} leaves alone. */
     public Change ofEditedTest() {
-      return new Change(
-          function, test, difference + " (edited by hand: fix or delete it)", compared);
+      return new Change(function, test, difference + EDITED, compared);
+    }
+
+    /** Whether {@code --accept} alone resolves it. */
+    public boolean acceptable() {
+      return !difference.endsWith(EDITED);
     }
 
     /** A note for each change that {@code --accept} has let pass. */

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.End;
 import org.farkas.jvm.agent.Messages.Result;
 import org.farkas.jvm.agent.Messages.Snapshot;
+import org.farkas.jvm.agent.container.JupiterRunner;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.farkas.jvm.agent.fakes.Fake;
 import org.jspecify.annotations.NullMarked;
@@ -136,7 +137,15 @@ final class Runner {
    * methods.
    */
   void test(Messages.RunTest test, SubjectLoader loader) {
-    attempt(() -> PortableRunner.invoke(loader.loadClass(test.className()), test.method()));
+    attempt(
+        () -> {
+          Class<?> type = loader.loadClass(test.className());
+          if (TestLibraries.HAS_ENGINE) {
+            JupiterRunner.invoke(type, test.method());
+          } else {
+            PortableRunner.invoke(type, test.method());
+          }
+        });
     Throwable expected = Guards.expectedException();
     if (end == End.RETURNED && expected != null) {
       thrown = Exceptions.describe(expected, setup);

@@ -28,6 +28,10 @@ public final class TestLibraries extends URLClassLoader {
           "net.bytebuddy.",
           "org.objenesis.");
 
+  /** Whether this JVM was given JUnit's engine. All of Jupiter must then have its version. */
+  static final boolean HAS_ENGINE =
+      ClassLoader.getSystemResource("org/junit/jupiter/engine/JupiterTestEngine.class") != null;
+
   private static @Nullable Instrumentation instrumentation;
 
   private final List<String> packages;
@@ -69,6 +73,9 @@ public final class TestLibraries extends URLClassLoader {
       throw new ClassNotFoundException(name);
     }
     SubjectLoader.countLoadedClass();
+    if (HAS_ENGINE && name.matches("org\\.(junit\\.(jupiter|platform)|opentest4j)\\..*")) {
+      return ClassLoader.getSystemClassLoader().loadClass(name);
+    }
     try {
       return super.findClass(name);
     } catch (ClassNotFoundException _) {

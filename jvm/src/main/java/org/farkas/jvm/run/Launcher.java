@@ -115,7 +115,7 @@ public final class Launcher {
   /** A JVM of the project's JDK for these compiled test classes, if they are to run on it. */
   public Optional<ProjectJvm> onProjectJdk(Map<String, byte[]> tests) {
     JUnit junit = JUnit.usedIn(text(tests));
-    if (!usesProjectJdk(junit)) {
+    if (!usesProjectJdk(junit) || JUnit.needsEngine(text(tests))) {
       return Optional.empty();
     }
     List<String> options =
@@ -168,7 +168,12 @@ public final class Launcher {
       if (usesMockito(tests)) {
         options.addAll(List.of("-javaagent:" + agentJar(), NEWER_CLASS_FILES));
       }
-      List<Path> libraries = tests.isEmpty() ? List.of() : ToolJars.of(JUnit.usedIn(text(tests)));
+      List<Path> libraries =
+          tests.isEmpty()
+              ? List.of()
+              : JUnit.needsEngine(text(tests))
+                  ? ToolJars.engine()
+                  : ToolJars.of(JUnit.usedIn(text(tests)));
       return ChildProcess.start(
           command(options, libraries, ChildMain.class, List.of(), folder)
               .redirectError(ProcessBuilder.Redirect.DISCARD));

@@ -29,6 +29,19 @@ public final class ToolJars {
         : junit();
   }
 
+  /** Jupiter with its engine and its parameterised tests. */
+  public static List<Path> engine() {
+    return Stream.concat(
+            junit().stream(),
+            holding(
+                "org.junit.jupiter.engine.JupiterTestEngine",
+                "org.junit.jupiter.params.ParameterizedTest",
+                "org.junit.platform.engine.TestEngine",
+                "org.junit.platform.launcher.Launcher")
+                .stream())
+        .toList();
+  }
+
   static List<Path> agent() {
     return holding(
         ChildMain.class.getName(),

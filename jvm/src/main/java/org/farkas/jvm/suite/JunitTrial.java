@@ -48,8 +48,11 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
       return new Suite(sources, compiled.problems(), List.of());
     }
     JUnit junit = framework(sources);
-    List<Messages.RunTest> all = methods(compiled.classes(), junit.type("Test"));
-    List<Messages.RunTest> disabled = methods(compiled.classes(), junit.type("Disabled"));
+    List<Messages.RunTest> all =
+        methods(
+            compiled.classes(), "org/junit/(\\w+/)*((Parameterized|Repeated)?Test|TestFactory)");
+    List<Messages.RunTest> disabled =
+        methods(compiled.classes(), junit.type("Disabled").replace('.', '/'));
     List<Messages.RunTest> enabled = all.stream().filter(each -> !disabled.contains(each)).toList();
     Map<String, byte[]> portable = JdkSpecificLines.without(compiled.classes(), sources);
     List<Suite.Test> tests = new ArrayList<>(run(enabled, portable, varied));
@@ -194,7 +197,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     JUnit junit = framework(sources);
     List<Path> classPath = new ArrayList<>(unit.classPath().entries());
     if (!junit.isOn(unit.classPath())) {
-      classPath.addAll(ToolJars.of(junit));
+      classPath.addAll(junit == JUnit.JUNIT4 ? ToolJars.of(junit) : ToolJars.engine());
     }
     return Javac.compile(sources, classPath, List.of(), unit.release());
   }
@@ -210,7 +213,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     return covered;
   }
 
-  /** The methods with an annotation of JUnit; those of the findings come last. */
+  /** The methods whose annotation matches a pattern; those of the findings come last. */
   private static List<Messages.RunTest> methods(Map<String, byte[]> classes, String annotation) {
     List<Messages.RunTest> found = new ArrayList<>();
     classes.forEach(
@@ -222,8 +225,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
                   method ->
                       Stream.ofNullable(method.visibleAnnotations)
                           .flatMap(List::stream)
-                          .anyMatch(
-                              each -> each.desc.equals("L" + annotation.replace('.', '/') + ";")))
+                          .anyMatch(each -> each.desc.matches("L" + annotation + ";")))
               .forEach(method -> found.add(new Messages.RunTest(name, method.name, FUEL)));
         });
     found.sort(Comparator.comparing(each -> each.className().endsWith(Suite.FINDINGS_SUFFIX)));

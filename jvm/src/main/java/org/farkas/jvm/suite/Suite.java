@@ -51,7 +51,7 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
     }
 
     public String path() {
-      return className.replace('.', '/') + ".java";
+      return className.replaceFirst("(?<=Test)\\$.*", "").replace('.', '/') + ".java";
     }
 
     /** Why it failed. */

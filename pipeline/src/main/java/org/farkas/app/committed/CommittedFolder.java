@@ -41,6 +41,9 @@ public record CommittedFolder(Path out) {
   private static final String IGNORED =
       """
       # Results of Farkas. In a fresh clone, farkas check makes them again.
+      !/.git*
+      !*.jsonl
+      !/scenarios/*.json
       /.farkas-*
       /farkas[0-9]*/
       /existing/
@@ -53,13 +56,21 @@ public record CommittedFolder(Path out) {
       """
       # C and C++
       /modules/
+      /tests/test_*
+      # The suites need these, even if the project ignores such names.
+      !/generated/
+      !/generated/**
+      !/tests/board/*
+      !/tests/CMakeLists.txt
+      !/tests/Makefile
+      !/tests/*.[ch]
+      !/tests/*.cpp
+      # Made again by each run
       /tests/findings_*
       /tests/board_*/
       /tests/host_*/
       /tests/build/
       /tests/obj/
-      /tests/test_*
-      !/tests/test_*.*
       """;
 
   private static final String IGNORED_FOR_JAVA =
@@ -174,7 +185,7 @@ public record CommittedFolder(Path out) {
             .filter(
                 it ->
                     Options.declared().contains(it.option())
-                        && !it.option().equals(Options.SPARK_CONF))
+                        && !List.of(Options.SPARK_CONF, Options.OUT).contains(it.option()))
             .map(
                 it ->
                     Shell.word(

@@ -34,7 +34,10 @@ final class ExitCauses {
     if (!report.changes().stream().allMatch(ModuleReport.Change::compared)) {
       causes.add("some tests are missing or cannot be run");
     }
-    if (!report.changes().isEmpty()) {
+    if (!report.changes().stream().allMatch(ModuleReport.Change::acceptable)) {
+      advice.add("Edited tests are yours to fix; only --accept --force overwrites them.");
+    }
+    if (report.changes().stream().anyMatch(ModuleReport.Change::acceptable)) {
       advice.add(
           "If the change is intended, use %s--accept.".formatted(checks ? "farkas generate " : ""));
     }

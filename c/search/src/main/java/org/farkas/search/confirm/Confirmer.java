@@ -28,6 +28,8 @@ import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.PrivateInputs;
+import org.farkas.testcase.StubCall;
+import org.farkas.testcase.StubNames;
 import org.farkas.trace.Trace;
 
 /**
@@ -270,12 +272,22 @@ public final class Confirmer {
       credit(known.withNumber(candidates.size()));
       return;
     }
-    InputVector inputs = stored.with(stubs);
+    InputVector inputs =
+        stored
+            .with(stubs)
+            .withStubCalls(stored.stubCalls().stream().filter(this::isStillCalled).toList());
     if (ContractWalk.keeps(inputs, task.options()) && meant(inputs)) {
       ConcreteRun concrete = machine.runConcretely(inputs, instructionLimit());
       instructions += concrete.instructions();
       credited(inputs, runNatively(inputs, task.testTimeoutMillis()), concrete, true);
     }
+  }
+
+  /** A C program has no stub for a function that it only declares. */
+  private boolean isStillCalled(StubCall call) {
+    return StubNames.isPointerStub(call.function())
+        || task.function().cpp().isPresent()
+        || task.code().module().functions().containsKey(call.function());
   }
 
   private long instructionLimit() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.syntax.HelperText;
@@ -98,6 +99,29 @@ public final class DeviceMemory {
                 "places", places.toString(),
                 "skipped", skipping(skipped))),
         Set.of());
+  }
+
+  /**
+   * Lines to append to {@link #SOURCE} for a suite with other tests than the one that was tried.
+   *
+   * @param tried for each test its number in that suite; 0 makes a board skip it
+   * @param unique differs for each addition to one file
+   */
+  public static String renumbering(List<Integer> tried, int unique) {
+    return
+"""
+#ifndef FARKAS_NOT_REDIRECTED
+#define FARKAS_NOT_REDIRECTED(test) 0
+#endif
+static __inline__ int farkas_skips_%1$d(int tried) { return !tried || FARKAS_NOT_REDIRECTED(tried); }
+#undef FARKAS_NOT_REDIRECTED
+#define FARKAS_NOT_REDIRECTED(test) farkas_skips_%1$d(%2$s0)
+"""
+        .formatted(
+            unique,
+            IntStream.range(0, tried.size())
+                .mapToObj(i -> "(test) == %d ? %d : ".formatted(i + 1, tried.get(i)))
+                .collect(Collectors.joining()));
   }
 
   /** The lines that make a board skip the tests with these numbers. */

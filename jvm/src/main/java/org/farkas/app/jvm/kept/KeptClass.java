@@ -245,7 +245,8 @@ public final class KeptClass {
   }
 
   private void decide(TestClass tests, String test, Change change) {
-    if (!options.force() && tests.team.tests().contains(test)) {
+    if ((!options.force() && tests.team.tests().contains(test))
+        || !tests.text.tests().contains(test)) {
       changes.add(change.ofEditedTest());
     } else if (options
         .policy()
@@ -324,14 +325,8 @@ public final class KeptClass {
     if (!changes.isEmpty() || ran.tests().isEmpty()) {
       return;
     }
-    Set<String> killers =
-        trial.onMutants(ran, mutants, budget).values().stream()
-            .flatMap(
-                it ->
-                    it instanceof MutantRun.Killed killed
-                        ? killed.tests().stream().sorted().limit(1)
-                        : Stream.empty())
-            .collect(Collectors.toSet());
+    Map<Integer, MutantRun> before = trial.onMutants(ran, mutants, budget);
+    Set<String> pruned = new TreeSet<>();
     for (Suite.Test test :
         staying()
             .filter(it -> it.path().equals(suite.path) && !budget.exhausted())
@@ -341,13 +336,24 @@ public final class KeptClass {
       List<Suite.Test> others =
           staying().filter(it -> !it.showsFault() && !it.title().equals(test.title())).toList();
       others.forEach(it -> own.andNot(it.covered()));
-      if (own.isEmpty()
-          && !others.isEmpty()
-          && !killers.contains(test.method())
-          && !suite.team.tests().contains(test.method())) {
+      if (own.isEmpty() && !others.isEmpty() && !suite.team.tests().contains(test.method())) {
+
         suite.removed.add(test.method());
-        notes.accept(files.className() + ": pruned: " + test.title());
+        pruned.add(test.method());
       }
     }
+    if (pruned.isEmpty()) {
+      return;
+    }
+    Map<Integer, MutantRun> after =
+        trial.onMutants(new Suite(ran.sources(), List.of(), staying().toList()), mutants, budget);
+    before.forEach(
+        (mutant, run) -> {
+          if (run instanceof MutantRun.Killed killed
+              && !(after.get(mutant) instanceof MutantRun.Killed)) {
+            killed.tests().stream().filter(pruned::remove).forEach(suite.removed::remove);
+          }
+        });
+    pruned.forEach(it -> notes.accept(files.className() + ": pruned: " + suite.title(it)));
   }
 }

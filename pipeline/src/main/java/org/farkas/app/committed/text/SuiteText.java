@@ -130,6 +130,15 @@ public final class SuiteText {
     return tests.sequencedKeySet();
   }
 
+  /** The tests in the order of the lists that run them. */
+  public List<String> listedTests() {
+    return pieces()
+        .filter(Piece::listsTests)
+        .flatMap(it -> Splitter.rows(it).stream())
+        .flatMap(it -> testOfRow(it).stream())
+        .toList();
+  }
+
   public List<Piece> piecesOf(String test) {
     return tests.getOrDefault(test, List.of());
   }

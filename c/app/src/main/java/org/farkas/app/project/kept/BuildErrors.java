@@ -16,7 +16,9 @@ final class BuildErrors {
       Pattern.compile(
           "(fatal )?error: .*|required from .*|note: in (expansion|instantiation) of .*");
   private static final Pattern SYMBOL =
-      Pattern.compile("(?:undefined|duplicate) symbol: (?:[^(]*::)?(\\w+)");
+      Pattern.compile(
+          "(?:(?:undefined|duplicate) symbol: |undefined reference to .|multiple definition of"
+              + " .)(?:[^(]*::)?(\\w+)");
 
   private BuildErrors() {}
 
@@ -39,7 +41,7 @@ final class BuildErrors {
             .pieces()
             .filter(
                 it ->
-                    line.contains("duplicate")
+                    !symbol.group().startsWith("undefined")
                         ? it.name().equals(symbol.group(1))
                         : suite.testOf(it).isPresent()
                             && it.tokens().texts().anyMatch(symbol.group(1)::equals))

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.text.SuiteMerge;
@@ -19,6 +20,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
+import org.farkas.emit.board.DeviceMemory;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.trial.SuiteBuild;
@@ -70,10 +72,35 @@ record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
     text.texts()
         .forEach(
             (name, each) -> texts.put(name.replace(build.program(), fresh.build.program()), each));
+    SuiteText merged = SuiteMerge.of(new SuiteText(texts), fresh.text, request);
     return new Draft(
-        SuiteMerge.of(new SuiteText(texts), fresh.text, request),
+        merged,
         fresh.build.withLibrariesOf(build),
-        fresh.others);
+        fresh.others.stream()
+            .map(
+                it ->
+                    it.path().endsWith("/" + DeviceMemory.SOURCE)
+                        ? fresh.renumbered(it, merged)
+                        : it)
+            .toList());
+  }
+
+  /** Boards skip tests by their numbers. One that was not tried might reach a real register. */
+  private OutputFile renumbered(OutputFile copy, SuiteText merged) {
+    List<String> tried = text.listedTests();
+    List<Integer> numbers =
+        merged.listedTests().stream()
+            .map(it -> merged.codeOf(it).equals(text.codeOf(it)) ? tried.indexOf(it) + 1 : 0)
+            .toList();
+    if (IntStream.range(0, numbers.size()).allMatch(i -> numbers.get(i) == i + 1)) {
+      return copy;
+    }
+    String before = new String(copy.content(), StandardCharsets.ISO_8859_1);
+    return new OutputFile(
+        copy.path(),
+        (before + DeviceMemory.renumbering(numbers, before.length()))
+            .getBytes(StandardCharsets.ISO_8859_1),
+        false);
   }
 
   /** Runs it in a folder beside the tests folder, where its relative paths mean the same. */

@@ -193,6 +193,8 @@ public final class RecordUpdate {
     for (String function : review.code.functions()) {
       Set<Target> before =
           changed.contains(function)
+                  || !update.kept.removed.isEmpty()
+                  || !review.team.deleted().isEmpty()
               ? open
               : update
                   .kept

@@ -1,6 +1,5 @@
 package org.farkas.app.project.kept;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,10 +17,8 @@ import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.Piece;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.store.CommittedModule;
-import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.app.run.CommittedSuite.End;
-import org.farkas.app.run.StoredSuite;
 import org.farkas.base.DebugLog;
 import org.farkas.job.Suggestions;
 import org.farkas.job.queue.QueuedFile;
@@ -135,14 +132,14 @@ final class SuiteReview {
         });
   }
 
-  /** Whether the suite is built as a new one would be. */
+  /** Whether the suite is built as a new one would be. Copies for boards are always renewed. */
   private boolean isCurrent(CommittedModule module) {
     SuiteBuild build = module.build().orElseThrow();
-    Path tests = code.layout().resolve(ProjectLayout.TESTS);
+
     return module.header().program().equals(code.header().program())
         && module.header().file().equals(code.header().file())
         && build.program().equals("test_" + code.source().suite())
-        && new StoredSuite(tests, tests, build).changedOriginal(build.forBoard()).isEmpty();
+        && build.redirected().isEmpty();
   }
 
   private Optional<Draft> printed() {

@@ -353,7 +353,7 @@ public final class SuiteUpdate {
                                       ? old
                                       : old.contains("\r\n") ? text.replace("\n", "\r\n") : text));
                         }));
-    Stream.concat(others.stream(), result.stream().flatMap(it -> it.others().stream()))
+    Stream.concat(result.stream().flatMap(it -> it.others().stream()), others.stream())
         .forEach(it -> files.putIfAbsent(Draft.name(it), it));
     return List.copyOf(files.values());
   }

@@ -1,0 +1,99 @@
+package field.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Edits that the history of a code base may lack. */
+@NullMarked
+final class SourceEdits {
+  private static final Pattern COMPARISON =
+      Pattern.compile("^(\\s*if ?\\([^\"'/]*?)(==|!=| < | > )");
+  private static final Map<String, String> OPPOSITES =
+      Map.of("==", "!=", "!=", "==", " < ", " >= ", " > ", " <= ");
+
+  private SourceEdits() {}
+
+  /** The negation of the first comparison in a line, which is counted from 0. */
+  record Negation(Path file, int line) {
+    void apply() throws IOException {
+      List<String> lines = read(file);
+      lines.set(
+          line,
+          COMPARISON
+              .matcher(lines.get(line))
+              .replaceFirst(it -> "$1" + OPPOSITES.get(it.group(2))));
+      Files.writeString(file, String.join("\n", lines), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  private static List<String> read(Path file) throws IOException {
+    return new ArrayList<>(
+        List.of(Files.readString(file, StandardCharsets.ISO_8859_1).split("\n", -1)));
+  }
+
+  /** Adds comments, and moves every line and most columns. */
+  static void changeLayout(Path file) throws IOException {
+    String text =
+        String.join("\n", read(file))
+            .replaceAll("(?m)(?<!\\\\\\n)^(\\h+)", "  $1")
+            .replaceAll("(?m)^(\\h+if ?\\()(?=.*[){]$)", "$1 // a remark\n    ");
+    Files.writeString(
+        file, "/* Another year,\n   another notice. */\n" + text, StandardCharsets.ISO_8859_1);
+  }
+
+  /** Changes to two neighbouring functions with comparisons, in the file that has most of those. */
+  static List<Negation> neighbours(Checkout team) throws IOException {
+    Map<Path, TreeSet<Integer>> starts = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(team.root().resolve(Checkout.OUT))) {
+      for (Path each : files.filter(it -> it.endsWith("outline.json")).toList()) {
+        JsonNode outline = new ObjectMapper().readTree(each.toFile());
+        Path root = each.resolveSibling(outline.path("root").asText());
+        outline
+            .path("functions")
+            .forEach(
+                it ->
+                    starts
+                        .computeIfAbsent(
+                            root.resolve(it.path("file").asText()).normalize(),
+                            _ -> new TreeSet<>())
+                        .add(it.path("line").asInt() - 1));
+      }
+    }
+    List<Negation> most = List.of();
+    for (Map.Entry<Path, TreeSet<Integer>> file : starts.entrySet()) {
+      List<String> lines = read(file.getKey());
+      List<Negation> all =
+          file.getValue().stream()
+              .filter(it -> it >= 0)
+              .flatMap(
+                  start ->
+                      IntStream.range(
+                              start,
+                              Optional.ofNullable(file.getValue().higher(start))
+                                  .orElse(lines.size()))
+                          .filter(i -> COMPARISON.matcher(lines.get(i)).find())
+                          .limit(1)
+                          .mapToObj(i -> new Negation(file.getKey(), i)))
+              .toList();
+      most = all.size() > most.size() ? all : most;
+    }
+    if (most.size() < 2) {
+      throw new IOException("no file has two functions with comparisons");
+    }
+    return most.subList(most.size() - 2, most.size());
+  }
+}
