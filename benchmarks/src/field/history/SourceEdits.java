@@ -7,13 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,42 +54,49 @@ final class SourceEdits {
         file, "/* Another year,\n   another notice. */\n" + text, StandardCharsets.ISO_8859_1);
   }
 
-  /** Changes to two neighbouring functions with comparisons, in the file that has most of those. */
+  /**
+   * Changes to two neighbouring functions with covered comparisons, in the file that has most of
+   * those.
+   */
   static List<Negation> neighbours(Checkout team) throws IOException {
-    Map<Path, TreeSet<Integer>> starts = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(team.root().resolve(Checkout.OUT))) {
+    ObjectMapper json = new ObjectMapper();
+    Path out = team.root().resolve(Checkout.OUT);
+    List<String> gaps =
+        json.readTree(out.resolve("project.json").toFile()).findParents("verdict").stream()
+            .map(it -> it.path("file").asText() + ":" + it.path("line"))
+            .toList();
+    Map<Path, TreeSet<Negation>> byFile = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(out)) {
       for (Path each : files.filter(it -> it.endsWith("outline.json")).toList()) {
-        JsonNode outline = new ObjectMapper().readTree(each.toFile());
-        Path root = each.resolveSibling(outline.path("root").asText());
-        outline
-            .path("functions")
-            .forEach(
-                it ->
-                    starts
-                        .computeIfAbsent(
-                            root.resolve(it.path("file").asText()).normalize(),
-                            _ -> new TreeSet<>())
-                        .add(it.path("line").asInt() - 1));
+        JsonNode outline = json.readTree(each.toFile());
+        for (JsonNode function : outline.path("functions")) {
+          String name = function.path("file").asText();
+          Path file = each.resolveSibling(outline.path("root").asText()).resolve(name).normalize();
+          List<String> lines = read(file);
+          function.findValues("line").stream()
+              .map(JsonNode::asInt)
+              .sorted()
+              .filter(
+                  line ->
+                      line > 0
+                          && line <= lines.size()
+                          && !gaps.contains(name + ":" + line)
+                          && COMPARISON.matcher(lines.get(line - 1)).find())
+              .findFirst()
+              .ifPresent(
+                  line ->
+                      byFile
+                          .computeIfAbsent(
+                              file, _ -> new TreeSet<>(Comparator.comparing(Negation::line)))
+                          .add(new Negation(file, line - 1)));
+        }
       }
     }
-    List<Negation> most = List.of();
-    for (Map.Entry<Path, TreeSet<Integer>> file : starts.entrySet()) {
-      List<String> lines = read(file.getKey());
-      List<Negation> all =
-          file.getValue().stream()
-              .filter(it -> it >= 0)
-              .flatMap(
-                  start ->
-                      IntStream.range(
-                              start,
-                              Optional.ofNullable(file.getValue().higher(start))
-                                  .orElse(lines.size()))
-                          .filter(i -> COMPARISON.matcher(lines.get(i)).find())
-                          .limit(1)
-                          .mapToObj(i -> new Negation(file.getKey(), i)))
-              .toList();
-      most = all.size() > most.size() ? all : most;
-    }
+    List<Negation> most =
+        byFile.values().stream()
+            .max(Comparator.comparing(TreeSet::size))
+            .map(List::copyOf)
+            .orElse(List.of());
     if (most.size() < 2) {
       throw new IOException("no file has two functions with comparisons");
     }

@@ -197,6 +197,46 @@ cpp | mv tank.cpp basin.cpp
 
   @Test
   @InTier(Tier.ALL)
+  void aNewOverloadLeavesTheOthersTheirTests() throws Exception {
+    String two =
+        "int fee(int a) { return a > 3 ? 1 : 2; }\n"
+            + "int fee(int a, int b) { return a > b ? 3 : 4; }\n";
+    file("tank.cpp", two);
+    generateAndCommit("--framework=plain");
+    file("tank.cpp", "int fee() { return 9; }\n" + two.replace(": 4", ": 5"));
+
+    generateAndCommit("--accept", "--require=mcdc=100");
+
+    assertThat(said()).containsOnlyOnce("new test");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aFreshCloneAcceptsACppTestWithTheSameCalls() throws Exception {
+    file(
+        "tank.cpp",
+"""
+namespace depot {
+class Tank {
+  int level_;
+ public:
+  explicit Tank(bool) : level_(0) {}
+  void fill(int litres) { level_ = litres; }
+  int price(const Tank &other) const { return level_ == 7919 && other.level_ == 13 ? 900 : 400; }
+};
+}
+""");
+    generateAndCommit("--framework=plain");
+    dropResults();
+    edit("tank.cpp", "900", "901");
+
+    generateAndCommit("--accept", "--require=mcdc=100");
+
+    assertThat(said()).contains("accepted").doesNotContain("new test");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void acceptOnlyLeavesTheOtherFailures() throws Exception {
     start();
     file("tank.c", TANK.replace("900", "901").replace("return 7", "return 8"));

@@ -160,8 +160,11 @@ final class ClassSubject implements Subject, JobOptions {
       ClassSearch search =
           new ClassSearch(subject.catalog(), goals, jvm, budget, work().seed(), progress);
       search.fitness().refuse(additions.deleted());
+      TestSeeds seeds = subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE);
       Map<Integer, Evaluation<Candidate>> archive =
-          search.run(options.strategy(), subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE));
+          search.run(
+              options.strategy(),
+              committed.map(it -> it.tests().withScenarios(seeds)).orElse(seeds));
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
       SuiteBuilder builder =

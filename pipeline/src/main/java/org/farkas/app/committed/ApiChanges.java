@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.app.committed.text.TestEdits;
 import org.farkas.app.committed.text.Tokens;
@@ -77,7 +78,16 @@ public final class ApiChanges {
     now.forEach(it -> added.put(it.name(), it));
     Map<String, Match> matches = new TreeMap<>();
     List<Signature> gone = new ArrayList<>();
+    // A new overload in C++ changes the numbers in the names of the others.
+    Map<String, List<Signature>> overloads =
+        now.stream().collect(Collectors.groupingBy(ApiChanges::overload));
     for (Signature each : before) {
+      List<Signature> same = overloads.getOrDefault(overload(each), List.of());
+      if (same.size() == 1 && added.remove(same.getFirst().name()) != null) {
+        matches.put(each.name(), new Match(each, same.getFirst()));
+      }
+    }
+    for (Signature each : before.stream().filter(it -> !matches.containsKey(it.name())).toList()) {
       Optional.ofNullable(added.remove(each.name()))
           .ifPresentOrElse(
               same -> matches.put(each.name(), new Match(each, same)), () -> gone.add(each));
@@ -88,6 +98,10 @@ public final class ApiChanges {
           .ifPresent(other -> matches.put(each.name(), new Match(each, other)));
     }
     return matches;
+  }
+
+  private static String overload(Signature function) {
+    return function.name().replaceFirst("_\\d+$", "") + " " + function.word() + function.types();
   }
 
   /** A match is clear if no other candidate is as similar. */

@@ -89,9 +89,11 @@ public final class RecordFile {
       } else if (node.isTextual()) {
         support.add(node.asText());
       } else if (node.has("type")) {
-        types.put(node.path("type").asText(), signature(node, "type"));
-      } else if (node.has("function")) {
-        Signature function = signature(node, "function");
+        types.put(
+            node.path("type").asText(),
+            Signature.parse(node.path("type").asText(), node.path("is").asText()));
+      } else if (node.isArray() && node.size() == 2) {
+        Signature function = Signature.parse(node.path(0).asText(), node.path(1).asText());
         sections.putLast(
             function.name(), sections.getOrDefault(function.name(), Section.of(function)));
       } else if (!line.isBlank()
@@ -118,10 +120,6 @@ public final class RecordFile {
         "suite-damaged",
         place + " is not a valid line of stored scenarios",
         "restore the file from version control");
-  }
-
-  private static Signature signature(JsonNode node, String kind) {
-    return Signature.parse(node.path(kind).asText(), node.path("is").asText());
   }
 
   private static boolean add(JsonNode node, Section section) {
@@ -155,11 +153,7 @@ public final class RecordFile {
             .sorted(Comparator.comparing(it -> it.function().name()))
             .toList()) {
       lines.add("");
-      lines.add(
-          NODES
-              .objectNode()
-              .put("function", each.function().name())
-              .put("is", each.function().text()));
+      lines.add(NODES.arrayNode().add(each.function().name()).add(each.function().text()));
       for (Fact kind : Fact.values()) {
         new TreeSet<>(each.all(kind))
             .forEach(it -> lines.add(NODES.objectNode().put(key(kind), it)));

@@ -61,11 +61,15 @@ public record SuiteRecord(
    * A generated test.
    *
    * @param name empty for inputs that the suite does not hold, such as those of a fault
-   * @param id a hash of its inputs
+   * @param id the start of a hash of its inputs
    * @param stamp of its text, as Farkas wrote it
    * @param scenario null in JSON if the inputs are not known
    */
   public record Entry(String name, String id, String stamp, JsonNode scenario) {
+    public Entry {
+      id = id.substring(0, Math.min(id.length(), 6));
+    }
+
     public Entry withStamp(String other) {
       return new Entry(name, id, other, scenario);
     }

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,8 +66,9 @@ final class CModule implements Project.Source {
   /** In a campaign, what an executor has read. */
   private Optional<Supplier<String>> answer = Optional.empty();
 
-  /** Present once the committed suite has run. */
-  private volatile Optional<JudgedSuite> judged = Optional.empty();
+  /** The run of the committed suite, if there is one. */
+  private CompletableFuture<Optional<JudgedSuite>> judged =
+      CompletableFuture.completedFuture(Optional.empty());
 
   private final AtomicReference<@Nullable Read> ahead = new AtomicReference<>();
 
@@ -109,23 +113,37 @@ final class CModule implements Project.Source {
   }
 
   /** Runs the committed suite. Call it before anything in the output folder is written. */
-  void runCommittedSuite(Budget whole) {
+  void startCommittedSuite(Budget whole, Executor threads) {
+    judged = CompletableFuture.supplyAsync(() -> runCommittedSuite(whole), threads);
+  }
+
+  /** Waits for that run. */
+  Optional<JudgedSuite> judged() {
+    try {
+      return judged.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  private Optional<JudgedSuite> runCommittedSuite(Budget whole) {
     boolean same =
         !project.options.policy().checks()
             && stored.filter(it -> it.hasSameSources(layout.root())).isPresent();
     project.user.status(file(), "running the suite of " + file());
-    judged = project.committed(source).map(it -> JudgedSuite.of(it, layout, same, whole));
+    Optional<JudgedSuite> run =
+        project.committed(source).map(it -> JudgedSuite.of(it, layout, same, whole));
     project.user.finished(file());
-    judged
-        .filter(JudgedSuite::isExcused)
+    run.filter(JudgedSuite::isExcused)
         .ifPresent(
             it ->
                 project.user.note(
                     it.module().header().suiteFiles().getFirst() + " " + it.outcome().problem()));
+    return run;
   }
 
   private boolean hasPassed() {
-    return judged.map(it -> it.outcome().passed() || it.isExcused()).orElse(true);
+    return judged().map(it -> it.outcome().passed() || it.isExcused()).orElse(true);
   }
 
   List<String> obstructingStubs() {
@@ -288,7 +306,7 @@ final class CModule implements Project.Source {
       return (_, time) -> {
         Optional<ModuleRun.Result> first;
         try (linked) {
-          first = new ModuleRun(module, project.options, time, judged).run();
+          first = new ModuleRun(module, project.options, time, judged()).run();
         }
         if (first.isEmpty()) {
           return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
@@ -296,7 +314,9 @@ final class CModule implements Project.Source {
         StubFallback fallback =
             new StubFallback(project.linked, layout, project.options, options, claim.seen().names);
         return write(
-            fallback.after(linked, first.get(), judged.isPresent(), time), linked.program(), claim);
+            fallback.after(linked, first.get(), judged().isPresent(), time),
+            linked.program(),
+            claim);
       };
     } catch (RuntimeException e) {
       linked.close();
@@ -333,7 +353,7 @@ final class CModule implements Project.Source {
                 claim.seen().names,
                 options.settings(),
                 read.programHash(),
-                judged.stream().toList())
+                judged().stream().toList())
             .pack(read, layout, outcome -> write(outcome, read.program(), claim));
       }
     };

@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -261,8 +259,17 @@ public final class CProject implements Project, AutoCloseable {
       return new ProjectJob(this, options, user, whole).run();
     }
     long startMillis = whole.nowMillis();
-    runCommittedSuites(whole);
-    ProjectOptions left = afterBuild(options, whole.nowMillis() - startMillis);
+    try (ExecutorService threads = Executors.newFixedThreadPool(options.cores())) {
+      modules.forEach(each -> each.startCommittedSuite(whole, threads));
+      // A check reads the sources meanwhile, unless that writes wrappers which suites compile.
+      if (options.writesSuites() || Files.exists(layout.resolve("generated/linked"))) {
+        modules.forEach(CModule::judged);
+      }
+      return runJob(afterBuild(options, whole.nowMillis() - startMillis), whole);
+    }
+  }
+
+  private ProjectJob.Outcome runJob(ProjectOptions left, Budget whole) {
     // Suites are tried in the tests folder, so the header must be there first.
     ExitStatus header =
         options.writesSuites() ? new BuildFiles(this).writeHeader() : ExitStatus.DECIDED;
@@ -294,17 +301,6 @@ public final class CProject implements Project, AutoCloseable {
       named.forEach(each -> UnfinishedRun.undo(layout, each.name()));
     }
     modules = named.stream().map(each -> new CModule(this, each)).toList();
-  }
-
-  private void runCommittedSuites(Budget whole) {
-    try (ExecutorService threads = Executors.newFixedThreadPool(options.cores())) {
-      modules.stream()
-          .map(each -> CompletableFuture.runAsync(() -> each.runCommittedSuite(whole), threads))
-          .toList()
-          .forEach(CompletableFuture::join);
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
   }
 
   @Override

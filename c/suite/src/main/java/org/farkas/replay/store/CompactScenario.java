@@ -16,6 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.json.JsonMembers;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
@@ -28,11 +30,11 @@ import org.jspecify.annotations.NullMarked;
 public final class CompactScenario {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern STEP =
-      Pattern.compile("(?s)(?:(\\S+) = )?(new |set |)(.*?)(?:#(\\w+))?");
+      Pattern.compile("(?s)(?:([^\\s:<]+)<-)?(?:([^\\s:<]+)@)?(\\+|set |)(.*?)(?:#(\\w+))?");
   private static final Pattern INTEGER = Pattern.compile("0|-?[1-9]\\d{0,14}");
 
   /** In the order of {@link Scenario.Form}. */
-  private static final List<String> FORMS = List.of("", "new ", "set ");
+  private static final List<String> FORMS = List.of("", "+", "set ");
 
   /** Stands for the name of the function under test. */
   private static final String UNIT = "~";
@@ -41,21 +43,7 @@ public final class CompactScenario {
 
   public static JsonNode write(Scenario scenario, String unit) {
     ArrayNode all = NODES.arrayNode();
-    for (Scenario.Operation each : scenario.operations()) {
-      ArrayNode step =
-          all.addArray()
-              .add(
-                  each.result().map(it -> it + " = ").orElse("")
-                      + FORMS.get(List.of(Scenario.Form.values()).indexOf(each.form()))
-                      + (each.name().equals(unit) ? UNIT : each.name())
-                      + (each.overload().isEmpty() ? "" : "#" + each.overload()));
-      if (!each.arguments().isEmpty() || each.times() != 1) {
-        step.add(values(each.arguments()));
-      }
-      if (each.times() != 1) {
-        step.add(each.times());
-      }
-    }
+    scenario.operations().forEach(it -> all.add(step(it, unit)));
     ObjectNode rest = NODES.objectNode();
     rest.set("variables", values(scenario.variables()));
     rest.set("surroundings", values(scenario.surroundings()));
@@ -73,6 +61,54 @@ public final class CompactScenario {
     rest.removeIf(JsonNode::isEmpty);
     ScenarioJson.write(scenario.stop(), rest);
     return rest.isEmpty() ? all : all.add(rest);
+  }
+
+  private static JsonNode step(Scenario.Operation operation, String unit) {
+    SequencedMap<String, ScenarioValue> arguments = new LinkedHashMap<>(operation.arguments());
+    StringBuilder head = new StringBuilder(operation.result().map(it -> it + "<-").orElse(""));
+    if (arguments.get(Scenario.RECEIVER) instanceof ScenarioValue.Made it
+        && !it.address()
+        && arguments.firstEntry().getKey().equals(Scenario.RECEIVER)) {
+      head.append(it.name()).append('@');
+      arguments.remove(Scenario.RECEIVER);
+    }
+    head.append(FORMS.get(List.of(Scenario.Form.values()).indexOf(operation.form())))
+        .append(shortened(operation.name(), unit))
+        .append(operation.overload().isEmpty() ? "" : "#" + operation.overload());
+    if (arguments.isEmpty() && operation.times() == 1) {
+      return NODES.textNode(head.toString());
+    }
+    ArrayNode step = NODES.arrayNode().add(head.toString());
+    if (List.copyOf(arguments.keySet())
+        .equals(IntStream.rangeClosed(1, arguments.size()).mapToObj(String::valueOf).toList())) {
+      values(arguments).forEach(step.addArray()::add);
+    } else {
+      step.add(values(arguments));
+    }
+    return operation.times() == 1 ? step : step.add(operation.times());
+  }
+
+  /** The function under test, and then the classes and namespaces around it. */
+  private static List<String> scopes(String unit) {
+    return Stream.iterate(
+            unit, it -> !it.isEmpty(), it -> it.substring(0, Math.max(0, it.lastIndexOf("::"))))
+        .toList();
+  }
+
+  private static String shortened(String name, String unit) {
+    List<String> scopes = scopes(unit);
+    return IntStream.range(0, scopes.size())
+        .filter(i -> (name + "::").startsWith(scopes.get(i) + "::"))
+        .mapToObj(i -> UNIT.repeat(i + 1) + name.substring(scopes.get(i).length()))
+        .findFirst()
+        .orElse(name);
+  }
+
+  private static String expanded(String name, String unit) {
+    int depth = name.replaceFirst("::.*", "").length();
+    return name.matches("~+(::.*)?")
+        ? scopes(unit).stream().skip(depth - 1).findFirst().orElse("") + name.substring(depth)
+        : name;
   }
 
   /** Empty if the node is no scenario. */
@@ -95,7 +131,7 @@ public final class CompactScenario {
       return Optional.of(
               new Scenario(
                   node.valueStream()
-                      .filter(JsonNode::isArray)
+                      .filter(it -> !it.isObject())
                       .map(it -> operation(it, unit))
                       .toList(),
                   named(rest.path("variables")),
@@ -111,17 +147,23 @@ public final class CompactScenario {
   }
 
   private static Scenario.Operation operation(JsonNode node, String unit) {
-    Matcher step = STEP.matcher(node.path(0).asText());
+    Matcher step = STEP.matcher(node.path(0).asText(node.asText()));
     if (!step.matches()) {
       throw new IllegalArgumentException("not a step");
     }
+    SequencedMap<String, ScenarioValue> arguments = named(node.path(1));
+    for (int i = 0; node.path(1).has(i); i++) {
+      arguments.put(String.valueOf(i + 1), readValue(node.path(1).path(i)));
+    }
+    Optional.ofNullable(step.group(2))
+        .ifPresent(it -> arguments.putFirst(Scenario.RECEIVER, new ScenarioValue.Made(it, false)));
     return new Scenario.Operation(
-        Scenario.Form.values()[FORMS.indexOf(step.group(2))],
-        step.group(3).equals(UNIT) ? unit : step.group(3),
-        named(node.path(1)),
+        Scenario.Form.values()[FORMS.indexOf(step.group(3))],
+        expanded(step.group(4), unit),
+        arguments,
         Optional.ofNullable(step.group(1)),
         node.path(2).asInt(1),
-        Objects.requireNonNullElse(step.group(4), ""));
+        Objects.requireNonNullElse(step.group(5), ""));
   }
 
   private static ObjectNode values(Map<?, ScenarioValue> values) {

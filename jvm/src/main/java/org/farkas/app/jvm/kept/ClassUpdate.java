@@ -120,7 +120,7 @@ public final class ClassUpdate {
               || origin.replaces().isPresent()
               || !gained.isEmpty()
               || killers.contains(test.method())
-              || (tests.findings && faults.add(fault(test))))) {
+              || (tests.findings && faults.add(fault(test)) && takesFault(test)))) {
         gap.andNot(gained);
         String name =
             Stream.iterate(1, i -> i + 1)
@@ -156,6 +156,18 @@ public final class ClassUpdate {
                                     .replace("void " + it + "(", "void " + names.get(it) + "(")
                                 : "")
                     .orElse(piece.text())));
+  }
+
+  /** A lucky search alone must change no committed file. */
+  private boolean takesFault(Suite.Test test) {
+    boolean changes =
+        !kept.accepted.isEmpty() || added.values().stream().anyMatch(it -> !it.isEmpty());
+    if (!changes) {
+      lost.add(
+          "%s: the fault %s covers nothing new, so it gets no test; run with an empty --out to see it"
+              .formatted(kept.files.className(), test.title()));
+    }
+    return changes;
   }
 
   private int distance(Operation called, BitSet gained) {

@@ -21,6 +21,7 @@ import org.farkas.criteria.MutantRun;
 import org.farkas.job.Suggestions;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.search.Goals;
@@ -308,6 +309,20 @@ public final class KeptClass {
                 !goals.isGap() && !knownMethods.isEmpty() && !knownMethods.contains(json.name(it)))
         .forEach(it -> goals.ofCall(it).ifPresent(gap::set));
     return changes.isEmpty() ? gap : new BitSet();
+  }
+
+  /** The scenarios of the suite, from which a search for the gap can start. */
+  public TestSeeds withScenarios(TestSeeds others) {
+    return new TestSeeds(
+        others.literals(),
+        Stream.concat(
+                classes
+                    .getFirst()
+                    .entries()
+                    .flatMap(it -> json.read(it.scenario()).stream())
+                    .filter(it -> !it.steps().isEmpty()),
+                others.sequences().stream())
+            .toList());
   }
 
   /** What the builder of further tests must know. */

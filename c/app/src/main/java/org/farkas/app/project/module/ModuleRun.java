@@ -112,7 +112,7 @@ public final class ModuleRun {
   /** What the committed suite covers decides what is left to search. */
   private void open() {
     module.engine.keepMutantsOf(Set.copyOf(module.functions));
-    module.status(time, "measuring its suite");
+    judged.ifPresent(_ -> module.status(time, "measuring its suite"));
     module.keep(new KeptSuite(module, judged, options, time), options.policy().checks());
     if (options.onlyMeasures()) {
       return;
