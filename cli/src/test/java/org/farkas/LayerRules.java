@@ -106,6 +106,7 @@ final class LayerRules {
           Map.entry("org.sat4j", Set.of("solve.sat")),
           Map.entry("io.jenetics", Set.of("evolve.algorithms")),
           Map.entry("org.objectweb.asm", Set.of("jvm", "app.jvm")),
+          Map.entry("org.junit", Set.of("jvm.agent.container")),
           Map.entry("org.jacoco", Set.of("jvm.classes")),
           Map.entry("com.samskivert.mustache", Set.of("report.html")),
           Map.entry("org.yaml.snakeyaml", Set.of("app.config")),

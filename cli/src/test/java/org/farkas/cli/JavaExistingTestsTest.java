@@ -161,13 +161,14 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
 
     edit("src/test/java/t/TeamTest.java", "Grade.of(2)", "Grade.of(3)");
     compile();
-    assertThat(run(options)).as(said()).isEqualTo(1);
-    assertThat(said()).contains("ofReturnsValueWhenGradeIs3: dropped");
-    assertThat(text(GRADE_SUITE)).isEqualTo(suite);
-    assertThat(run("--existing", "--install", "--budget=1s", "--require=branch=100", "--accept"))
-        .as(said())
-        .isZero();
-    assertThat(text(GRADE_SUITE)).contains("of(2)").doesNotContain("of(3)");
+    assertThat(run(options)).as(said()).isZero();
+    assertThat(text(GRADE_SUITE)).contains("of(2)", "of(3)");
+
+    String installed = "src/test/java/t/GradeFarkasTest.java";
+    file(installed, text(installed).replace("@Test", "/* @requirement R-1,\n * R-2 */ @Test"));
+    assertThat(check()).as(said()).isZero();
+    assertThat(text("farkas-out/report/index.html"))
+        .containsPattern("R-2.*GradeFarkasTest.*passed");
   }
 
   @Test

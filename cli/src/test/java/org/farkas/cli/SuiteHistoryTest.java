@@ -237,6 +237,65 @@ class Tank {
 
   @Test
   @InTier(Tier.ALL)
+  void aRenamedCalleeIsNoChangeButAnotherCalleeIs() throws Exception {
+    file("io.h", "int gauge(int channel);\nint meter(int channel);\n");
+    file("tank.c", "#include \"io.h\"\nint low(void) { return gauge(1) < 9 ? 5 : 6; }\n");
+    generateAndCommit();
+    edit(SUITE, "gauge_calls++;", "gauge_calls++; /* mine */");
+    must("sed -i s/gauge/probe/ io.h tank.c");
+
+    generateAndCommit("--require=mcdc=100");
+    assertThat(said()).doesNotContain("new test");
+
+    must("sed -i 's/channel/&, int gain/; s/probe(1/&, 2/' io.h tank.c");
+    generateAndCommit();
+    assertThat(text(SUITE)).containsOnlyOnce("/* mine */");
+
+    edit("tank.c", "probe", "meter");
+    assertThat(run()).as(said()).isOne();
+    assertThat(changes(true)).isNotEmpty();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void stubsForFunctionPointersKeepTheirNumbers() throws Exception {
+    String old = "int poll(int (*f)(int, long)) { return f(1, 2) ? 3 : 4; }\n";
+    file("tank.c", old);
+    generateAndCommit();
+    file("tank.c", "int ask(char (*g)(void)) { return g() ? 5 : 6; }\n" + old);
+
+    generateAndCommit("--require=mcdc=100");
+
+    assertThat(git("diff HEAD~ -- " + SUITE)).doesNotContain("\n- ");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aRowThatThePreprocessorRemovesFailsNoTestAndEarnsNothing() throws Exception {
+    start();
+    must("sed -i 's/.*FARKAS_TEST(test_full_returns_7.*/#if 0\\n&\\n#endif/' " + SUITE);
+
+    assertThat(check()).as(said()).isZero();
+    assertThat(said()).contains("have not run");
+    assertThat(check("--require=mcdc=100")).as(said()).isOne();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aRunOfOneFileLeavesTheOthersInTheCheck() throws Exception {
+    file("more.c", "int more(void) { return 1; }\n");
+    start();
+
+    assertThat(run("--include=more.c")).as(said()).isZero();
+    assertThat(run(root().resolve("more.c"))).as(said()).isZero();
+
+    assertUnchanged();
+    edit("tank.c", "900", "90");
+    assertThat(check()).as(said()).isOne();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void acceptOnlyLeavesTheOtherFailures() throws Exception {
     start();
     file("tank.c", TANK.replace("900", "901").replace("return 7", "return 8"));

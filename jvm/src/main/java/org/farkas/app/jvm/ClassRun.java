@@ -155,9 +155,12 @@ final class ClassRun {
             Optional.of(
                 new ClassSubject.Committed(
                     kept,
-                    own.sources().isEmpty() ? files : own,
+                    own.sources().isEmpty() ? files : own.withCopyOf(files),
                     sameCode,
                     project.policy().checks())));
+    if (!kept.changes().isEmpty() && !own.sources().equals(files.sources())) {
+      user.note("the tests named <Class>Test below are installed as <Class>FarkasTest");
+    }
     if (project.policy().prune()) {
       kept.prune(
           new ClassMutants(subject.unit(), entry.source()),

@@ -66,6 +66,9 @@ final class ClassSubject implements Subject, JobOptions {
 
   private static final long MIN_PROOF_MILLIS = 2_000;
 
+  /** A slow machine must find the same proofs. */
+  private static final long CHECK_PROOF_MILLIS = 20_000;
+
   /** Strengthening may take this part of the time that the search and the delivery take. */
   private static final double STRENGTHENING_SHARE = 0.35;
 
@@ -331,7 +334,9 @@ final class ClassSubject implements Subject, JobOptions {
     Work proofs =
         work()
             .withBudget(
-                Math.max(MIN_PROOF_MILLIS, unit.allowed(work()).budgetMillis() / PROOF_SHARE));
+                Math.max(
+                    checks() ? CHECK_PROOF_MILLIS : MIN_PROOF_MILLIS,
+                    unit.allowed(work()).budgetMillis() / PROOF_SHARE));
     List<OutputFile> files = new ArrayList<>();
     if (!checks() || !committed.orElseThrow().files().files().isEmpty()) {
       files.add(OutputFile.text(StoredClass.FILE_NAME, stored, false));

@@ -73,7 +73,8 @@ public final class ApiChanges {
         matched(before.types(), typesNow).values().stream().filter(Match::differs).toList();
   }
 
-  private static Map<String, Match> matched(List<Signature> before, List<Signature> now) {
+  /** The clear matches, by their old names. */
+  public static Map<String, Match> matched(List<Signature> before, List<Signature> now) {
     Map<String, Signature> added = new LinkedHashMap<>();
     now.forEach(it -> added.put(it.name(), it));
     Map<String, Match> matches = new TreeMap<>();

@@ -36,6 +36,9 @@ public record CommittedFolder(Path out) {
               + "*.jsonl merge=union linguist-generated\n",
           false);
 
+  /** In the folder of a class, the suite that has run in place of the one there. */
+  public static final String INSTALLED_COPY = ".farkas-installed.java";
+
   private static final String IGNORE = ".gitignore";
 
   private static final String IGNORED =
@@ -164,13 +167,13 @@ public record CommittedFolder(Path out) {
     Settings all = configuration.settings();
     OutputFolder folder = new OutputFolder(out, "", true);
     if (!all.get(Options.ONLY_CHECK) && !all.get(Options.ONLY_MEASURE)) {
-      folder.store(
-          OutputFile.text(
-              Manifest.OPTIONS_FILE,
-              RecordJson.write(
-                  RunRecord.of(
-                      out, path, configuration.given().filter(RunRecord::isCommitted), flags)),
-              false));
+      RunRecord now =
+          RunRecord.of(out, path, configuration.given().filter(RunRecord::isCommitted), flags);
+      RunRecord whole =
+          RecordJson.read(out.resolve(Manifest.OPTIONS_FILE), RunRecord.class)
+              .map(it -> now.widenedBy(it, out))
+              .orElse(now);
+      folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
       append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
       append(IGNORE, IGNORED);
       append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
@@ -185,7 +188,8 @@ public record CommittedFolder(Path out) {
             .filter(
                 it ->
                     Options.declared().contains(it.option())
-                        && !List.of(Options.SPARK_CONF, Options.OUT).contains(it.option()))
+                        && !List.of(Options.SPARK, Options.SPARK_CONF, Options.JOBS, Options.OUT)
+                            .contains(it.option()))
             .map(
                 it ->
                     Shell.word(

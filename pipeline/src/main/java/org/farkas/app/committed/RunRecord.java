@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -80,6 +81,25 @@ public record RunRecord(
                                     ? each
                                     : relative.apply(each))));
     return new RunRecord(FORMAT, relative.apply(path.toString()), options, flags);
+  }
+
+  /** A run of some files must not make later checks skip the others. */
+  RunRecord widenedBy(RunRecord before, Path out) {
+    Path outer = ProjectFiles.real(out).resolve(before.path).normalize();
+    if (!ProjectFiles.real(out).resolve(path).normalize().startsWith(outer)) {
+      return this;
+    }
+    if (!path.equals(before.path) && !path.endsWith(".json")) {
+      return before;
+    }
+    Map<String, List<String>> all = new TreeMap<>(options);
+    all.computeIfPresent(
+        Options.INCLUDE.name(),
+        (name, now) ->
+            Optional.ofNullable(before.options.get(name))
+                .map(old -> Stream.concat(old.stream(), now.stream()).distinct().toList())
+                .orElse(null));
+    return new RunRecord(format, path, all, flags);
   }
 
   private static String withPaths(Option<?> option, String text, UnaryOperator<String> path) {

@@ -49,7 +49,7 @@ public record SuiteRecord(
     ENTRY,
     /** The targets that no search has decided, so that a check need not try them. */
     OPEN,
-    /** The strategy that has found a costly proof. */
+    /** The strategy that has found a proof. */
     PROOF,
     /** The name of a test whose results are not compared. */
     UNCOMPARED,

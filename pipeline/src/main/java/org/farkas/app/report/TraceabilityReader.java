@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.requirements.RequirementsFile;
 import org.farkas.app.requirements.TestLink;
 import org.farkas.base.ProjectFiles;
@@ -102,6 +103,10 @@ final class TraceabilityReader {
 
   /** The files of a unit's suite, the main one first. */
   private List<Path> suiteOf(StoredUnit unit) {
+    Path installed = unit.folder().resolve(CommittedFolder.INSTALLED_COPY);
+    if (Files.exists(installed)) {
+      return List.of(installed);
+    }
     return Stream.concat(
             state(unit)
                 .at("/build/0/parts")
@@ -149,7 +154,9 @@ final class TraceabilityReader {
       add(
           new LinkedTest(
               each.name(),
-              out.relativize(each.file()).toString(),
+              out.relativize(each.file())
+                  .toString()
+                  .replace("/" + CommittedFolder.INSTALLED_COPY, "FarkasTest"),
               result,
               targetsOf(test.stream())),
           each.requirements());

@@ -116,7 +116,7 @@ public record TestLink(Path file, String name, List<String> words, Set<String> r
     Map<Piece, Set<String>> links = new LinkedHashMap<>();
     Set<String> ids = new TreeSet<>();
     for (Piece piece : text.pieces().toList()) {
-      LINK.matcher(piece.tokens().comments())
+      LINK.matcher(piece.tokens().comments().replaceAll(",\\h*\\R[\\h*/]*", ", "))
           .results()
           .forEach(it -> ids.addAll(List.of(it.group(1).split("[,;\\h]+", -1))));
       if (piece.tokens().size() > 0 && !ids.isEmpty()) {

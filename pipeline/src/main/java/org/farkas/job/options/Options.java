@@ -72,8 +72,8 @@ public final class Options {
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
           .help(
               "Search time per function or class. Default: 30s with --function, --all or a single"
-                  + " class; otherwise a share of --total-budget, which is 3s per function.",
-              "In a Java project, no class gets more than --budget.");
+                  + " class; otherwise about 3s per function.",
+              "A project shares out --total-budget. In Java, no class gets more than --budget.");
   public static final Option<String> FRAMEWORK =
       text("framework", "NAME", COMMON, SAME_RESULTS)
           .help(
@@ -93,9 +93,8 @@ public final class Options {
   public static final Option<String> SCOPE =
       text("scope", "function|static|all", CODE, C)
           .help(
-              "Cover only the function, or also its static callees (default), or all callees with"
-                  + " source.",
-              "For test-comp, the default is all.");
+              "Cover the function, also its static callees (default), or all.",
+              "Only callees with source count. For test-comp, the default is all.");
   public static final Option<String> POSTCONDITION =
       text("postcondition", "FUNCTION", CODE, C, NOT_CPP)
           .help(
@@ -122,7 +121,7 @@ public final class Options {
   public static final Option<String> BUILD =
       text("build", "COMMAND|none", RUN, PROJECT, C, SAME_RESULTS)
           .help(
-              "Take files and flags from this build: cmake, meson, autotools or a command.",
+              "Take files and flags from cmake, meson, autotools or a command.",
               "It runs outside the sandbox, with your rights. With 'none', no build runs.");
 
   public static final Option<String> PRESET =
@@ -153,7 +152,9 @@ public final class Options {
           .help("Rewrite or drop the committed tests that fail or no longer apply.");
   public static final Option<String> ACCEPT_ONLY =
       text("accept-only", "PATTERN", RUN, LIST, COMMAND_LINE, SAME_RESULTS)
-          .help("Accept only these tests or functions; * is a wildcard (repeatable).");
+          .help(
+              "Accept only the tests or functions that match (repeatable).",
+              "A * stands for any text.");
   public static final Option<Boolean> PRUNE =
       toggle("prune", RUN, PROJECT, SAME_RESULTS)
           .help("Remove the generated tests that add nothing.");

@@ -35,11 +35,15 @@ final class ExitCauses {
       causes.add("some tests are missing or cannot be run");
     }
     if (!report.changes().stream().allMatch(ModuleReport.Change::acceptable)) {
-      advice.add("Edited tests are yours to fix; only --accept --force overwrites them.");
+      advice.add(
+          "Edited tests are yours to fix; --accept --force would discard all edits, also"
+              + " comments.");
     }
     if (report.changes().stream().anyMatch(ModuleReport.Change::acceptable)) {
       advice.add(
-          "If the change is intended, use %s--accept.".formatted(checks ? "farkas generate " : ""));
+          checks
+              ? "If the change is intended, run farkas generate."
+              : "If the change is intended, use --accept.");
     }
     if (pathsMissing) {
       causes.add("the search for paths is incomplete");

@@ -238,7 +238,8 @@ public final class ProjectSummary {
         style.attention("Changed behaviour") + " (--accept rewrites the expectations)",
         changes(true));
     list(
-        style.attention("Cannot compare") + " (--accept rewrites or drops these tests)",
+        style.attention("Cannot compare")
+            + " (generate adapts these tests if it can; --accept drops the rest)",
         changes(false));
   }
 

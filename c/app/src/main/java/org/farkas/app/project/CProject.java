@@ -439,7 +439,7 @@ public final class CProject implements Project, AutoCloseable {
     }
     List<SuiteBuild> builds = new ArrayList<>();
     modules.forEach(each -> builds.addAll(each.store.build()));
-    builds.addAll(Objects.requireNonNull(stored).orphanedBuilds());
+    builds.addAll(Objects.requireNonNull(stored).otherBuilds(filter::excludes));
     boolean needed =
         measurement.isEmpty() || report.totals().open() + report.totals().notInSuite() > 0;
     return new BuildFiles(this).write(Objects.requireNonNull(stored).builds(), builds, needed);

@@ -16,12 +16,23 @@ import org.jspecify.annotations.NullMarked;
 /** Reads the results of a test program on this machine. */
 @NullMarked
 final class HostResults {
+  /** TAP's plan, and the summaries of GoogleTest, cmocka, CppUTest, Check and Unity. */
+  private static final Pattern TOTAL =
+      Pattern.compile(
+          "(?:1\\.\\.|\\[=+\\] (?:\\w+: )?|OK \\(|\\d+%: Checks: |(?=\\d+ Tests \\d+"
+              + " Failures))(\\d{1,9})\\b");
+
   private final ResultSyntax syntax;
   private final List<String> names;
   private final List<TestOutcome> outcomes = new ArrayList<>();
   private final Set<String> judged = new HashSet<>();
   private TestLog log = new TestLog();
   private boolean failing;
+
+  /**
+   * How many tests the program says it has. The preprocessor may have removed some of the names.
+   */
+  private int announced = Integer.MAX_VALUE;
 
   /** Expects the tests with these names, though the program may give them other titles. */
   HostResults(ResultSyntax syntax, List<String> names) {
@@ -31,6 +42,10 @@ final class HostResults {
 
   /** Returns whether the line ends a test. */
   boolean accept(String line) {
+    Matcher total = TOTAL.matcher(line);
+    if (total.lookingAt()) {
+      announced = Integer.parseInt(total.group(1));
+    }
     Optional<TapVerdict> tap = syntax == ResultSyntax.TAP ? TapVerdict.of(line) : Optional.empty();
     if (tap.isPresent() && !tap.get().title().isEmpty()) {
       tap.get().skipped().ifPresent(log::add);
@@ -90,12 +105,13 @@ final class HostResults {
    * @param status is for the test that was running, if one was
    */
   List<TestOutcome> finish(boolean clean, Status status, String ending) {
-    if (outcomes.size() < names.size()) {
+    int expected = Math.min(names.size(), Math.max(1, announced));
+    if (outcomes.size() < expected) {
       add(names.get(outcomes.size()), status, ending);
     } else if (!clean && outcomes.stream().allMatch(TestOutcome::passed)) {
       add(outcomes.removeLast().title(), status, ending + " after its last test");
     }
-    while (outcomes.size() < names.size()) {
+    while (outcomes.size() < expected) {
       add(names.get(outcomes.size()), Status.NOT_RUN, ending + " before this test");
     }
     return outcomes;

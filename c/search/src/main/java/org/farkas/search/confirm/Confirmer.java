@@ -272,10 +272,10 @@ public final class Confirmer {
       credit(known.withNumber(candidates.size()));
       return;
     }
+    List<StubCall> calls = stored.stubCalls().stream().filter(this::isStillCalled).toList();
+    // Callers know their seeds by identity.
     InputVector inputs =
-        stored
-            .with(stubs)
-            .withStubCalls(stored.stubCalls().stream().filter(this::isStillCalled).toList());
+        (calls.equals(stored.stubCalls()) ? stored : stored.withStubCalls(calls)).with(stubs);
     if (ContractWalk.keeps(inputs, task.options()) && meant(inputs)) {
       ConcreteRun concrete = machine.runConcretely(inputs, instructionLimit());
       instructions += concrete.instructions();

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.committed.SuiteRecord;
@@ -109,6 +110,16 @@ public record ClassFiles(String className, SortedMap<String, byte[]> files) {
     other.put(TESTS + source(false), suite);
     other.put(RECORD, RecordFile.text(record));
     return other;
+  }
+
+  /** The same with an ignored copy of the installed suite that has run, for the reports. */
+  public ClassFiles withCopyOf(ClassFiles installed) {
+    ClassFiles all = copy();
+    String path = TESTS + source(false);
+    if (!decoded(path).equals(installed.decoded(path))) {
+      all.put(CommittedFolder.INSTALLED_COPY, installed.decoded(path));
+    }
+    return all;
   }
 
   /** A file keeps its line ends, and all its bytes if its text is the same. */

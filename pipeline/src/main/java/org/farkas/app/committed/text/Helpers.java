@@ -2,6 +2,8 @@ package org.farkas.app.committed.text;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,8 @@ final class Helpers {
   private static final Pattern OF_C =
       Pattern.compile(
           "(farkas_set_up|(clear|watch)_variables_of)_\\w+|farkas_\\w+_type\\d*(_\\w+)?");
+
+  private static final Pattern POINTER_STUB = Pattern.compile("\\bpointer_stub_\\d+");
 
   private Helpers() {}
 
@@ -50,6 +54,50 @@ final class Helpers {
       }
       suite = suite.renamed(names);
     }
+  }
+
+  /**
+   * Stubs for function pointers are numbered by their first use. Each type keeps its old number.
+   */
+  static SuiteText numberedLike(SuiteText old, SuiteText printed) {
+    Map<String, String> before = pointerStubs(old);
+    Set<String> taken = new HashSet<>(before.values());
+    Map<String, String> names = new HashMap<>();
+    pointerStubs(printed)
+        .forEach(
+            (type, name) ->
+                names.put(
+                    name,
+                    before.computeIfAbsent(
+                        type,
+                        _ ->
+                            Stream.iterate(1, i -> i + 1)
+                                .map(i -> "pointer_stub_" + i)
+                                .filter(taken::add)
+                                .findFirst()
+                                .orElseThrow())));
+    return names.isEmpty()
+        ? printed
+        : printed.map(
+            piece ->
+                POINTER_STUB
+                    .matcher(piece.text())
+                    .replaceAll(it -> names.getOrDefault(it.group(), it.group())));
+  }
+
+  private static Map<String, String> pointerStubs(SuiteText suite) {
+    Map<String, String> byType = new LinkedHashMap<>();
+    for (Piece each :
+        suite
+            .support()
+            .filter(it -> POINTER_STUB.matcher(it.name()).matches() && it.mentions("{"))
+            .toList()) {
+      String type = each.key().replace(each.name(), "");
+      while (byType.putIfAbsent(type, each.name()) != null) {
+        type += "'";
+      }
+    }
+    return byType;
   }
 
   /** Removes the generated helpers that nothing uses, of which compilers would warn. */

@@ -121,6 +121,19 @@ public final class Piece {
     return new Piece(tokens.before(0) + other.text.substring(other.tokens.start(0)));
   }
 
+  /** Puts the comments above it that it has lost from inside its earlier version. */
+  Piece withCommentsIn(Piece earlier) {
+    String lost =
+        IntStream.rangeClosed(1, earlier.tokens.size())
+            .mapToObj(i -> earlier.tokens.before(i).strip())
+            .filter(it -> !text.contains(it))
+            .map(it -> it + "\n")
+            .collect(Collectors.joining());
+    return lost.isEmpty() || !mentions("{")
+        ? this
+        : new Piece(tokens.before(0) + lost + text.substring(tokens.start(0)));
+  }
+
   public Piece renamed(Map<String, String> names) {
     return new Piece(tokens.replaced(i -> names.getOrDefault(tokens.text(i), tokens.text(i))));
   }

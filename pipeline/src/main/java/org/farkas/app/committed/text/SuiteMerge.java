@@ -119,6 +119,17 @@ public final class SuiteMerge {
   /** Merges the pieces of a file, or the rows of a list of tests. */
   private List<Piece> merged(List<Place> places, List<Place> printed, Optional<Piece> list) {
     Map<String, Place> known = places.stream().collect(Collectors.toMap(it -> it.key, it -> it));
+    Map<String, Piece> replaced =
+        places.stream()
+            .filter(it -> it.test.isEmpty() && list.isEmpty())
+            .flatMap(it -> it.piece.stream())
+            .filter(it -> it.mentions("{") && !it.name().isEmpty() && !it.listsTests())
+            .collect(Collectors.groupingBy(Piece::name))
+            .values()
+            .stream()
+            .filter(it -> it.size() == 1)
+            .map(List::getFirst)
+            .collect(Collectors.toMap(Piece::name, it -> it));
     removeObsolete(places, printed, known.keySet(), list);
     int next = 0;
     for (Place each : printed) {
@@ -154,7 +165,10 @@ public final class SuiteMerge {
         places.add(next++, each);
       }
     }
-    return places.stream().flatMap(it -> it.piece.stream()).toList();
+    return places.stream()
+        .flatMap(it -> it.piece.stream())
+        .map(it -> it.withCommentsIn(replaced.getOrDefault(it.name(), it)))
+        .toList();
   }
 
   private void removeObsolete(

@@ -256,6 +256,11 @@ public final class SuiteText {
     return names.isEmpty() ? this : map(piece -> piece.renamed(names).text());
   }
 
+  /** A freshly printed suite with the names that a committed one has for its stubs. */
+  public SuiteText numberedLike(SuiteText committed) {
+    return Helpers.numberedLike(committed, this);
+  }
+
   /** Whether two suites differ only in layout and comments. */
   public boolean hasCodeOf(SuiteText other) {
     return code().equals(other.code());

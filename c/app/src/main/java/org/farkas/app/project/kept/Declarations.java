@@ -23,6 +23,7 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.StubNames;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
 import org.jspecify.annotations.NullMarked;
@@ -30,9 +31,17 @@ import org.jspecify.annotations.NullMarked;
 /** The signatures of a module, and what their changes mean for scenarios. */
 @NullMarked
 final class Declarations {
+  /** Marks the signature of a stub among those of the types. */
+  private static final String STUB = "s";
+
   final List<Signature> functions;
   final List<Signature> types;
   final ApiChanges changes;
+
+  /** The new names of stubbed C functions whose old names are no longer declared. */
+  final Map<String, String> renamedStubs = new TreeMap<>();
+
+  private final List<Signature> stubs;
   private final SourceModel source;
 
   Declarations(ModuleCode code, SuiteRecord before) {
@@ -74,6 +83,26 @@ final class Declarations {
                                     members.stream().map(it -> slot(it.name(), it.type(), ""))))));
     this.types = List.copyOf(all.values());
     this.changes = new ApiChanges(before, functions, types);
+    this.stubs =
+        code.engine().program().module().functions().keySet().stream()
+            .flatMap(it -> source.function(it).stream())
+            .filter(it -> !it.defined() && !it.fromSystemHeader() && it.cpp().isEmpty())
+            .map(
+                it ->
+                    new Signature(
+                        it.name(),
+                        it.name(),
+                        STUB + Signature.hash(StubNames.forPointerTo(it.type())),
+                        List.of()))
+            .toList();
+    ApiChanges.matched(
+            before.types().stream().filter(it -> it.result().startsWith(STUB)).toList(), stubs)
+        .forEach(
+            (old, match) -> {
+              if (source.function(old).isEmpty()) {
+                renamedStubs.put(old, match.now().name());
+              }
+            });
   }
 
   private static Optional<CppEntry> entry(FunctionInfo function) {
@@ -111,7 +140,7 @@ final class Declarations {
     return source.function(function).map(FunctionInfo::qualifiedName).orElse(function);
   }
 
-  /** The types of which a suite names a member. */
+  /** The stubs, and the types of which a suite names a member. */
   List<Signature> typesIn(SuiteText suite) {
     Set<String> members =
         suite.tests().stream()
@@ -125,12 +154,16 @@ final class Declarations {
                                 tokens.is(i - 1, ".", ">") || tokens.text(i).startsWith("private_"))
                         .mapToObj(i -> tokens.text(i).replaceFirst("^private_", "")))
             .collect(Collectors.toSet());
-    return types.stream().filter(it -> !Collections.disjoint(it.names(), members)).toList();
+    return Stream.concat(
+            stubs.stream(), types.stream().filter(it -> !Collections.disjoint(it.names(), members)))
+        .toList();
   }
 
   /** A stored scenario in today's names. */
   Scenario followed(Scenario old) {
-    if (changes.changedFunctions().isEmpty() && changes.changedTypes().isEmpty()) {
+    if (changes.changedFunctions().isEmpty()
+        && changes.changedTypes().isEmpty()
+        && renamedStubs.isEmpty()) {
       return old;
     }
     return new Scenario(
@@ -142,7 +175,7 @@ final class Declarations {
             .map(
                 it ->
                     new Scenario.StubAnswer(
-                        it.function(),
+                        renamedStubs.getOrDefault(it.function(), it.function()),
                         it.call(),
                         it.result().map(this::followed),
                         followed(it.outputs())))

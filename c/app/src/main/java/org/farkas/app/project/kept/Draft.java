@@ -62,6 +62,10 @@ record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
         ProjectLayout.TESTS + "/" + name, text.getBytes(StandardCharsets.ISO_8859_1), true);
   }
 
+  Draft numberedLike(SuiteText committed) {
+    return with(text.numberedLike(committed));
+  }
+
   Draft with(SuiteText other) {
     return new Draft(other, build, others);
   }

@@ -198,7 +198,7 @@ public final class KeptSuite {
     return review.record.sections().stream().filter(it -> it.function().name().equals(function));
   }
 
-  /** The strategies that have found costly proofs for a function. */
+  /** The strategies that have found proofs for a function. */
   public List<String> proversOf(String function) {
     return section(function).flatMap(it -> it.all(Fact.PROOF).stream()).sorted().toList();
   }

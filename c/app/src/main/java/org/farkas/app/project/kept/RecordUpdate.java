@@ -55,7 +55,7 @@ public final class RecordUpdate {
    * The file.
    *
    * @param ledger has the verdicts
-   * @param provers by function, the strategies of its costly proofs
+   * @param provers by function, the strategies of its proofs
    */
   public static OutputFile of(
       SuiteUpdate update, Ledger ledger, Function<String, List<String>> provers) {
@@ -89,6 +89,7 @@ public final class RecordUpdate {
     ModuleHeader now = review.code.header();
     return new SuiteRecord(
         new ModuleHeader(
+                now.root(),
                 now.file(),
                 now.headers(),
                 update.build().stream().toList(),
@@ -207,6 +208,9 @@ public final class RecordUpdate {
           .text(function, proved.negate().and(before::contains))
           .ifPresent(it -> section(function).add(Fact.OPEN, it));
       if (changed.contains(function)
+          || Optional.ofNullable(sections.get(function))
+              .filter(it -> !it.all(Fact.PROOF).isEmpty())
+              .isEmpty()
           || hints.targetsOf(function).stream().anyMatch(proved.and(before::contains))) {
         provers.apply(function).forEach(it -> section(function).add(Fact.PROOF, it));
       }

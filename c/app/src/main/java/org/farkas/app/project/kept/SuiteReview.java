@@ -11,6 +11,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.SuiteRecord;
@@ -145,7 +147,9 @@ final class SuiteReview {
   private Optional<Draft> printed() {
     SequencedMap<String, Candidate> tests = cleanRuns();
     tests.keySet().retainAll(text().tests());
-    return new SuitePrinter(code, draft.map(Draft::build)).print(tests);
+    return new SuitePrinter(code, draft.map(Draft::build))
+        .print(tests)
+        .map(it -> it.numberedLike(text()));
   }
 
   /**
@@ -162,6 +166,27 @@ final class SuiteReview {
     problems.put(name, Change.notCompared(functionOf(name), name, problem));
   }
 
+  private Draft withRenamedStubs(Draft suite) {
+    if (declarations.renamedStubs.isEmpty()) {
+      return suite;
+    }
+    declarations.renamedStubs.forEach(
+        (old, now) -> code.note("the stub %s is now %s".formatted(old, now)));
+    Pattern name = Pattern.compile("\\b(\\w+?)(?=(_(calls?|plan|planned|arguments|rows))?\\b)");
+    return suite.with(
+        text()
+            .map(
+                piece ->
+                    team.owns(text(), piece)
+                        ? piece.text()
+                        : name.matcher(piece.text())
+                            .replaceAll(
+                                it ->
+                                    Matcher.quoteReplacement(
+                                        declarations.renamedStubs.getOrDefault(
+                                            it.group(), it.group())))));
+  }
+
   private void repair(Draft committed) {
     Map<String, String> gone = new HashMap<>();
     text().tests().stream()
@@ -174,11 +199,16 @@ final class SuiteReview {
                     .filter(each -> each.defined() || each.cpp().isPresent())
                     .isEmpty())
         .forEach(it -> gone.put(it, "dropped: the file no longer has its function"));
-    SuiteRepair repair = new SuiteRepair(committed, gone, team, declarations.changes);
+    SuiteRepair repair =
+        new SuiteRepair(withRenamedStubs(committed), gone, team, declarations.changes);
     CommittedSuite.Outcome outcome = repair.run(printed(), code, time.whole());
     if (outcome.end() != End.RAN) {
       ofSuite(outcome.problem());
       return;
+    }
+    if (repair.followed.isEmpty() && !repair.draft.text().hasCodeOf(text())) {
+      code.note(
+          "its suite needs other stubs or includes; old tests do not check new calls or arguments");
     }
     draft = Optional.of(repair.draft);
     followed.addAll(repair.followed.keySet());
@@ -244,6 +274,11 @@ final class SuiteReview {
         unknown.add(test);
       }
     }
+    warn(
+        "have not run",
+        text().tests().stream()
+            .filter(it -> !passed.contains(it) && !problems.containsKey(it))
+            .toList());
     warn("pass, but now cause a fault, so they earn no coverage", faulting);
     warn("earn no coverage, because the suite cannot be instrumented", unknown);
     warn(

@@ -173,7 +173,8 @@ public final class SuiteUpdate {
               }
             });
     added.keySet().removeIf(it -> remarks.get(it) instanceof Remark.LeftOut);
-    Optional<Draft> draft = Draft.of(fresh);
+    Optional<Draft> draft =
+        Draft.of(fresh).map(it -> it.numberedLike(result.map(Draft::text).orElse(it.text())));
     if (mutants && kept.isWritten() && draft.isPresent()) {
       List.copyOf(staying.keySet()).stream()
           .filter(it -> !draft.get().text().codeOf(it).equals(review.text().codeOf(it)))

@@ -161,10 +161,12 @@ record FunctionResult(
                 progress.stages()));
   }
 
-  /** The strategies of its proofs, if those have needed more than a first pass. */
-  List<String> costlyProvers() {
+  /** The strategies of its proofs of some targets, which are given by their ids. */
+  List<String> provers(Set<String> infeasible) {
     return certificates.stream()
-        .filter(_ -> progress.passes() > 1)
+        .filter(
+            it ->
+                it.claims().stream().map(Certificate.Claim::target).anyMatch(infeasible::contains))
         .map(it -> Strategies.proverOf(it.argument()))
         .distinct()
         .toList();

@@ -59,6 +59,7 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   private static final long REVIEW_MILLIS = 800;
   private static final long HINTED_PROOF_MILLIS = 60_000;
+  private static final long LEAST_HINTED_MILLIS = 5_000;
 
   /** The check of one proof must not take much of a total budget. */
   private static final int CHECKS_PER_BUDGET = 60;
@@ -342,25 +343,25 @@ final class FunctionSearch implements SearchPasses.Unit {
   }
 
   /**
-   * Repeats the costly proofs of an earlier run, of which a fresh clone has only the strategies.
+   * Repeats the proofs of an earlier run, of which a fresh clone has only the strategies. They get
+   * ample time, so that a slow machine gives the same verdicts.
    */
   void proveAgain(Set<Target> knownOpen) {
     List<String> provers = module.suite().proversOf(name);
+    Predicate<Target> due = it -> !knownOpen.contains(it) && !result.verdicts().containsKey(it);
+    long millis =
+        policy.checks()
+            ? HINTED_PROOF_MILLIS
+            : Math.clamp(time.spareMillis() / 4, LEAST_HINTED_MILLIS, HINTED_PROOF_MILLIS);
+    if (!provers.isEmpty() && wantedProofs().stream().anyMatch(due)) {
+      proveForAnyState(wantedProofs().stream().filter(due).toList(), time.budget(millis));
+    }
     for (Strategy prover :
         Strategies.plain().stream().filter(it -> provers.contains(it.name())).toList()) {
-      List<Target> targets =
-          wantedTargets().stream()
-              .filter(it -> !knownOpen.contains(it) && !result.verdicts().containsKey(it))
-              .toList();
+      List<Target> targets = wantedTargets().stream().filter(due).toList();
       if (!targets.isEmpty()) {
         guarded(
-            () ->
-                pass(
-                    scope.only(targets),
-                    prover,
-                    time.budget(Math.clamp(time.spareMillis() / 2, 0, HINTED_PROOF_MILLIS)),
-                    1,
-                    PassMerge.Kind.EXTRA));
+            () -> pass(scope.only(targets), prover, time.budget(millis), 1, PassMerge.Kind.EXTRA));
         result = result.withStages(EnumSet.of(Stage.RESTORE));
       }
     }
@@ -442,9 +443,13 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   /** Only adds proofs. Open targets keep their reasons. */
   void proveForAnyState(Budget budget) {
+    proveForAnyState(wantedProofs(), budget);
+  }
+
+  private void proveForAnyState(List<Target> targets, Budget budget) {
     guarded(
         () -> {
-          Ledger ledger = scope.only(wantedProofs());
+          Ledger ledger = scope.only(targets);
           StrategyResult found =
               module.engine.proveForAnyState(name, ledger, budget, module.progress(name));
           adopt(

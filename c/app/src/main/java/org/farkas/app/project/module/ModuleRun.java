@@ -21,7 +21,9 @@ import org.farkas.app.project.kept.SuiteUpdate;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DebugLog;
 import org.farkas.base.json.RecordJson;
+import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
@@ -334,13 +336,19 @@ public final class ModuleRun {
     Optional<SuiteUpdate> update = outcome.update().filter(_ -> module.suite().isWritten());
     List<OutputFile> files = new ArrayList<>(suite.delivered().files());
     if (update.isPresent()) {
+      Ledger ledger = outcome.unit().ledger();
+      Set<String> infeasible =
+          ledger.targets().stream()
+              .filter(it -> ledger.verdict(it) instanceof Verdict.Infeasible)
+              .map(Target::id)
+              .collect(Collectors.toSet());
       files.add(
           RecordUpdate.of(
               update.get(),
-              outcome.unit().ledger(),
+              ledger,
               name ->
                   Optional.ofNullable(searches.get(name))
-                      .map(it -> it.result().costlyProvers())
+                      .map(it -> it.result().provers(infeasible))
                       .orElse(List.of())));
       update.get().notes().forEach(module.user::note);
     }

@@ -198,6 +198,7 @@ public final class OpenModule implements ModuleCode {
             .sorted()
             .toList();
     return new ModuleHeader(
+        layout.resolve("").relativize(layout.root()).toString(),
         file,
         headers,
         List.of(),

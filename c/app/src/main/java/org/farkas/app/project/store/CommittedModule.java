@@ -24,12 +24,14 @@ import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Outline;
 import org.farkas.source.CppOptions;
 import org.farkas.source.Edition;
 import org.jspecify.annotations.NullMarked;
@@ -93,6 +95,10 @@ public record CommittedModule(
     Optional<StoredSuite> any = StoredEntries.suites(folder).findFirst();
     ModuleHeader header =
         new ModuleHeader(
+            out.relativize(folder)
+                .resolve(RecordJson.tree(folder.resolve(Outline.FILE_NAME)).path("root").asText())
+                .normalize()
+                .toString(),
             state.report().file(),
             state.report().functions().stream()
                 .map(ModuleReport.FunctionEntry::file)

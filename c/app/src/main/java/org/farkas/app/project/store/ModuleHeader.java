@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The first line of a module's {@link SuiteRecord}.
  *
+ * @param root from the output folder; the names of files start there
  * @param headers the other files whose functions it tests
  * @param build how its suite is built; empty or one
  * @param program a hash of the flags and linked files for which the suite was written
@@ -20,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ModuleHeader(
+    String root,
     String file,
     List<String> headers,
     List<SuiteBuild> build,

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.committed.RecordFile;
@@ -32,6 +33,7 @@ public final class StoredModules {
   private final List<CommittedModule> all;
   private final Map<Path, CommittedModule> byFile = new HashMap<>();
   private final List<CommittedModule> orphans = new ArrayList<>();
+  private final List<CommittedModule> leftOut = new ArrayList<>();
 
   /**
    * Reads the output folder, and moves the cached results of modules that have other names now.
@@ -44,7 +46,9 @@ public final class StoredModules {
     this.all = CommittedModule.in(layout.resolve(""));
     for (CommittedModule each : all) {
       Path file = Path.of(each.header().file());
-      if (names.containsKey(file) || !isGone(each.header().file())) {
+      if (names.containsKey(file)
+          || !isGone(each.header().file())
+          || Files.exists(layout.resolve(each.header().root()).resolve(file))) {
         byFile.merge(file, each, (one, other) -> one.derived() ? other : one);
       } else {
         orphans.add(each);
@@ -68,6 +72,8 @@ public final class StoredModules {
                 .findFirst()
                 .filter(it -> byFile.putIfAbsent(file, it) == null)
                 .ifPresent(orphans::remove));
+    leftOut.addAll(byFile.values());
+    names.keySet().forEach(file -> leftOut.removeIf(it -> it.equals(byFile.get(file))));
   }
 
   /** The sources and headers that have tests in an output folder, named from the project's root. */
@@ -160,8 +166,14 @@ public final class StoredModules {
     return left;
   }
 
-  /** The builds of the suites that stay although their files are gone. */
-  public List<SuiteBuild> orphanedBuilds() {
-    return orphans.stream().flatMap(it -> it.build().stream()).toList();
+  /**
+   * The builds of the suites that stay although their files are gone, or are no part of the run.
+   */
+  public List<SuiteBuild> otherBuilds(Predicate<Path> excluded) {
+    return Stream.concat(
+            orphans.stream(),
+            leftOut.stream().filter(it -> !excluded.test(Path.of(it.header().file()))))
+        .flatMap(it -> it.build().stream())
+        .toList();
   }
 }
