@@ -78,6 +78,7 @@ final class Cli {
     program.addSubcommand(new ExplainCommand(session));
     program.addSubcommand(new ReplayCommand(session));
     program.addSubcommand(new CertifyCommand(session));
+    program.addSubcommand(new MergeCommand(session));
     program.addSubcommand(new DoctorCommand(session));
     return program;
   }

@@ -90,6 +90,7 @@ class ManualTest {
   void theFarkasCommandsOfEachCiJobWriteTheFilesThatItPublishes() throws Exception {
     List<Block> jobs = ManualPage.read(ManualPage.CI_PAGE).ciJobs();
     assertThat(jobs).isNotEmpty();
+    assertThat(run("cd examples/greenhouse && farkas generate .").status()).isZero();
     for (Block job : jobs) {
       for (String command : matches("(?m)(?<=[ /])farkas [a-z].*", job.text())) {
         Result result = run("cd examples/greenhouse && " + command);

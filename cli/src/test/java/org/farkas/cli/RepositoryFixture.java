@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** A project whose output folder is committed with Git. */
@@ -18,6 +19,12 @@ abstract class RepositoryFixture extends ProjectFixture {
 
   String git(String arguments) throws Exception {
     return must("git -c user.name=t -c user.email=t@example.invalid " + arguments);
+  }
+
+  void useMergeDriver() throws Exception {
+    git(
+        "config merge.farkas.driver 'FARKAS_NO_BUILD=1 \"%s\" merge %%O %%A %%B %%P'"
+            .formatted(Path.of("../farkas").toRealPath()));
   }
 
   void commit() throws Exception {

@@ -294,6 +294,32 @@ class Tank {
     assertThat(check()).as(said()).isOne();
   }
 
+  @ParameterizedTest
+  @InTier(Tier.ALL)
+  @CsvSource({"c,plain", "c,cmocka", "c,cpputest", "cpp,plain"})
+  void theDriverMergesNewStubsAtOnePlace(String language, String framework) throws Exception {
+    String source = "tank." + language;
+    String[] options = {"--framework", framework, "--accept", "--require=mcdc=100"};
+    file(source, "int gauge(int), meter(void), rebate(int);\n" + TANK);
+    generateAndCommit(options);
+    useMergeDriver();
+    git("branch topic");
+    edit(source, "return 3;", "return gauge(1) ? 5 : 3;");
+    generateAndCommit(options);
+    git("checkout -q topic");
+    edit(source, "return 900;", "return rebate(2) ? 800 : 900;");
+    generateAndCommit(options);
+
+    git("merge --no-edit main");
+
+    assertThat(check("--require=mcdc=100")).as(said()).isZero();
+    edit(source, "return 400;", "return meter() ? 1 : 400;");
+    generateAndCommit(options);
+    if (language.equals("c") && framework.equals("plain")) {
+      assertThat(text(SUITE)).contains("meter_calls = meter_planned = 0");
+    }
+  }
+
   @Test
   @InTier(Tier.ALL)
   void acceptOnlyLeavesTheOtherFailures() throws Exception {

@@ -39,6 +39,13 @@ public record CommittedFolder(Path out) {
   /** In the folder of a class, the suite that has run in place of the one there. */
   public static final String INSTALLED_COPY = ".farkas-installed.java";
 
+  private static final String MERGE_DRIVER =
+"""
+# To merge new stubs and imports too: git config merge.farkas.driver 'farkas merge %O %A %B %P'
+/tests/*test_*.c* merge=farkas
+*Test.java merge=farkas
+""";
+
   private static final String IGNORE = ".gitignore";
 
   private static final String IGNORED =
@@ -175,6 +182,7 @@ public record CommittedFolder(Path out) {
               .orElse(now);
       folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
       append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
+      append(ATTRIBUTES.path(), MERGE_DRIVER);
       append(IGNORE, IGNORED);
       append(IGNORE, language == Option.Language.JAVA ? IGNORED_FOR_JAVA : IGNORED_FOR_C);
     }

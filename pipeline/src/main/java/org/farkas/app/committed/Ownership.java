@@ -37,8 +37,8 @@ public record Ownership(
     Set<String> code =
         suite
             .support()
+            .filter(it -> !record.support().containsAll(suite.partsOf(it)))
             .map(suite::stampOf)
-            .filter(it -> !record.support().contains(it))
             .collect(Collectors.toSet());
     return new Ownership(tests, recoded, code, deleted);
   }
@@ -63,8 +63,8 @@ public record Ownership(
   public Set<String> generatedIn(SuiteText suite) {
     return suite
         .support()
-        .map(suite::stampOf)
-        .filter(it -> !code.contains(it))
+        .filter(it -> !code.contains(suite.stampOf(it)))
+        .flatMap(it -> suite.partsOf(it).stream())
         .collect(Collectors.toSet());
   }
 }

@@ -52,6 +52,11 @@ public final class Piece {
         && name().matches("main|farkas_main|farkas_tests(_\\w*)?");
   }
 
+  /** Whether it has a statement for each stub of a C suite. */
+  boolean resetsState() {
+    return name().equals("farkas_reset") && mentions("{");
+  }
+
   boolean mentions(String word) {
     return text.contains(word) && tokens.texts().anyMatch(word::equals);
   }

@@ -214,6 +214,13 @@ public final class SuiteText {
             .stamp();
   }
 
+  /** The stamps of its statements if a merge may combine those of two branches; else its own. */
+  public List<String> partsOf(Piece support) {
+    return support.resetsState()
+        ? Splitter.rows(support).stream().map(Piece::stamp).toList()
+        : List.of(stampOf(support));
+  }
+
   public Stream<Piece> support() {
     return pieces().filter(it -> !owners.containsKey(it) && !it.text().isBlank());
   }

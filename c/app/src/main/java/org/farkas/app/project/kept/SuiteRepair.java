@@ -94,7 +94,7 @@ final class SuiteRepair {
     for (Piece piece : errors.keySet()) {
       if (tried.testOf(piece).isEmpty()
           && !team.owns(tried, piece)
-          && !sound.contains(tried.stampOf(piece))) {
+          && !sound.containsAll(tried.partsOf(piece))) {
         String text = changes.followed(piece.text());
         edits.put(
             piece.text(),

@@ -318,7 +318,7 @@ public final class SuiteUpdate {
                     it.text()
                         .support()
                         .filter(piece -> piece.tokens().size() > 0)
-                        .map(it.text()::stampOf))
+                        .flatMap(piece -> it.text().partsOf(piece).stream()))
             .allMatch(support::contains)) {
       Optional<SuiteCoverage> coverage = SuiteCoverage.of(tried, review.code, whole);
       Stream.concat(staying.values().stream(), added.values().stream())
