@@ -87,14 +87,14 @@ final class SourceEdits {
                   line ->
                       byFile
                           .computeIfAbsent(
-                              file, _ -> new TreeSet<>(Comparator.comparing(Negation::line)))
+                              file, _ -> new TreeSet<>(Comparator.comparingInt(Negation::line)))
                           .add(new Negation(file, line - 1)));
         }
       }
     }
     List<Negation> most =
         byFile.values().stream()
-            .max(Comparator.comparing(TreeSet::size))
+            .max(Comparator.comparingInt(TreeSet::size))
             .map(List::copyOf)
             .orElse(List.of());
     if (most.size() < 2) {

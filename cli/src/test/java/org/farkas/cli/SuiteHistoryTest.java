@@ -199,8 +199,10 @@ cpp | mv tank.cpp basin.cpp
   @InTier(Tier.ALL)
   void aNewOverloadLeavesTheOthersTheirTests() throws Exception {
     String two =
-        "int fee(int a) { return a > 3 ? 1 : 2; }\n"
-            + "int fee(int a, int b) { return a > b ? 3 : 4; }\n";
+"""
+int fee(int a) { return a > 3 ? 1 : 2; }
+int fee(int a, int b) { return a > b ? 3 : 4; }
+""";
     file("tank.cpp", two);
     generateAndCommit("--framework=plain");
     file("tank.cpp", "int fee() { return 9; }\n" + two.replace(": 4", ": 5"));

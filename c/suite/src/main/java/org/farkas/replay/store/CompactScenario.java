@@ -158,7 +158,7 @@ public final class CompactScenario {
     Optional.ofNullable(step.group(2))
         .ifPresent(it -> arguments.putFirst(Scenario.RECEIVER, new ScenarioValue.Made(it, false)));
     return new Scenario.Operation(
-        Scenario.Form.values()[FORMS.indexOf(step.group(3))],
+        List.of(Scenario.Form.values()).get(FORMS.indexOf(step.group(3))),
         expanded(step.group(4), unit),
         arguments,
         Optional.ofNullable(step.group(1)),
