@@ -20,8 +20,11 @@ public final class History implements Callable<Integer> {
   @Option(names = "--set", description = "work or blind")
   String set = "blind";
 
-  @Option(names = "--language", split = ",")
-  List<String> languages = List.of("c", "cpp", "java");
+  @Option(
+      names = "--language",
+      split = ",",
+      description = "c, cpp or java; each takes up to 20 minutes")
+  List<String> languages = List.of("c");
 
   @Option(names = "--folder", description = "holds each clone as OWNER/NAME")
   Path folder = Path.of(System.getProperty("user.home"), "farkas-field");

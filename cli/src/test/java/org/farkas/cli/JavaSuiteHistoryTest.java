@@ -76,6 +76,15 @@ class LockerTest {
     assertThat(changes(true)).containsExactlyInAnyOrder("LockerTest.rows", "LockerTest$Keys.nine");
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void aDisabledClassEarnsNothing() throws Exception {
+    edit(SUITE, "class LockerTest", "@org.junit.jupiter.api.Disabled class LockerTest");
+
+    assertThat(check("--require=branch=1")).as(said()).isOne();
+    assertThat(project().findValues("difference")).isEmpty();
+  }
+
   @ParameterizedTest
   @InTier(Tier.ALL)
   @ValueSource(

@@ -124,8 +124,11 @@ public record ModuleReport(
    *
    * @param compared whether the test has run and failed; else nothing is known of the behaviour
    */
-  public record Change(String function, String test, String difference, boolean compared) {
-    private static final String EDITED = " (edited by hand: fix or delete it)";
+  public record Change(
+      String function, String test, String difference, boolean compared, boolean edited) {
+    public Change(String function, String test, String difference, boolean compared) {
+      this(function, test, difference, compared, false);
+    }
 
     public static Change failed(String function, String test, String difference) {
       return new Change(function, test, difference, true);
@@ -140,17 +143,13 @@ public record ModuleReport(
     }
 
     public Change in(String other) {
-      return new Change(other, test, difference, compared);
+      return new Change(other, test, difference, compared, edited);
     }
 
     /** The same for a test that {@code --accept} leaves alone. */
     public Change ofEditedTest() {
-      return new Change(function, test, difference + EDITED, compared);
-    }
-
-    /** Whether {@code --accept} alone resolves it. */
-    public boolean acceptable() {
-      return !difference.endsWith(EDITED);
+      return new Change(
+          function, test, difference + " (edited by hand: fix or delete it)", compared, true);
     }
 
     /** A note for each change that {@code --accept} has let pass. */

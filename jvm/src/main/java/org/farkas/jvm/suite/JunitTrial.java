@@ -52,7 +52,9 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
         methods(
             compiled.classes(), "org/junit/(\\w+/)*((Parameterized|Repeated)?Test|TestFactory)");
     List<Messages.RunTest> disabled =
-        methods(compiled.classes(), junit.type("Disabled").replace('.', '/'));
+        methods(compiled.classes(), junit.type("Disabled").replace('.', '/')).stream()
+            .filter(all::contains)
+            .toList();
     List<Messages.RunTest> enabled = all.stream().filter(each -> !disabled.contains(each)).toList();
     Map<String, byte[]> portable = JdkSpecificLines.without(compiled.classes(), sources);
     List<Suite.Test> tests = new ArrayList<>(run(enabled, portable, varied));
@@ -213,7 +215,10 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     return covered;
   }
 
-  /** The methods whose annotation matches a pattern; those of the findings come last. */
+  /**
+   * The methods with an annotation that matches, or in a class with one; those of the findings come
+   * last.
+   */
   private static List<Messages.RunTest> methods(Map<String, byte[]> classes, String annotation) {
     List<Messages.RunTest> found = new ArrayList<>();
     classes.forEach(
@@ -223,7 +228,9 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
           node.methods.stream()
               .filter(
                   method ->
-                      Stream.ofNullable(method.visibleAnnotations)
+                      Stream.concat(
+                              Stream.ofNullable(node.visibleAnnotations),
+                              Stream.ofNullable(method.visibleAnnotations))
                           .flatMap(List::stream)
                           .anyMatch(each -> each.desc.matches("L" + annotation + ";")))
               .forEach(method -> found.add(new Messages.RunTest(name, method.name, FUEL)));

@@ -34,12 +34,12 @@ final class ExitCauses {
     if (!report.changes().stream().allMatch(ModuleReport.Change::compared)) {
       causes.add("some tests are missing or cannot be run");
     }
-    if (!report.changes().stream().allMatch(ModuleReport.Change::acceptable)) {
+    if (report.changes().stream().anyMatch(ModuleReport.Change::edited)) {
       advice.add(
           "Edited tests are yours to fix; --accept --force would discard all edits, also"
               + " comments.");
     }
-    if (report.changes().stream().anyMatch(ModuleReport.Change::acceptable)) {
+    if (!report.changes().stream().allMatch(ModuleReport.Change::edited)) {
       advice.add(
           checks
               ? "If the change is intended, run farkas generate."
