@@ -85,6 +85,16 @@ class LockerTest {
     assertThat(project().findValues("difference")).isEmpty();
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void aFreshCloneHasNoClassPathAndStillReplays() throws Exception {
+    assertThat(git("ls-files")).doesNotContain("subject.json");
+    dropResults();
+
+    assertThat(farkas("replay", output().toString())).as(said()).isZero();
+    assertUnchanged();
+  }
+
   @ParameterizedTest
   @InTier(Tier.ALL)
   @ValueSource(

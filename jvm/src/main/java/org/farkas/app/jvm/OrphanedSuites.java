@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
@@ -59,7 +60,10 @@ final class OrphanedSuites {
 
   /** Whether a project run of the same path has written a folder, and its source is readable. */
   private static boolean isOf(JavaCode code, Path folder) {
-    String path = RecordJson.tree(folder.resolve(StoredClass.FILE_NAME)).path("path").asText();
+    String stored = RecordJson.tree(folder.resolve(StoredClass.FILE_NAME)).path("path").asText();
+    CommittedFolder committed = new CommittedFolder(folder.resolveSibling(""));
+    String path =
+        stored.isEmpty() && committed.exists() ? "../" + committed.command().path() : stored;
     String file = String.valueOf(folder.getFileName()).replace('.', '/') + ".java";
     return Stream.of(ClassRun.STATE_FILE, ClassFiles.RECORD)
             .map(folder::resolve)

@@ -91,6 +91,7 @@ public record CommittedFolder(Path out) {
       /*/module.json
       /*/outline.json
       /*/result.json
+      /*/subject.json
       """;
 
   /** The output folder that holds the folder of a module, function or class, or is that path. */
