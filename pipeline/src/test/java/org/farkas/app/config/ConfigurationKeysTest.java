@@ -14,6 +14,6 @@ class ConfigurationKeysTest {
     assertThat(names).doesNotHaveDuplicates();
     assertThat(names.stream().filter(name -> !ConfigurationFile.names().contains(name)))
         .containsExactlyInAnyOrder(
-            "config", "function", "all", "class", "resume", "allow-uncontained");
+            "accept-only", "config", "function", "all", "class", "resume", "allow-uncontained");
   }
 }
