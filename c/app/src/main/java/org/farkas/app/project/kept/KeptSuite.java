@@ -100,6 +100,8 @@ public final class KeptSuite {
   private boolean needsRewriting() {
     Optional<SuiteBuild> build = review.draft.map(Draft::build);
     return !review.hasRun
+        || (review.code.header().allCalls() != committed.orElseThrow().header().allCalls()
+            && !review.team.hasText())
         || (options.force() && review.team.hasEdits())
         || !build.orElseThrow().framework().equals(new SuitePrinter(review.code, build).wanted());
   }

@@ -94,6 +94,7 @@ public final class RecordUpdate {
                 now.headers(),
                 update.build().stream().toList(),
                 now.program(),
+                now.allCalls(),
                 now.edition(),
                 now.stubbed())
             .json(),

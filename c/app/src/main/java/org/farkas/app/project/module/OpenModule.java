@@ -203,6 +203,7 @@ public final class OpenModule implements ModuleCode {
         headers,
         List.of(),
         ModuleHeader.program(paths.flags(), paths.otherNames()),
+        options.general().assertsAllCalls(),
         options.general().source().entries().cpp().edition(),
         stubbed);
   }

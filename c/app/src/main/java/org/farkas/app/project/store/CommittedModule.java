@@ -111,6 +111,7 @@ public record CommittedModule(
                             it.flags(),
                             it.settings().getOrDefault(InputsFile.OTHERS, "").lines().toList()))
                 .orElse(""),
+            /* allCalls= */ false,
             any.map(StoredSuite::cpp)
                 .filter(it -> it.has(Edition.Feature.REWRITABLE_TESTS))
                 .map(CppOptions::edition)
