@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.base.FrontEndPass;
 import org.farkas.report.console.Style;
@@ -139,9 +140,11 @@ class RepeatedWorkTest extends CommandLineFixture {
 
     passes(Files.writeString(folder.resolve(name), text + "} return -1; }"));
 
-    assertThat(log.toString().lines().filter(line -> line.contains("its output: 1..")))
+    assertThat(
+            Stream.of(log.toString().split("its output: ", -1))
+                .filter(run -> run.contains("ok 1 - ")))
         .hasSizeGreaterThan(1)
-        .filteredOn(line -> !line.endsWith("1..1"))
+        .filteredOn(run -> run.contains("ok 2 - "))
         .hasSize(1);
   }
 
