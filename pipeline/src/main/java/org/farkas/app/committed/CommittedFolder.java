@@ -32,8 +32,10 @@ public record CommittedFolder(Path out) {
   public static final OutputFile ATTRIBUTES =
       OutputFile.text(
           ".gitattributes",
-          "# Farkas reads the lines of both sides of a merge.\n"
-              + "*.jsonl merge=union linguist-generated\n",
+"""
+# Farkas reads the lines of both sides of a merge.
+*.jsonl merge=union linguist-generated
+""",
           false);
 
   /** In the folder of a class, the suite that has run in place of the one there. */
