@@ -3,7 +3,6 @@ package org.farkas.job;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -43,8 +42,7 @@ public final class UnitFolder {
    * @param files those of interest to the user
    * @param status the worst problem that was reported; not whether targets are open
    */
-  public record Written(
-      Report report, List<Path> files, Optional<String> advice, ExitStatus status) {}
+  public record Written(Report report, List<Path> files, ExitStatus status) {}
 
   public UnitFolder(Subject subject, String function, UserInterface user) {
     this.subject = subject;
@@ -107,7 +105,7 @@ public final class UnitFolder {
                 effort.measured((System.nanoTime() - startNanos) / 1_000_000, PeakMemory.bytes()));
     ExitStatus status = suite.tellProblem(user);
     List<Path> files = write(suite, Outline.of(model, scope, subject.root(), folder.path()));
-    return new Written(suite.report(), files, suite.outcome().advice(suite.report()), status);
+    return new Written(suite.report(), files, status);
   }
 
   private UnitOutcome search(Subject.Unit unit, UnitPipeline.Passage passage) {

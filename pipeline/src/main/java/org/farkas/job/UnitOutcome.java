@@ -82,9 +82,4 @@ public interface UnitOutcome {
   default Report complete(Report report, SuitePlan plan) {
     return report;
   }
-
-  /** An option to try next, shown after the summary. */
-  default Optional<String> advice(Report report) {
-    return Optional.empty();
-  }
 }

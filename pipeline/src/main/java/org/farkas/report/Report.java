@@ -182,6 +182,7 @@ public record Report(
    *     which says it
    * @param remark what its place in the test program is, unless it simply stands there
    * @param oracle what the user's oracle says of it
+   * @param redirected whether it needs a build with redirected accesses
    * @param nativeOnly whether sanitizers have checked its run, in place of an analysis
    */
   public record TestEntry(
@@ -194,7 +195,8 @@ public record Report(
       Optional<RunFault> fault,
       Optional<Remark> remark,
       Optional<OracleVerdict> oracle,
-      boolean nativeOnly) {
+      boolean nativeOnly,
+      boolean redirected) {
     public TestEntry {
       covers = List.copyOf(covers);
     }
@@ -219,7 +221,7 @@ public record Report(
 
     TestEntry covering(List<String> ids) {
       return new TestEntry(
-          id, calls, inputs, outcome, ids, clean, fault, remark, oracle, nativeOnly);
+          id, calls, inputs, outcome, ids, clean, fault, remark, oracle, nativeOnly, redirected);
     }
   }
 

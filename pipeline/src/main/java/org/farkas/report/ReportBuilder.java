@@ -255,7 +255,8 @@ public final class ReportBuilder {
               candidate.fault(),
               remark(planned.name(), candidate.run()),
               Optional.empty(),
-              candidate.nativeOnly()));
+              candidate.nativeOnly(),
+              candidate.redirected()));
     }
     for (int i = 0; i < found.findings().size(); i++) {
       SearchResult.Fault finding = found.findings().get(i);
@@ -273,6 +274,7 @@ public final class ReportBuilder {
               Optional.empty(),
               remark(plan.findings().get(i), finding.run()),
               Optional.empty(),
+              false,
               false));
     }
     ledger.existingTests().keySet().forEach(test -> result.add(existing(test)));
@@ -292,6 +294,7 @@ public final class ReportBuilder {
             ? Optional.empty()
             : Optional.of(new Remark.Existing()),
         Optional.empty(),
+        false,
         false);
   }
 

@@ -67,6 +67,7 @@ public record SearchResult(
    * @param cost how much a reader must take in; of equivalent tests the cheapest is chosen
    * @param stored whether it comes from an earlier suite, and so stays in the new one
    * @param abnormal whether its call does not return, or an allocation fails in it
+   * @param redirected whether it needs a build with redirected accesses
    * @param nativeOnly whether sanitizers have checked its run, in place of an analysis
    */
   public record Test(
@@ -76,10 +77,11 @@ public record SearchResult(
       long cost,
       boolean stored,
       boolean abnormal,
-      boolean nativeOnly) {
+      boolean nativeOnly,
+      boolean redirected) {
     /** A test that returns. */
     public Test(int number, Run run, Optional<RunFault> fault, long cost, boolean stored) {
-      this(number, run, fault, cost, stored, false, false);
+      this(number, run, fault, cost, stored, false, false, false);
     }
   }
 

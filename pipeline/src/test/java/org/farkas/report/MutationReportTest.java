@@ -124,6 +124,7 @@ class MutationReportTest {
         Optional.empty(),
         remark,
         Optional.empty(),
+        false,
         false);
   }
 

@@ -24,6 +24,7 @@ import org.farkas.strategy.allpaths.PathSink;
 import org.farkas.strategy.allpaths.PathsFound;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.SeedFit;
+import org.farkas.testcase.played.Played;
 import org.farkas.testcase.scenario.Scenario;
 
 /**
@@ -38,8 +39,8 @@ public interface UnitEngine extends CheckedProgram, UnitSearcher, UnitWriter {
   /** Names of the functions that a function may call, through pointers too. */
   Collection<String> callees(String function);
 
-  /** Whether a function, or one that it calls, reads volatile objects. */
-  boolean readsVolatile(String function);
+  /** What the tests of a function can do in place of its surroundings. */
+  Played playable(String function, GenerateOptions options);
 
   /** Whether the body of a function compares values. */
   boolean compares(String function);

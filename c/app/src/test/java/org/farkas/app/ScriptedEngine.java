@@ -35,6 +35,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.played.Played;
 import org.farkas.trace.Trace;
 
 /** An engine whose searches replay what a test wrote down: traces per function, or an action. */
@@ -185,8 +186,8 @@ public final class ScriptedEngine implements UnitEngine {
   }
 
   @Override
-  public boolean readsVolatile(String function) {
-    return false;
+  public Played playable(String function, GenerateOptions options) {
+    return Played.NONE;
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.farkas.plan;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObservedCall;
@@ -11,6 +12,21 @@ import org.farkas.testcase.ObservedCall.Contents;
 public sealed interface Check {
   /** Whether a run certainly breaks the check. What is not known of the run breaks none. */
   boolean failsIn(Outcome run);
+
+  record ErrorNumber(int expected) implements Check {
+    @Override
+    public boolean failsIn(Outcome run) {
+      return run.details().filter(end -> end.accesses().errorNumber() != expected).isPresent();
+    }
+  }
+
+  /** The writes to device registers, in their order. */
+  record Writes(List<Accesses.Write> expected) implements Check {
+    @Override
+    public boolean failsIn(Outcome run) {
+      return run.details().filter(end -> !end.accesses().registers().equals(expected)).isPresent();
+    }
+  }
 
   /** The call returns, exits with a status, ends with a signal, or is stopped by the test. */
   record Ends(RunEnd end) implements Check {

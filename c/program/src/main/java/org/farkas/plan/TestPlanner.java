@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.observe.Observation;
 import org.farkas.ir.MutantSwitch;
@@ -61,6 +62,13 @@ public final class TestPlanner {
       addObjects(inputs, run, checks);
       addCalls(inputs, run, checks);
       run.details().ifPresent(end -> addHeap(inputs, end, checks));
+      Accesses accesses = run.details().map(Observation.End::accesses).orElse(Accesses.NONE);
+      if (accesses.errorNumber() != 0) {
+        checks.add(new Check.ErrorNumber(accesses.errorNumber()));
+      }
+      if (accesses.hasOrder()) {
+        checks.add(new Check.Writes(accesses.registers()));
+      }
     }
     return new TestPlan(inputs, List.copyOf(checks), this);
   }

@@ -45,6 +45,7 @@ import org.farkas.source.stubs.StubSummaries;
  * @param imports which functions and types are known from the other files alone
  * @param constants the macros and enumerators by which the file names values
  * @param stubs what is known of the functions that are stubs, by the names of the stubs
+ * @param tableEnds by a symbol of the linker, the variable whose end it marks
  */
 public record SourceModel(
     Path file,
@@ -66,7 +67,8 @@ public record SourceModel(
     EdgeModel edges,
     List<Mutant> mutants,
     NamedConstants constants,
-    StubSummaries stubs)
+    StubSummaries stubs,
+    Map<String, String> tableEnds)
     implements DecisionModel {
 
   public SourceModel {
@@ -111,7 +113,8 @@ public record SourceModel(
         EdgeModel.NONE,
         List.of(),
         NamedConstants.NONE,
-        StubSummaries.NONE);
+        StubSummaries.NONE,
+        Map.of());
   }
 
   public Language language() {
@@ -212,6 +215,12 @@ public record SourceModel(
     return copy.model();
   }
 
+  public SourceModel withTableEnds(Map<String, String> ends) {
+    Copy copy = new Copy();
+    copy.tableEnds = ends;
+    return copy.model();
+  }
+
   /** The same with one variable more. */
   SourceModel withVariable(VariableInfo variable) {
     List<VariableInfo> all = new ArrayList<>(variables);
@@ -300,6 +309,7 @@ public record SourceModel(
     List<FunctionInfo> sequences = sequences();
     Imports imports = imports();
     StubSummaries stubs = stubs();
+    Map<String, String> tableEnds = tableEnds();
 
     SourceModel model() {
       return new SourceModel(
@@ -322,7 +332,8 @@ public record SourceModel(
           edges,
           mutants,
           constants,
-          stubs);
+          stubs,
+          tableEnds);
     }
   }
 }

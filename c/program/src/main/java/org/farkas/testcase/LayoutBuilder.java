@@ -90,7 +90,7 @@ public final class LayoutBuilder {
       builder.lay(function, variables);
     }
     ArrayRoom.addUnlisted(builder.drafts.all());
-    return builder.finish(function);
+    return options.played().withSentinels(builder.finish(function));
   }
 
   private void lay(FunctionInfo function, Set<String> variables) {

@@ -16,7 +16,7 @@ import org.farkas.trace.Trace;
  * @param stubCalls number of calls per stub
  * @param undefinedOperations how often a check of UBSan failed, for undefined behaviour that the
  *     machine does not detect
- * @param firstUndefined the kind of the first of them, as the harness numbers it
+ * @param firstUndefined the code of the first; see {@link FailedCheck}
  */
 public record NativeRun(
     RunEnd end,
@@ -28,19 +28,6 @@ public record NativeRun(
     long nanos,
     int undefinedOperations,
     int firstUndefined) {
-
-  private static final List<String> UNDEFINED =
-      List.of(
-          "a shift is out of range",
-          "an index is outside its array",
-          "it uses a null or misaligned pointer",
-          "pointer arithmetic overflows, or starts at a null pointer",
-          "the length of an array is not positive",
-          "a bool or enumeration has an invalid value",
-          "a library function gets a null pointer",
-          "an integer operation overflows",
-          "a built-in function gets an invalid argument",
-          "it frees an input, which is a variable in a test");
 
   /** A run in which no check of UBSan failed. */
   public NativeRun(
@@ -56,11 +43,10 @@ public record NativeRun(
 
   /** What the first check of UBSan that failed says. The unit may have overwritten its number. */
   public Optional<String> undefinedBehaviour() {
-    return Optional.of(undefinedBehaviour(firstUndefined)).filter(_ -> undefinedOperations > 0);
+    return failedCheck().map(FailedCheck::text);
   }
 
-  /** What a check has found, by the run-time's number for it. */
-  public static String undefinedBehaviour(int check) {
-    return UNDEFINED.get(Math.floorMod(check, UNDEFINED.size()));
+  public Optional<FailedCheck> failedCheck() {
+    return Optional.of(new FailedCheck(firstUndefined)).filter(_ -> undefinedOperations > 0);
   }
 }

@@ -13,6 +13,8 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.played.Played;
 
 /**
  * Whether the bytes of stored inputs still fit a function, which may have changed since. If they
@@ -84,7 +86,7 @@ public final class SeedFit {
     }
     for (StubCall call : stored.stubCalls()) {
       if (!StubNames.isPointerStub(call.function())) {
-        stub(source, call.function());
+        stubType(source, call.function());
       }
     }
     int own = stored.layout().objects().size();
@@ -185,8 +187,16 @@ public final class SeedFit {
     throw new Misfit("the address of '" + object.name() + "' no longer has a name");
   }
 
+  /** The type of a stub, or that under which an effect is planned. */
+  public static CType.Function stubType(SourceModel source, String name) throws Misfit {
+    Optional<CType> values = Effect.named(name).flatMap(it -> it.type(source));
+    return values.isPresent()
+        ? new CType.Function(values.get(), List.of(), false, true)
+        : stub(source, name).type();
+  }
+
   private CType result(InputObject object, String name) throws Misfit {
-    return StubNames.isPointerStub(name) ? untyped(object) : stub(source, name).type().result();
+    return StubNames.isPointerStub(name) ? untyped(object) : stubType(source, name).result();
   }
 
   private CType output(InputObject object, String name, int parameter) throws Misfit {
@@ -208,7 +218,7 @@ public final class SeedFit {
   public static FunctionInfo stub(SourceModel source, String name) throws Misfit {
     return source
         .function(name)
-        .filter(each -> !each.defined())
+        .filter(each -> !each.defined() || Played.isWeak(name, source))
         .orElseThrow(() -> new Misfit("'" + name + "' is no longer a stub"));
   }
 

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Postcondition;
+import org.farkas.testcase.played.Played;
 
 /**
  * What the user fixes about the inputs. Keys are paths as in {@link InputPath}: {@code
@@ -39,7 +40,8 @@ public record ShapeOptions(
     SortedSet<String> notNull,
     boolean globalsAreInputs,
     List<Aliases.Alias> aliases,
-    boolean sparseArrays) {
+    boolean sparseArrays,
+    Played played) {
 
   /** Nothing fixed. */
   public static final ShapeOptions DEFAULT =
@@ -52,6 +54,32 @@ public record ShapeOptions(
     buffers = Collections.unmodifiableSortedSet(new TreeSet<>(buffers));
     notNull = Collections.unmodifiableSortedSet(new TreeSet<>(notNull));
     aliases = List.copyOf(aliases);
+  }
+
+  public ShapeOptions(
+      SortedMap<String, Range> ranges,
+      SortedMap<String, Long> lengths,
+      SortedMap<String, Long> strings,
+      SortedSet<String> buffers,
+      SortedSet<String> notNull,
+      boolean globalsAreInputs,
+      List<Aliases.Alias> aliases,
+      boolean sparseArrays) {
+    this(
+        ranges,
+        lengths,
+        strings,
+        buffers,
+        notNull,
+        globalsAreInputs,
+        aliases,
+        sparseArrays,
+        Played.NONE);
+  }
+
+  public ShapeOptions playing(Played other) {
+    return new ShapeOptions(
+        ranges, lengths, strings, buffers, notNull, globalsAreInputs, aliases, sparseArrays, other);
   }
 
   /** The same for a search that gives no proofs, with {@link SparseInputs} wherever possible. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.board.BoardRuntime;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.syntax.CodeText;
@@ -41,6 +42,7 @@ public final class SharedRuntimeStyle extends PlainStyle {
   private static final String WRAPPERS =
       AllocationWrappers.of(ReplacedFunctions.ALLOCATORS) + Helper.FREED.text();
   private static final String WANTS_WRAPPERS = "FARKAS_WRAP_ALLOCATIONS";
+  private static final String WANTS_ACCESSES = "FARKAS_ACCESSES";
 
   private final boolean sharesWrappers;
 
@@ -67,7 +69,18 @@ public final class SharedRuntimeStyle extends PlainStyle {
   /** The contents of {@link #HEADER}. */
   public static String header() {
     return OwnNames.resolve(
-        TEXT + "\n#ifdef " + WANTS_WRAPPERS + "\n" + WRAPPERS + "#endif\n", Set.of());
+        TEXT
+            + "\n#ifdef "
+            + WANTS_WRAPPERS
+            + "\n"
+            + WRAPPERS
+            + "#endif\n"
+            + "\n#ifdef "
+            + WANTS_ACCESSES
+            + "\n"
+            + Helper.ACCESSES.text()
+            + "#endif\n",
+        Set.of());
   }
 
   private static String text() {
@@ -100,6 +113,10 @@ public final class SharedRuntimeStyle extends PlainStyle {
     return ProgramUsage.facts(suite)
         + suite.oneProcess(ProgramUsage.LIBRARY)
         + (sharesWrappers ? "#define " + WANTS_WRAPPERS + "\n" : "")
+        + (AccessHooks.areIn(suite.request().compilerFlags())
+            ? "#ifndef %1$s\n#define %1$s 0 /* the build defines it if it redirects accesses */\n#endif\n"
+                .formatted(WANTS_ACCESSES)
+            : "")
         + "#include \""
         + HEADER
         + "\"\n";
@@ -108,6 +125,7 @@ public final class SharedRuntimeStyle extends PlainStyle {
   @Override
   public Optional<String> helper(String resource) {
     return (sharesWrappers && Set.of("allocations.c", Helper.FREED.resource()).contains(resource))
+            || resource.equals(Helper.ACCESSES.resource())
             || SHARED.stream().anyMatch(each -> each.resource().equals(resource))
         ? Optional.of("")
         : Optional.empty();

@@ -14,6 +14,7 @@ import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.body.SharedSetUp;
 import org.farkas.emit.body.SourceInclude;
 import org.farkas.emit.body.TestBody;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
@@ -33,6 +34,7 @@ import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.emit.values.ExternVariables;
 import org.farkas.emit.values.Watches;
 import org.farkas.model.RunEnd;
+import org.farkas.testcase.played.Effect;
 
 /** The C file of a suite in some style, and what stands beside it. */
 public final class SuiteFile {
@@ -242,6 +244,14 @@ public final class SuiteFile {
     out.lines(StubDefinitions.resets(stubs));
     if (stubs.stopTests()) {
       out.line(OwnNames.mark("farkas_calls_left = 0;"));
+    }
+    if (AccessHooks.areIn(request.compilerFlags())) {
+      out.line(OwnNames.mark("farkas_end_accesses();"));
+    }
+    if (request.tests().stream()
+        .flatMap(it -> Effect.in(it.inputs()))
+        .anyMatch(it -> stubs.find(it.stub()).isPresent())) {
+      out.line(OwnNames.mark("farkas_effects = 0;"));
     }
     if (watching) {
       out.line(OwnNames.mark("farkas_watch_list = 0;"));

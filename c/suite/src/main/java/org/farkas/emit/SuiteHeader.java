@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Shell;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
@@ -32,6 +33,14 @@ public final class SuiteHeader {
     }
     out.line(" *");
     style.usage(suite).forEach(line -> comment(out, line));
+    if (AccessHooks.areIn(request.compilerFlags()) && request.compilers().withGcc()) {
+      out.line(" *");
+      comment(
+          out,
+          "The flags after %s redirect volatile accesses. For clang, replace them with"
+              .formatted(AccessHooks.MACRO));
+      comment(out, "  " + String.join(" ", AccessHooks.FOR_CLANG));
+    }
     for (EmittedFile.LeftOut each : file.leftOut()) {
       out.line(" *");
       comment(out, "Left out: " + each.title() + ": " + each.reason());
@@ -101,7 +110,8 @@ public final class SuiteHeader {
   /** The C compiler with the flags that the source needs. */
   public static String compiler(EmissionRequest request) {
     List<String> words = new ArrayList<>(List.of(request.compilers().command()));
-    request.compilerFlags().forEach(flag -> words.add(Shell.word(flag)));
+    AccessHooks.forCompiler(request.compilers().command(), request.compilerFlags())
+        .forEach(flag -> words.add(Shell.word(flag)));
     return String.join(" ", words);
   }
 

@@ -94,7 +94,9 @@ final class StoredUnit {
                     ? "shows a finding"
                     : test.path("nativeOnly").asBoolean()
                         ? "confirmed only by native runs under sanitizers"
-                        : "";
+                        : test.path("redirected").asBoolean()
+                            ? "lists volatile reads, in a build with redirected accesses"
+                            : "";
     return new TestCase(
         number,
         test.path("id").asText(),

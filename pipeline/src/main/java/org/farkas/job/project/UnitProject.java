@@ -127,7 +127,7 @@ public final class UnitProject implements Project {
         time.giveBack(share - report.effort().wallMillis());
       }
       user.unitDone(report, written.files());
-      written.advice().ifPresent(user::note);
+
       boolean pathsMissing =
           unit.enumeratesPaths() && report.paths().filter(Report.Paths::complete).isEmpty();
       return new Done(

@@ -246,6 +246,7 @@ public final class ResultJson {
     }
     CommonMembers.flag(json, "faultsInSuite", test.faultsInSuite());
     CommonMembers.flag(json, "nativeOnly", test.nativeOnly());
+    CommonMembers.flag(json, "redirected", test.redirected());
     json.writeStringField("program", program);
     json.writeStringField("reason", reason);
     if (test.oracle().isPresent()) {

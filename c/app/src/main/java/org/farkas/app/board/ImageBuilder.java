@@ -17,6 +17,7 @@ import org.farkas.app.FlagPaths;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.job.board.Board;
 import org.farkas.job.board.CommandTemplate;
 import org.farkas.replay.build.NativeBuild;
@@ -147,7 +148,9 @@ final class ImageBuilder {
   private ToolRun compile(Path folder, SuiteBuild build, List<String> more) {
     SuiteBuild suite = build.forBoard();
     Path absolute = folder.toAbsolutePath();
-    List<String> flags = new ArrayList<>(FlagPaths.beneath(suite.flags(), absolute));
+    List<String> flags =
+        new ArrayList<>(
+            FlagPaths.beneath(AccessHooks.forCompiler(board.build(), suite.flags()), absolute));
     String headers = takeHeaders(flags);
     if (board.builtIn()) {
       flags.addAll(0, BuiltInBoard.of(board).flagsBefore(flags));

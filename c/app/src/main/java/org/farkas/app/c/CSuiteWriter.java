@@ -26,6 +26,8 @@ import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.trial.FrameworkLibrary;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /** The suites of a C file. What a trial shows about the file is kept for its later suites. */
@@ -48,6 +50,18 @@ final class CSuiteWriter implements SuiteWriter {
     this.scratch = scratch;
     warnings.set(QuietWarnings.expected(program.clangWarnings()));
     program.clangRefusal().map(SuiteCompilers.BOTH::gccAlone).ifPresent(compilers::set);
+    compilers.set(
+        compilers
+            .get()
+            .overriding(
+                program.source().functions().stream()
+                    .filter(FunctionInfo::defined)
+                    .filter(_ -> !program.source().weakDefinitions().names().isEmpty())
+                    .flatMap(it -> engine.calls().directCallees(it.name()).stream())
+                    .filter(it -> Played.isWeak(it, program.source()))
+                    .distinct()
+                    .sorted()
+                    .toList()));
   }
 
   @Override

@@ -101,6 +101,7 @@ import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.SeedFit;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.played.Played;
 import org.farkas.testcase.scenario.Scenario;
 
 /** C files: read by clang, run natively, searched by one strategy, emitted as C. */
@@ -290,8 +291,8 @@ public final class ClangEngine implements UnitEngine {
   }
 
   @Override
-  public boolean readsVolatile(String function) {
-    return units.loadsVolatile(function);
+  public Played playable(String function, GenerateOptions options) {
+    return units.playable(function, options);
   }
 
   @Override

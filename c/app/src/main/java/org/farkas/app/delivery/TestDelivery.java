@@ -15,6 +15,7 @@ import org.farkas.base.text.Include;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
@@ -74,6 +75,10 @@ public record TestDelivery(
     Path source = program.originalFile().toAbsolutePath().normalize();
     List<EmissionTest> suite =
         order.tests().stream().map(test -> TestStates.observing(test, observer)).toList();
+    List<String> flags =
+        suite.stream().anyMatch(AccessHooks::areNeededBy)
+            ? AccessHooks.added(flags(order))
+            : flags(order);
     Set<String> replaced = StreamStubs.needed(stubs, suite);
     // Other files are compiled alike for tests and findings, so both replace what either needs.
     boolean allocations =
@@ -94,9 +99,9 @@ public record TestDelivery(
     ForcedHeaders forced =
         renames
             ? ForcedHeaders.of(
-                flags(order),
+                flags,
                 name -> program.copies().nameOf(folder.resolve(name).normalize()).orElse(name))
-            : ForcedHeaders.leftAmong(flags(order));
+            : ForcedHeaders.leftAmong(flags);
     SuiteSources sources = SuiteSources.delivered(program.copies(), order);
     SuiteSources trialSources = sources.writtenTo(scratch);
     TrialSource tried =
@@ -155,7 +160,7 @@ public record TestDelivery(
       if (file.content().contains("/" + DeviceMemory.SOURCE + "\"\n")) {
         List<EmissionTest> kept = tests.matching(test -> test.finding().isEmpty());
         RedirectedSuite.Result board =
-            new RedirectedSuite(program, request.of(kept, Set.of()), folder, flags(order))
+            new RedirectedSuite(program, request.of(kept, Set.of()), folder, flags)
                 .tried(file, tried, (copies, headers) -> otherFiles(copies, renamed, headers));
         files.addAll(board.files());
         redirected =

@@ -127,7 +127,8 @@ final class PathsReport {
               test.fault(),
               test.remark(),
               Optional.ofNullable(verdictsByTest.get(test.id())),
-              test.nativeOnly()));
+              test.nativeOnly(),
+              test.redirected()));
     }
     return report.withPaths(items, tests, paths(found, options, testsOfPaths));
   }

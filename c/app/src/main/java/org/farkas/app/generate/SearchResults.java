@@ -13,6 +13,7 @@ import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.model.RunEnd;
@@ -115,7 +116,8 @@ public final class SearchResults {
         test.inputs().kind().prepared().filter(each -> !each.constructors().isEmpty()).isPresent();
     return (test.faithful() ? 0 : UNFAITHFUL_STUB)
         + (isSilent(test.inputs(), test.run()) ? SILENT : 0)
-        + (built ? 0 : ASSIGNED_STATE);
+        + (built ? 0 : ASSIGNED_STATE)
+        + (test.inputs().stop().none() ? 0 : SILENT);
   }
 
   private static boolean isSilent(InputVector inputs, NativeRun run) {
@@ -144,7 +146,8 @@ public final class SearchResults {
         SuiteCost.of(test.inputs()),
         stored.contains(test.number()),
         CppObstacles.of(test.inputs(), test.run()).isPresent(),
-        test.nativeOnly());
+        test.nativeOnly(),
+        AccessHooks.changesReads(test.inputs()));
   }
 
   private static SearchResult.Fault fault(Finding finding, ModuleReport.Rank rank) {

@@ -86,8 +86,7 @@ public final class ReplacementSearch {
         .collect(Collectors.toSet());
   }
 
-  private static StrategyResult appended(
-      StrategyResult earlier, StrategyResult more, Ledger ledger) {
+  static StrategyResult appended(StrategyResult earlier, StrategyResult more, Ledger ledger) {
     List<Candidate> all = new ArrayList<>(earlier.candidates());
     more.candidates().stream()
         .filter(Candidate::clean)

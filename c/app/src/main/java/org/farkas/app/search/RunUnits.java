@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.ModuleSlicer;
@@ -20,7 +21,6 @@ import org.farkas.ir.Module;
 import org.farkas.ir.NotNull;
 import org.farkas.search.Precondition;
 import org.farkas.search.UnitCode;
-import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.source.CallSequence;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
@@ -32,6 +32,7 @@ import org.farkas.source.VolatileReads;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.played.Played;
 
 /** What is run for the units of a program: a function itself, or a sequence of its calls. */
 public final class RunUnits {
@@ -287,9 +288,10 @@ public final class RunUnits {
         "remove --%s for this function".formatted(option));
   }
 
-  /** Whether a function reads volatile objects at all. */
-  public boolean loadsVolatile(String function) {
-    return VerdictAssumptions.readsVolatile(program.module(), reach(function).functions());
+  public Played playable(String function, GenerateOptions options) {
+    return new PlayedSurroundings(
+            of(function, 1, false, options.shapes(), Optional.empty()), options)
+        .find();
   }
 
   /** How many reads of volatile objects have values of their own in runs of a function's entry. */

@@ -61,6 +61,10 @@ public final class Strategies {
   private static final Strategy REVIEW_WITH_SOLVER =
       new Strategy(DEFAULT, List.of(ExploreSearch::new), Strategy.RandomUse.NEVER);
 
+  /** See {@link PlayedSearch}. */
+  static final Strategy PLAYING =
+      new Strategy("playing", List.of(ExploreSearch::new), Strategy.RandomUse.NEVER);
+
   private Strategies() {}
 
   /** The first search of a function in a project run. It is native, and ends when it stalls. */

@@ -36,6 +36,7 @@ import org.farkas.strategy.strengthen.ObservableBoundaries;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.systems.LateAliasesSystem;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.played.Played;
 
 /** Searches one unit: it enumerates its paths, or decides its targets through its routes. */
 public final class UnitSearches {
@@ -196,6 +197,14 @@ public final class UnitSearches {
   }
 
   private StrategyResult strategy(UnitTask unit) {
+    if (options.strategy().equals(Strategies.PLAYING)) {
+      Played played = new PlayedSurroundings(direct.code(), options).find();
+      return Strategies.PLAYING
+          .run(unit.with(unit.code().with(unit.options().playing(played))), 1)
+          .withoutProofs(
+              unit.ledger(),
+              new OpenReason.OtherBound("not reached in the surroundings that tests can play"));
+    }
     StrategyResult found =
         Strategies.of(options, unit.module())
             .run(

@@ -20,6 +20,9 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.FullDisk;
 import org.farkas.base.SourceSpan;
+import org.farkas.cfg.linked.LinkerTables;
+import org.farkas.cfg.linked.NullableArrays;
+import org.farkas.cfg.linked.SettableVariables;
 import org.farkas.exec.stubs.StubAnalysis;
 import org.farkas.frontend.clang.SourceReader.ReadSource;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
@@ -31,9 +34,7 @@ import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.driver.FlagMeanings;
 import org.farkas.frontend.clang.link.Companions;
 import org.farkas.frontend.clang.link.ModuleLinker;
-import org.farkas.frontend.clang.link.NullableArrays;
 import org.farkas.frontend.clang.link.OutsideImport;
-import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.Initialisers;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.harness.script.Scripts;
@@ -272,8 +273,11 @@ public final class ClangFrontEnd {
             NullableArrays.marked(DroppedCode.settled(all, module), module)
                 .withWeakDefinitions(linked.replaceable()),
             module);
+    LinkerTables tables = new LinkerTables(settled, module);
     return new Program(
-        settled.withStubs(StubAnalysis.of(settled, entries.stubs(), source.instrumented())),
+        tables
+            .described(settled, module)
+            .withStubs(StubAnalysis.of(settled, entries.stubs(), source.instrumented())),
         file,
         instrumented,
         companions,
@@ -281,7 +285,7 @@ public final class ClangFrontEnd {
         flags.preprocessed(),
         sources.flags().toolchain(),
         new Program.Bitcode(own, bitcodeFiles, Scripts.NONE),
-        module,
+        tables.sized(module),
         sources.notes(),
         sources.clangRefusal(),
         source.warnings(),
@@ -298,7 +302,7 @@ public final class ClangFrontEnd {
                 () -> List.of(text.substring(source.instrumented().length())),
                 (mutated, places) -> {
                   compiler.imported.remove(mutated);
-                  return link.apply(List.of(mutated), places).module();
+                  return tables.sized(link.apply(List.of(mutated), places).module());
                 }),
             scratchDir.resolve(stem + ".mutated.c"),
             scratchDir.resolve(stem + ".mutated.c" + BitcodeFile.SUFFIX)));

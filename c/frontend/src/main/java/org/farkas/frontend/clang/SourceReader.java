@@ -432,7 +432,8 @@ final class SourceReader {
             flow.graphs(finder),
             mutants.mutants(),
             constants.found(),
-            StubSummaries.NONE);
+            StubSummaries.NONE,
+            Map.of());
     Probes.Text probed = probes.finish(finder, model, whole);
     SourceModel marked = model.withMarks(finder.decisions(), finder.conditions());
     List<Site> sites =

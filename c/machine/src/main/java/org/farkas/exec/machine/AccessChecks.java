@@ -42,7 +42,7 @@ final class AccessChecks {
     MemoryObject object = Pointers.object(reference);
     living(object, bits, reference);
     x.sharing.accessed(object, write);
-    x.access(object, bits, size);
+    x.access(object, bits, size, write);
     if (write && object.constant()) {
       UndefinedKind kind =
           object.literal() ? UndefinedKind.WRITE_TO_LITERAL : UndefinedKind.WRITE_TO_CONSTANT;
@@ -101,6 +101,7 @@ final class AccessChecks {
    * is nothing that a test can show.
    */
   void aligned(long bits, Object reference, int alignBytes) {
+    x.aligned(Pointers.object(reference), alignBytes);
     MemoryObject object = Pointers.object(reference);
     if (alignBytes == 1 || !object.hasContents()) {
       return;

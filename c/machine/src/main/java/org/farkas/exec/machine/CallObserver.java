@@ -24,12 +24,15 @@ final class CallObserver {
   /** Longer output is not kept. A pipe holds at least twice as much. */
   private static final int PRINTED_CHARACTERS = 2_000;
 
+  final AccessObserver accesses;
+
   private final Execution x;
   private final List<ObservedCall> calls = new ArrayList<>();
   private Optional<String> printed = Optional.of("");
 
   CallObserver(Execution x) {
     this.x = x;
+    this.accesses = new AccessObserver(x);
   }
 
   List<ObservedCall> calls() {
@@ -128,7 +131,7 @@ final class CallObserver {
   }
 
   /** Whether the run is that of a prepared entry, which has not yet made its last call. */
-  private boolean inSetUp() {
+  boolean inSetUp() {
     Frame entry = x.state.frame(0);
     String name = entry.code.function().name();
     return EntryKind.of(name).isPrepared()

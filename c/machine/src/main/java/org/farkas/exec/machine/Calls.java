@@ -12,6 +12,8 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Type;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.played.Played;
 
 /** Calls and returns. */
 final class Calls {
@@ -56,7 +58,19 @@ final class Calls {
     Callee callee = op.callee() != null ? op.callee() : indirect(op);
     errorNumber.called(callee);
     switch (callee) {
+      case Callee.Defined weak when isOverridden(weak.name()) -> stubs.call(weak.name(), op);
       case Callee.Defined defined -> {
+        if (Played.isWeak(defined.name(), x.program.source())) {
+          x.state
+              .inputState()
+              .observed()
+              .ifPresent(
+                  it ->
+                      it.called(
+                          defined.name(),
+                          x.program.function(defined.name()).map(FunctionInfo::type),
+                          op));
+        }
         if (defined.name().equals(SAVES_PLACE)) {
           x.state.setPlaceSaved();
         }
@@ -92,8 +106,12 @@ final class Calls {
         List<MemoryObject> used = streams.requireOpen(stub.name(), op);
         presumeInputUntouched(stub.name(), op);
         variableArguments.given(stub.name(), op);
-        stubs.call(stub.name(), op);
+        List<Effect> played = x.effects.of(stub.name(), op);
+        stubs.call(stub.name(), op, played);
         streams.called(stub.name(), used);
+        x.frame.position++;
+        played.forEach(each -> x.effects.happen(each, op));
+        return;
       }
     }
     x.frame.position++;
@@ -148,6 +166,12 @@ final class Calls {
       return x.bits(operand) == 0;
     }
     return x.decisions.ask(x.isZero(x.term(operand, width)));
+  }
+
+  private boolean isOverridden(String name) {
+    InputState inputs = x.state.inputState();
+    return Played.isWeak(name, x.program.source())
+        && (inputs.played().stubs().contains(name) || inputs.nextPlanned(name).isPresent());
   }
 
   private Callee indirect(Op.Call op) {
@@ -296,6 +320,8 @@ final class Calls {
     Frame caller = x.state.top();
     x.frame = caller;
     Op.Call call = (Op.Call) caller.code.operations()[caller.position - 1];
-    x.set(call.result(), bits, reference);
+    if (!(call.callee() instanceof Callee.Stub)) { // else a callback has returned
+      x.set(call.result(), bits, reference);
+    }
   }
 }

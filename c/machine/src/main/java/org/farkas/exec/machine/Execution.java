@@ -54,6 +54,9 @@ final class Execution {
   State state;
   Frame frame;
 
+  /** Set once, by {@link Stubs}. */
+  PlayedEffects effects;
+
   Execution(
       ProgramImage program, Addresses addresses, MemoryAccess access, MachineOptions options) {
     this.program = program;
@@ -81,13 +84,25 @@ final class Execution {
   }
 
   /** Notes an access for {@link #accessed}. */
-  void access(MemoryObject object, long offset, long size) {
+  void access(MemoryObject object, long offset, long size, boolean write) {
+    if (object.kind() != MemoryObject.Kind.STACK
+        && object.kind() != MemoryObject.Kind.HEAP
+        && state.inputState().observed().isPresent()) {
+      state.inputState().observed().get().accesses.accessed(object, offset, size, write);
+    }
     if (accessed != null
         && object.kind() != MemoryObject.Kind.STACK
         && offset >= 0
         && size >= 0
         && offset <= object.sizeBytes() - size) {
       accessed.computeIfAbsent(object, _ -> new BitSet()).set((int) offset, (int) (offset + size));
+    }
+  }
+
+  /** An access needs this alignment. */
+  void aligned(MemoryObject object, int alignBytes) {
+    if (alignBytes > 1 && state.inputState().observed().isPresent()) {
+      state.inputState().observed().get().accesses.aligned(object, alignBytes);
     }
   }
 

@@ -28,7 +28,7 @@ final class FastAccess {
       return false;
     }
     x.sharing.accessed(object, false);
-    x.access(object, offset, size);
+    x.access(object, offset, size, false);
     long value = contents.read((int) offset, size);
     bits[op.result()] = (op.width() & 7) == 0 ? value : value & (1L << op.width()) - 1;
     references[op.result()] = null;
@@ -44,7 +44,7 @@ final class FastAccess {
       return false;
     }
     x.sharing.accessed(object, true);
-    x.access(object, offset, size);
+    x.access(object, offset, size, true);
     x.access.store(x.memory(), object, (int) offset, op.width(), value, null);
     return true;
   }
@@ -58,6 +58,7 @@ final class FastAccess {
         || offset > object.sizeBytes() - size) {
       return null;
     }
+    x.aligned(object, alignBytes);
     return x.memory().find(object);
   }
 }

@@ -14,6 +14,8 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.played.Played;
 
 /** What a path's inputs are so far: the layout's objects, then what stub calls added. */
 final class InputState {
@@ -26,6 +28,7 @@ final class InputState {
   private final UnplannedCalls unplanned;
 
   private final LoopOutputs loopOutputs;
+  private final List<Effect> effects;
 
   // Immutable collections, replaced when they grow, so that copies share them.
   private List<MemoryObject> objects = List.of();
@@ -37,6 +40,7 @@ final class InputState {
   private List<EqualResults.Call> equalResults = List.of();
   private SharingWatch.Watched watched = SharingWatch.Watched.NOTHING;
   private int allocations;
+  private Played played = Played.NONE;
   private int unknownResults;
 
   /** The calls of a concrete run that is observed; shared by copies, since such a run has none. */
@@ -51,6 +55,7 @@ final class InputState {
         layout.objects().stream()
             .anyMatch(object -> object.origin() instanceof InputObject.StandardInput);
     this.planned = new HashMap<>();
+    this.effects = concrete.stream().flatMap(Effect::in).toList();
     this.unplanned = new UnplannedCalls();
     this.loopOutputs = new LoopOutputs();
     for (StubCall call : concrete.map(InputVector::stubCalls).orElse(List.of())) {
@@ -63,6 +68,8 @@ final class InputState {
     this.concrete = other.concrete;
     this.readsStandardInput = other.readsStandardInput;
     this.planned = other.planned;
+    this.effects = other.effects;
+    this.played = other.played;
     this.unplanned = other.unplanned;
     this.loopOutputs = other.loopOutputs;
   }
@@ -139,6 +146,24 @@ final class InputState {
     unknownResults = Math.max(unknownResults, other.unknownResults);
   }
 
+  /** What a symbolic run may play. */
+  Played played() {
+    return played;
+  }
+
+  void play(Played allowed) {
+    played = allowed;
+  }
+
+  /** Those that given inputs plan. */
+  List<Effect> effects() {
+    return effects;
+  }
+
+  Optional<StubCall> plannedCall(String function, int number) {
+    return Optional.ofNullable(planned.get(new PlannedCall(function, number)));
+  }
+
   InputLayout layout() {
     return layout;
   }
@@ -155,7 +180,7 @@ final class InputState {
 
   /** What the vector of a concrete run says that a function's next call does. */
   Optional<StubCall> nextPlanned(String function) {
-    return Optional.ofNullable(planned.get(new PlannedCall(function, callsOf(function))));
+    return plannedCall(function, callsOf(function));
   }
 
   LoopOutputs loopOutputs() {

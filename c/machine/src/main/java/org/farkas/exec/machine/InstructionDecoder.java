@@ -119,7 +119,12 @@ record InstructionDecoder(ProgramImage program, Decoder.OperandIndex operands, U
     return type instanceof Type.Aggregate aggregate
         ? new Op.LoadAggregate(of(i.result()), of(i.address()), aggregate)
         : new Op.Load(
-            of(i.result()), of(i.address()), width(type), kind(type), Math.max(1, i.alignBytes()));
+            of(i.result()),
+            of(i.address()),
+            width(type),
+            kind(type),
+            Math.max(1, i.alignBytes()),
+            i.isVolatile());
   }
 
   private static PassedArguments.Kind kind(Type type) {
@@ -144,7 +149,8 @@ record InstructionDecoder(ProgramImage program, Decoder.OperandIndex operands, U
               of(i.address()),
               width(type),
               type instanceof Type.Pointer,
-              Math.max(1, i.alignBytes()));
+              Math.max(1, i.alignBytes()),
+              i.isVolatile());
     };
   }
 

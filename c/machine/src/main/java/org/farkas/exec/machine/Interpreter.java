@@ -153,13 +153,13 @@ final class Interpreter {
           }
         }
         case Op.Load op -> {
-          if (!load(op, bits, refs)) {
+          if (op.isVolatile() || !load(op, bits, refs)) {
             memory.load(op);
           }
           at++;
         }
         case Op.Store op -> {
-          if (!store(op, bits, refs)) {
+          if (op.isVolatile() || !store(op, bits, refs)) {
             memory.store(op);
           }
           at++;

@@ -88,6 +88,7 @@ public final class Machine {
     State state = entry(layout, Optional.empty());
     state.adopt(model); // it decides the long call sequences of C++
     InputState inputs = state.inputState();
+    inputs.play(options.played());
     for (InputObject object : layout.objects()) {
       inputMemory.makeSymbolic(state, object, inputs.objects().get(object.id()), options);
     }

@@ -41,6 +41,9 @@ final class MemoryOperations {
     if (!op.pointer() && x.reference(address) instanceof MemoryObject object) {
       unions.read(object, x.bits(address), (op.width() + 7) >>> 3);
     }
+    if (op.isVolatile() && !op.pointer() && x.reference(address) instanceof MemoryObject object) {
+      x.effects.read(object, (int) x.bits(address), op.width());
+    }
     read(x.bits(address), x.reference(address), op.width(), op.pointer());
     if (op.pointer()) {
       markIfFromBytes(Pointers.object(x.reference(address)));
@@ -111,6 +114,13 @@ final class MemoryOperations {
         op.pointer(),
         x.bits(op.value()),
         x.reference(op.value()));
+    if (op.isVolatile() && x.reference(address) instanceof MemoryObject object) {
+      x.state
+          .inputState()
+          .observed()
+          .filter(it -> !it.inSetUp())
+          .ifPresent(it -> it.accesses.stored(object, x.bits(address), op));
+    }
   }
 
   private void write(

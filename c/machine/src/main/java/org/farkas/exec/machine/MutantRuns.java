@@ -81,7 +81,9 @@ public final class MutantRuns {
         reached,
         watched.calls().stream().filter(call -> !call.setUp()).toList(),
         watched.printed(),
-        needsEnd.test(result) ? watched.end().get() : Optional.empty());
+        needsEnd.test(result) || x.state.inputState().observed().orElseThrow().accesses.hasEffects()
+            ? watched.end().get()
+            : Optional.empty());
   }
 
   private static boolean showsTooLittle(ConcreteRun run) {

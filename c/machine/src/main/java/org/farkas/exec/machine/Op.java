@@ -65,7 +65,13 @@ sealed interface Op {
    * @param kind what the value is
    * @param alignBytes what the type asks of the address, a power of two
    */
-  record Load(int result, int address, int width, PassedArguments.Kind kind, int alignBytes)
+  record Load(
+      int result,
+      int address,
+      int width,
+      PassedArguments.Kind kind,
+      int alignBytes,
+      boolean isVolatile)
       implements Op {
     boolean pointer() {
       return kind == PassedArguments.Kind.POINTER;
@@ -73,7 +79,9 @@ sealed interface Op {
   }
 
   /** A scalar store; likewise. */
-  record Store(int value, int address, int width, boolean pointer, int alignBytes) implements Op {}
+  record Store(
+      int value, int address, int width, boolean pointer, int alignBytes, boolean isVolatile)
+      implements Op {}
 
   record LoadAggregate(int result, int address, Type.Aggregate type) implements Op {}
 

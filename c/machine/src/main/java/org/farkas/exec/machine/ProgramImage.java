@@ -412,8 +412,11 @@ final class ProgramImage {
         references[index] = MemoryObject.ABSOLUTE;
       }
       case Value.GlobalAddress address -> {
-        bits[index] = address.offsetBytes();
-        references[index] = globals.get(address.name());
+        String table = source.tableEnds().get(address.name());
+        MemoryObject object = globals.get(table == null ? address.name() : table);
+        bits[index] =
+            address.offsetBytes() + (table == null || object == null ? 0 : object.sizeBytes());
+        references[index] = object == null ? globals.get(address.name()) : object;
       }
       case Value.FunctionAddress address -> {
         bits[index] = 0;

@@ -137,7 +137,8 @@ final class Snapshots {
         freed,
         state.inputState().allocations(),
         state.memory().heapObjects(),
-        printed);
+        printed,
+        state.inputState().observed().orElseThrow().accesses.atEnd(state));
   }
 
   private boolean readable(MemoryObject object) {

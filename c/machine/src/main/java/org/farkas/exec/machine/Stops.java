@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import java.util.Map;
 import java.util.Objects;
 import org.farkas.cfg.DepthFirstOrder;
 import org.farkas.cfg.FunctionGraph;
@@ -8,6 +9,8 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Terminator;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.Stop;
+import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /** Ends concrete runs where the {@link Stop} of their inputs says. */
@@ -55,6 +58,12 @@ final class Stops {
   }
 
   private static int calls(State state) {
-    return state.inputState().callCounts().values().stream().mapToInt(Integer::intValue).sum();
+    return state.inputState().callCounts().entrySet().stream()
+        .filter(
+            it ->
+                Effect.named(it.getKey()).isEmpty()
+                    && !Played.isWeak(it.getKey(), state.program().source()))
+        .mapToInt(Map.Entry::getValue)
+        .sum();
   }
 }

@@ -102,6 +102,16 @@ final class StubBuffers {
     long declared = pointer.elements();
     boolean runTime = declared == CType.Pointer.RUN_TIME;
     boolean array = arrayBytes > size;
+    if (x.state.inputState().played().stubs().contains(function)
+        && (array || runTime || declared > 1 || (counted && element.containsPointer()))) {
+      long rows =
+          counted
+              ? said(function, type, op, first, parameter).orElse(0)
+              : declared > 1 ? declared : array ? arrayBytes / size : fitting;
+      if (rows > 0) {
+        return Optional.of(new Room(operand, element, fitting, further, 0).declared(rows));
+      }
+    }
     if (element.containsPointer()) {
       boolean many = counted || perhaps || runTime || declared > 1 || array;
       long count = array && element instanceof CType.Pointer ? unset(object, at, (int) size) : 1;

@@ -24,6 +24,8 @@ import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.played.Played;
 
 /**
  * Functions without source: each call's result, and what it writes through its pointers to
@@ -63,6 +65,7 @@ final class Stubs {
       InputMemory inputMemory,
       Allocations allocations) {
     this.x = x;
+    x.effects = new PlayedEffects(x, this::make);
     this.pointers = pointers;
     this.checks = checks;
     this.inputMemory = inputMemory;
@@ -81,6 +84,13 @@ final class Stubs {
   }
 
   void call(String name, Op.Call op) {
+    call(name, op, List.of());
+  }
+
+  /**
+   * @param played the effects that follow the call
+   */
+  void call(String name, Op.Call op, List<Effect> played) {
     x.state.count(COST_OF_A_CALL);
     x.state.inputState().observed().ifPresent(each -> each.called(name, objects.typeOf(name), op));
     if (x.state.placeSaved() && !effects.ofLibrary(name)) {
@@ -115,14 +125,14 @@ final class Stubs {
       }
     }
     StubSite site = new StubSite(name, type, op, concrete || faithful ? summary : StubSummary.NONE);
-    if (concrete) {
+    if (concrete && !Played.isWeak(name, x.program.source())) {
       Stops.atStubCall(x, name);
     }
     if (site.summary().acts() && inputs.nextPlanned(name).isEmpty()) {
       followSummary();
       actions.perform(site);
     } else {
-      answer(site, faithful);
+      answer(site, faithful, played);
     }
   }
 
@@ -134,7 +144,7 @@ final class Stubs {
   }
 
   /** Makes a call whose result and outputs are inputs. */
-  private void answer(StubSite site, boolean faithful) {
+  private void answer(StubSite site, boolean faithful, List<Effect> played) {
     String name = site.name();
     StubSummary summary = site.summary();
     int first = site.hidden() ? 1 : 0;
@@ -146,7 +156,8 @@ final class Stubs {
     boolean exactErrno = faithful && errorNumber.isRead();
     boolean keepsHandle = faithful && !x.concrete() && getsHandle(site, targets);
     boolean guessed =
-        described
+        !played.isEmpty()
+            || described
             || exactErrno
             || keepsHandle
             || !offsets.isEmpty()
@@ -167,6 +178,10 @@ final class Stubs {
     if (x.concrete()) {
       planned.call(site, targets, offsets);
     } else {
+      // The pointers to the buffers that it fills stay as they are.
+      played.stream()
+          .filter(it -> it.kind() == Effect.Kind.FILL)
+          .forEach(it -> targets.set(it.parameter(), Optional.empty()));
       if (keepsHandle) {
         targets.set(0, Optional.empty());
       }

@@ -34,5 +34,6 @@ public record Observation(List<ObservedCall> calls, Optional<End> end) {
       Set<Integer> freed,
       int allocations,
       int liveBlocks,
-      Optional<String> printed) {}
+      Optional<String> printed,
+      Accesses accesses) {}
 }

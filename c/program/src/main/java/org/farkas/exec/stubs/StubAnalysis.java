@@ -132,7 +132,7 @@ public final class StubAnalysis {
                   : has(type, to, StubAnalysis::isCursor))
               && (to == buffer || has(type, buffer, StubAnalysis::isBytePointer));
       case PointsIntoItself own -> MemberPointer.of(type, own).isPresent();
-      case Succeeds _, SetsErrno _, FailsAssertion _ -> true;
+      case StubSummary.SetsOnly _, Succeeds _, SetsErrno _, FailsAssertion _ -> true;
     };
   }
 

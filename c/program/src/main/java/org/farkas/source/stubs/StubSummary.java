@@ -134,4 +134,7 @@ public record StubSummary(List<Fact> facts) {
 
   /** Reports a failed assertion or a fatal error, and does not return. */
   public record FailsAssertion() implements Fact {}
+
+  /** Of the variables that the tested file shares with others, it sets only these. */
+  public record SetsOnly(List<String> variables) implements Fact {}
 }

@@ -20,6 +20,7 @@ import org.farkas.testcase.SeedFit;
 import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.played.Effect;
 
 /** Turns a scenario into an input vector: first the arguments and the state, then the stubs. */
 final class ScenarioInputs {
@@ -105,14 +106,21 @@ final class ScenarioInputs {
     CType.Function type =
         pointer
             ? objects.pointerStub(answer.function())
-            : SeedFit.stub(source, answer.function()).type();
+            : SeedFit.stubType(source, answer.function());
     String name = pointer ? StubNames.forPointerTo(type) : answer.function();
     Optional<Integer> result = Optional.empty();
     if (answer.result().isPresent()) {
       InputObject.StubResult origin = new InputObject.StubResult(name, answer.call());
       result =
           Optional.of(
-              objects.add(origin, origin.name(), resultType(name, type), 1, answer.result()));
+              objects.add(
+                  origin,
+                  Effect.named(name)
+                      .map(it -> it.label(layout, answer.call()))
+                      .orElse(origin.name()),
+                  resultType(name, type),
+                  1,
+                  answer.result()));
       objects.fill();
     }
     SortedMap<Integer, Integer> outputs = new TreeMap<>();

@@ -190,11 +190,6 @@ public final class VerdictAssumptions {
         .flatMap(block -> block.instructions().stream());
   }
 
-  /** Whether one of these functions reads a volatile or atomic object. */
-  public static boolean readsVolatile(Module module, Set<String> functions) {
-    return instructions(module, functions).anyMatch(VerdictAssumptions::readsVolatile);
-  }
-
   /** Whether more of a pointer than what it leads to, and whether it is NULL, can matter. */
   public static boolean looksAtAddresses(UnitCode unit) {
     return instructions(unit).anyMatch(PointerNumbers::looksAtAddress);

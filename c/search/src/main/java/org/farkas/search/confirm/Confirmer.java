@@ -11,6 +11,7 @@ import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.ir.Function;
 import org.farkas.ir.Terminator;
 import org.farkas.model.RunEnd;
@@ -22,6 +23,7 @@ import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StartingPoint;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
+import org.farkas.search.shrink.OddAddresses;
 import org.farkas.source.stubs.StubSummaries;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.CppObstacles;
@@ -30,6 +32,8 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.PrivateInputs;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.played.Played;
 import org.farkas.trace.Trace;
 
 /**
@@ -180,7 +184,8 @@ public final class Confirmer {
    * @param forFinding whether its undefined behaviour is of interest even if it covers nothing new
    */
   public synchronized boolean confirm(InputVector inputs, boolean forFinding) {
-    if (!meant(inputs)) {
+    // The provers beside an ordinary search do not know of played surroundings.
+    if (!meant(inputs) || (!task.options().played().any() && Played.isIn(inputs, task.source()))) {
       return false;
     }
     if (!inputs.stop().none()) {
@@ -286,6 +291,7 @@ public final class Confirmer {
   /** A C program has no stub for a function that it only declares. */
   private boolean isStillCalled(StubCall call) {
     return StubNames.isPointerStub(call.function())
+        || Effect.named(call.function()).isPresent()
         || task.function().cpp().isPresent()
         || task.code().module().functions().containsKey(call.function());
   }
@@ -332,6 +338,10 @@ public final class Confirmer {
     if (faithful || concrete.completed().isEmpty()) {
       faults.record(end, inputs, run, concrete.unfaithful());
     }
+    Optional<RunFault> reported =
+        clean
+            ? faults.recordFailedCheck(inputs, run, faithful && concrete.completed().isEmpty())
+            : Optional.empty();
     Ledger.Credit credit = ledger.preview(usable);
     if (!crediting || !credit.addsSomething() && !(keep && clean)) {
       return false;
@@ -353,6 +363,11 @@ public final class Confirmer {
       return true;
     }
     UnknownBytes unknown = UnknownBytes.of(concrete);
+    if (reported.isPresent() && task.source().testsAbnormalRuns()) {
+      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, reported), concrete, false);
+      showProgress();
+      return false;
+    }
     if (!clean) {
       Optional<RunFault> fault = Optional.of(RunComparison.fault(end, run.end()));
       boolean spinsAfterFault = spins && concrete.end() instanceof PathEnd.Undefined;
@@ -371,7 +386,8 @@ public final class Confirmer {
           && cut.limit() != PathEnd.Limit.REPEATED_STATE
           && confirmShorter(inputs, credit.newlyCovered());
     }
-    InputVector needed = inputs.withoutUnmadeCalls(run.stubCalls());
+    InputVector needed =
+        Played.isIn(inputs, task.source()) ? inputs : inputs.withoutUnmadeCalls(run.stubCalls());
     if (needed != inputs) {
       return rerun(needed, keep); // both runs speak of the objects that are gone
     }
@@ -412,6 +428,13 @@ public final class Confirmer {
   }
 
   private boolean confirmRepaired(InputVector inputs, PathEnd end) {
+    if (end instanceof PathEnd.Undefined fault && fault.kind() == UndefinedKind.MISALIGNED_ACCESS) {
+      return OddAddresses.of(inputs)
+          .limit(3 * Long.BYTES)
+          .filter(it -> RunComparison.isClean(runInMachine(it, INSTRUCTIONS_BEFORE_SPINNING).end()))
+          .limit(1)
+          .anyMatch(this::confirm);
+    }
     return NullRepairs.of(inputs, end, each -> runInMachine(each, INSTRUCTIONS_BEFORE_SPINNING))
         .filter(repaired -> ContractWalk.keeps(repaired, task.options()))
         .filter(this::confirm)

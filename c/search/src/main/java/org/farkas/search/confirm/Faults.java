@@ -18,6 +18,7 @@ import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.model.Assumption;
 import org.farkas.model.PreconditionKind;
 import org.farkas.model.RunEnd;
+import org.farkas.model.RunFault;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
@@ -28,6 +29,7 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.played.Played;
 
 /**
  * What runs show to be wrong: findings, which inputs within the contract reach, and preconditions
@@ -43,6 +45,9 @@ public final class Faults {
 
   /** The kind of a finding: the real program dies although the machine sees nothing undefined. */
   public static final String CRASH = "crash";
+
+  /** The kind of a finding that only a check of UBSan shows. */
+  public static final String REPORTED = "undefined behaviour";
 
   static final String EXHAUSTED_STACK =
       "the program is killed by signal %d without undefined behaviour, which indicates a stack"
@@ -96,6 +101,25 @@ public final class Faults {
     }
   }
 
+  /**
+   * Takes a run in which the machine finds no fault.
+   *
+   * @return what UBSan has reported in it
+   */
+  synchronized Optional<RunFault> recordFailedCheck(
+      InputVector inputs, NativeRun run, boolean faithful) {
+    return run.failedCheck()
+        .map(
+            check -> {
+              SourceSpan where = check.where(task.source()).orElse(task.function().where());
+              String message = check.text() + ", found by UBSan";
+              if (faithful && check.isOfCode()) {
+                find(REPORTED, where, message, inputs, run);
+              }
+              return new RunFault(RunFault.Kind.FAULT, "%s (%s)".formatted(message, where), where);
+            });
+  }
+
   private void classify(PathEnd end, InputVector inputs, NativeRun run) {
     switch (end) {
       case PathEnd.Undefined undefined -> {
@@ -141,7 +165,9 @@ public final class Faults {
   private void find(
       String kind, SourceSpan where, String message, InputVector inputs, NativeRun run) {
     String fault = kind + "@" + where;
-    if (findings.containsKey(fault) || overrunsHandleVariable(message, inputs)) {
+    if (findings.containsKey(fault)
+        || Played.isIn(inputs, task.source())
+        || overrunsHandleVariable(message, inputs)) {
       return;
     }
     Optional<String> shared =

@@ -22,6 +22,7 @@ public final class UnplannedObjects {
   public static InputVector removed(InputVector inputs) {
     Set<Integer> needed = new HashSet<>();
     inputs.stubCalls().forEach(call -> needed.addAll(call.outputs().values()));
+    inputs.stubCalls().forEach(call -> call.result().ifPresent(needed::add));
     Stream.concat(
             inputs.values().stream().flatMap(each -> each.pointers().values().stream()),
             inputs.dynamicObjects().stream()
@@ -38,7 +39,8 @@ public final class UnplannedObjects {
             .mapToObj(inputs::object)
             .filter(
                 each ->
-                    !(each.origin() instanceof InputObject.StubOutput)
+                    !(each.origin() instanceof InputObject.StubOutput
+                            || each.origin() instanceof InputObject.StubResult)
                         || !each.slots().isEmpty()
                         || needed.contains(each.id()))
             .toList();

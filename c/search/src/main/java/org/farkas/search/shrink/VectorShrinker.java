@@ -2,6 +2,7 @@ package org.farkas.search.shrink;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -185,7 +186,9 @@ public final class VectorShrinker {
     PointerTarget now = slot.choices().get(choices);
     for (PointerTarget simpler : slot.choices().subList(first(id, slot), choices)) {
       ObjectValue redirected = slot.set(best.values().get(id), simpler);
-      if (attempt(best.withValue(id, redirected)) || attemptCopy(id, redirected, now, simpler)) {
+      if (attempt(best.withValue(id, redirected))
+          || attemptCopy(id, redirected, now, simpler)
+          || attemptOddCopy(id, slot, now, simpler)) {
         return;
       }
     }
@@ -285,6 +288,26 @@ public final class VectorShrinker {
     ObjectValue copy = new ObjectValue(bytes, pointers);
     values.set(to.object(), copy);
     return fits(best.object(to.object()), copy) && attempt(best.withValues(values));
+  }
+
+  /** The code may need its bytes at an odd address, which is no reason to overlap another input. */
+  private boolean attemptOddCopy(
+      int id, PointerSlot slot, PointerTarget before, PointerTarget now) {
+    if (!(before instanceof PointerTarget.Into from)
+        || !(now instanceof PointerTarget.Into to)
+        || from.object() == to.object()
+        || from.offsetBytes() % Long.BYTES <= 0) {
+      return false;
+    }
+    ObjectValue source = best.values().get(from.object());
+    return OddAddresses.placed(
+            best,
+            new InputPointer(id, slot),
+            to.object(),
+            Arrays.copyOfRange(source.bytes(), (int) from.offsetBytes(), source.sizeBytes()),
+            (int) from.offsetBytes() % Long.BYTES)
+        .filter(this::attempt)
+        .isPresent();
   }
 
   /** Whether contents that come from an object of another type are some of this one's. */

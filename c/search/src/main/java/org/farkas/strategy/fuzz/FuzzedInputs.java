@@ -38,6 +38,7 @@ import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.fuzz.Field;
 import org.farkas.testcase.fuzz.ImageFormat;
+import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -153,7 +154,10 @@ final class FuzzedInputs {
   void addCallsOf(InputVector test) {
     int before = base.stubCalls().size();
     for (StubCall call : test.stubCalls()) {
-      if (canGrow() && isPlanned(call.function()) && call.call() == planned(call.function())) {
+      if (canGrow()
+          && !Played.plays(call, task.source())
+          && isPlanned(call.function())
+          && call.call() == planned(call.function())) {
         int first = base.objectCount();
         base = PlannedCalls.appended(base, test, call, FuzzedInputs::enlarged);
         for (int id = first; id < base.objectCount(); id++) {

@@ -27,20 +27,24 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.search.confirm.BoundaryMutants;
+import org.farkas.search.confirm.Faults;
 import org.farkas.search.confirm.NativeCheck;
 import org.farkas.search.confirm.NativeShrinker;
 import org.farkas.search.confirm.RunComparison;
 import org.farkas.search.shrink.EntryShrinker;
+import org.farkas.search.shrink.FewerEffects;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.source.CallHistory;
 import org.farkas.source.Language;
 import org.farkas.source.Postcondition;
+import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.played.Played;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;
@@ -210,7 +214,9 @@ public final class SuiteSimplifier {
   private Candidate candidate(Candidate before) {
     beginTest();
     boolean endless = before.run().end().kind() == RunEnd.Kind.TIMEOUT; // nothing to compare with
-    if (endless || isOver(before.inputs())) {
+    if (endless
+        || (!before.clean() && before.run().undefinedOperations() > 0)
+        || isOver(before.inputs())) {
       return before;
     }
     if (before.nativeOnly()) {
@@ -233,7 +239,13 @@ public final class SuiteSimplifier {
     }
     NativeRun first = task.runner().run(shrunk, task.testTimeoutMillis());
     boolean worse = first.undefinedOperations() > before.run().undefinedOperations();
-    InputVector simpler = worse ? shrinkNatively(before, essence) : shrunk;
+    InputVector simpler =
+        worse
+            ? shrinkNatively(
+                before.inputs(),
+                essence,
+                it -> it.undefinedOperations() <= before.run().undefinedOperations())
+            : shrunk;
     ConcreteRun run = machine.runConcretely(simpler, MAX_INSTRUCTIONS);
     NativeRun confirmed = worse ? task.runner().run(simpler, task.testTimeoutMillis()) : first;
     return confirmedTrace(simpler, run, confirmed, essence)
@@ -282,11 +294,15 @@ public final class SuiteSimplifier {
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
     if (NativeCheck.stopsEarly(old.end(), before.inputs())) {
-      return nativeShrinker().finding(before);
+      return before.kind().equals(Faults.REPORTED) ? before : nativeShrinker().finding(before);
     }
     Essence essence =
         new Essence(old.end(), Optional.empty(), List.of(), old.unfaithful().isEmpty());
-    InputVector simpler = shrink(before.inputs(), essence);
+    InputVector simpler =
+        before.kind().equals(Faults.REPORTED)
+            ? shrinkNatively(
+                before.inputs(), essence, it -> it.failedCheck().equals(before.run().failedCheck()))
+            : shrink(before.inputs(), essence);
     if (simpler == before.inputs()) {
       return before;
     }
@@ -302,7 +318,15 @@ public final class SuiteSimplifier {
         before.kind(), before.where(), ofCheck ? before.message() : message, simpler, confirmed);
   }
 
-  private InputVector shrink(InputVector given, Essence essence) {
+  private InputVector shrink(InputVector found, Essence essence) {
+    InputVector given =
+        FewerEffects.of(
+            found,
+            task.source(),
+            it ->
+                !budget.cancelled()
+                    && ContractWalk.keeps(it, task.options())
+                    && holds(it, essence));
     Predicate<InputVector> holds = candidate -> hasTime() && holds(candidate, essence);
     InputVector inputs =
         entryShrinker(essence)
@@ -315,7 +339,8 @@ public final class SuiteSimplifier {
   }
 
   /** Only a native run shows the undefined behaviour that UBSan sees and the machine allows. */
-  private InputVector shrinkNatively(Candidate test, Essence essence) {
+  private InputVector shrinkNatively(
+      InputVector start, Essence essence, Predicate<NativeRun> wanted) {
     Predicate<InputVector> holds =
         inputs -> {
           if (!hasTime() || !holds(inputs, essence)) {
@@ -323,10 +348,9 @@ public final class SuiteSimplifier {
           }
           budget.spend(Effort.NATIVE_RUN_NANOS);
           reserve.spend(Effort.NATIVE_RUN_NANOS);
-          return task.runner().run(inputs, task.testTimeoutMillis()).undefinedOperations()
-              <= test.run().undefinedOperations();
+          return wanted.test(task.runner().run(inputs, task.testTimeoutMillis()));
         };
-    return shrinker(test.inputs(), holds).shrink();
+    return shrinker(start, holds).shrink();
   }
 
   private VectorShrinker shrinker(InputVector inputs, Predicate<InputVector> holds) {
@@ -353,7 +377,10 @@ public final class SuiteSimplifier {
   }
 
   private boolean isOver(InputVector inputs) {
-    return !hasTime() && !isDense(inputs) && !UnusedInputs.isBulky(inputs);
+    return !hasTime()
+        && !isDense(inputs)
+        && !Played.isIn(inputs, task.source())
+        && !UnusedInputs.isBulky(inputs);
   }
 
   private static boolean isDense(InputVector inputs) {

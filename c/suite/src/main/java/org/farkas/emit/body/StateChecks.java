@@ -2,9 +2,12 @@ package org.farkas.emit.body;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.emit.request.EmissionRequest;
@@ -24,7 +27,9 @@ import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.Place;
 import org.farkas.emit.values.PointeeChecks;
 import org.farkas.emit.values.Watches;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.exec.observe.Observation;
+import org.farkas.exec.stubs.ErrorNames;
 import org.farkas.plan.Check;
 import org.farkas.plan.ObservedValue;
 import org.farkas.plan.TestPlan;
@@ -63,7 +68,9 @@ final class StateChecks {
     this.names = names;
     this.out = out;
     this.plan = plan;
-    this.states = plan.states();
+    this.states = new HashMap<>(plan.states());
+    writes().forEach(it -> states.remove(it.object()));
+    states.keySet().removeIf(id -> request.ofModule() && isAside(id));
     this.pointees =
         new PointeeChecks(
             test.skipped().observed().map(Observation.End::objects).orElse(Map.of()),
@@ -135,6 +142,49 @@ final class StateChecks {
     }
   }
 
+  /** The writes to registers that the test checks in order, in place of their last values. */
+  List<Accesses.Write> writes() {
+    return plan.checks(Check.Writes.class)
+        .flatMap(it -> it.expected().stream())
+        .filter(it -> objects.places().containsKey(it.object()))
+        .toList();
+  }
+
+  void errorNumber() {
+    plan.checks(Check.ErrorNumber.class)
+        .filter(_ -> request.words().all().contains("errno"))
+        .forEach(
+            it ->
+                out.line(
+                    OwnNames.mark("expect_int(errno, %s);")
+                        .formatted(ErrorNames.of(it.expected()))));
+  }
+
+  /**
+   * An unchanged object behind other objects, which the run does not use or the function only
+   * reads.
+   */
+  private boolean isAside(int id) {
+    InputObject object = test.inputs().object(id);
+    return test.skipped().observed().isPresent()
+        && object.origin() instanceof InputObject.Pointee(int owner, long _)
+        && !(test.inputs().object(owner).origin() instanceof InputObject.Parameter)
+        && Arrays.equals(
+            test.inputs().values().get(id).bytes(),
+            Objects.requireNonNull(states.get(id)).value().bytes())
+        && (test.accesses().of(id).findAny().isEmpty()
+            || request.testsOfSameUnit(test).stream()
+                .noneMatch(
+                    each ->
+                        each.accesses().written().keySet().stream()
+                            .anyMatch(
+                                it ->
+                                    each.inputs()
+                                        .object(it)
+                                        .elementType()
+                                        .equals(object.elementType()))));
+  }
+
   /** Whether the source has freed an object of the test, and the test can see that. */
   private boolean freed(int id) {
     return plan.checks().contains(new Check.Freed(id))
@@ -159,6 +209,7 @@ final class StateChecks {
           after.value(),
           SkippedBytes.Mask.of(after),
           comparisons,
+          test.accesses().written().getOrDefault(id, Set.of()),
           out);
     } else {
       comparisons.object(place);

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.emit.played.EffectText;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.OracleCheck;
@@ -21,6 +22,7 @@ import org.farkas.emit.values.ObjectDeclaration;
 import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
 import org.farkas.emit.values.Watches;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.model.RunEnd;
 import org.farkas.plan.Check;
 import org.farkas.plan.TestPlan;
@@ -29,6 +31,7 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.UsedMembers;
 
 /**
  * The body of one test: inputs, the call, and what is expected afterwards. Frameworks wrap it in
@@ -62,7 +65,10 @@ public final class TestBody {
     this.objects = TestObjects.of(request, test.inputs(), names);
     this.addresses =
         new Addresses(
-            request.source(), objects.places(), name -> SourceInclude.nameOf(stubs.nameOf(name)));
+            request.source(),
+            objects.places(),
+            name -> SourceInclude.nameOf(stubs.nameOf(name)),
+            UsedMembers.of(request.source(), test.accesses().functions()).names().orElse(Set.of()));
     this.variables = new VariableSetUp(test, objects, addresses, names, shared);
   }
 
@@ -95,6 +101,7 @@ public final class TestBody {
   }
 
   private void declareLocals() {
+    out.lines(objects.registers);
     Set<Integer> declared = new HashSet<>(objects.variables());
     for (int id : objects.locals()) {
       InputObject object = test.inputs().object(id);
@@ -127,11 +134,16 @@ public final class TestBody {
               objects.places().get(id),
               test.inputs().values().get(id),
               objects.typeExpression(object),
-              aligned || request.seesAddresses(),
+              aligned || request.seesAddresses() || isAccessedWider(object),
               addresses,
               declared::contains,
               out.indent()));
     }
+  }
+
+  /** The code takes it for an object of a type that needs more alignment. */
+  private boolean isAccessedWider(InputObject object) {
+    return test.accesses().overaligned().contains(object.id());
   }
 
   private void declare(ObjectDeclaration declaration) {
@@ -184,6 +196,15 @@ public final class TestBody {
     if (returns || stops) {
       statements.addAll(variables.withSharedWatches(state.watch(watches), watches));
     }
+    EffectText effects =
+        new EffectText(test.inputs(), request.source(), objects.places(), addresses);
+    statements.addAll(effects.ofStubs(stubs));
+    statements.addAll(effects.reads());
+    List<Accesses.Write> writes = returns ? state.writes() : List.of();
+    List<String> ending =
+        writes.isEmpty() && effects.reads().isEmpty()
+            ? List.of()
+            : List.of(OwnNames.mark("farkas_end_accesses();"));
     if (!out.toString().endsWith("{\n")) {
       out.blank();
     }
@@ -195,11 +216,10 @@ public final class TestBody {
     if (returns && CallChecks.forgetsSetUp(request, test)) {
       out.line(OwnNames.mark("farkas_forget_calls();"));
     }
-    if (compare && test.run().undefinedOperations() > 0) {
-      out.line("/* UBSan reports undefined behaviour in the source during this test. */");
-    }
+    out.lines(effects.tracing(writes));
     if (!test.inputs().stop().none()) {
       calls.writeUntil(test.inputs().stop(), out);
+      out.lines(ending);
       if (stops) {
         out.blank().line(OwnNames.markAll("expect_int(farkas_stopped, 1);"));
         state.write(stubs);
@@ -217,11 +237,14 @@ public final class TestBody {
     } else {
       calls.write(out);
     }
+    out.lines(ending);
     if (returns) {
       out.blank();
       int start = out.toString().length();
+      state.errorNumber();
       state.output();
       compare(calls, plan, state);
+      out.lines(effects.checks(writes));
       state.write(stubs);
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));

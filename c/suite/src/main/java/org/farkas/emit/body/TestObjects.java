@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +41,9 @@ final class TestObjects {
   private final List<Integer> variables = new ArrayList<>();
   private final Set<Integer> readOnly = new HashSet<>();
 
+  /** The declarations of the pointers to device registers. */
+  final List<String> registers = new ArrayList<>();
+
   private TestObjects(InputSpellings spellings) {
     this.inputs = spellings.inputs();
     this.spellings = spellings;
@@ -55,7 +59,7 @@ final class TestObjects {
         .forEach(v -> fileScope.put(v.irName(), v));
     for (int id = 0; id < inputs.objectCount(); id++) {
       if (inputs.object(id).origin() instanceof InputObject.Fixed fixed) {
-        objects.places.put(id, placeOf(inputs.object(id), fixed));
+        objects.places.put(id, objects.placeOf(inputs.object(id), fixed, names));
         objects.variables.add(id);
         continue;
       }
@@ -98,12 +102,28 @@ final class TestObjects {
   }
 
   /** Memory at a fixed address, as an lvalue of its own type. */
-  private static Place placeOf(InputObject object, InputObject.Fixed fixed) {
+  private Place placeOf(InputObject object, InputObject.Fixed fixed, Names names) {
     boolean array = object.count() != 1;
     String pointer =
         Declarators.declare(object.elementType(), array ? "(*)[" + object.count() + "]" : "*")
             .orElseThrow(() -> new IllegalStateException("the front end names its type"));
-    String name = "(*(%s)%s)".formatted(pointer, Addresses.device(fixed.address()));
+    String own =
+        names.fresh(
+            object.elementType() instanceof CType.Record it
+                ? Names.fromPath(
+                        it.spelling().replaceAll("^(struct|union) |_?(TypeDef|Type|_t)$", ""))
+                    .toLowerCase(Locale.ROOT)
+                : "register_%x".formatted(fixed.address()));
+    registers.add(
+        "%s = (%s)%s;"
+            .formatted(
+                Declarators.declare(
+                        object.elementType(),
+                        array ? "(*" + own + ")[" + object.count() + "]" : "*" + own)
+                    .orElseThrow(),
+                pointer,
+                Addresses.device(fixed.address())));
+    String name = "(*" + own + ")";
     return new Place(name, object.elementType(), object.count(), array);
   }
 

@@ -2,6 +2,7 @@ package org.farkas.emit.request;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.exec.observe.Observation;
 import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputVector;
@@ -97,6 +98,10 @@ public record EmissionTest(
   public EmissionTest unobserved() {
     return observing(calls.stream().map(ObservedCall::withoutArguments).toList())
         .skipping(skipped.observing(Optional.empty()));
+  }
+
+  public Accesses accesses() {
+    return skipped.observed().map(Observation.End::accesses).orElse(Accesses.NONE);
   }
 
   /** The calls of one function, in their order. */

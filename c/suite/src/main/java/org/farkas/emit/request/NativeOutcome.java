@@ -63,6 +63,9 @@ public record NativeOutcome(EmissionTest test, boolean withSetUp) implements Out
   @Override
   public Map<String, Integer> callCounts() {
     Map<String, Integer> counts = new TreeMap<>(test.run().stubCalls());
+    // Only the machine counts the calls of weak functions.
+    test.calls()
+        .forEach(it -> counts.computeIfAbsent(it.function(), stub -> test.callsOf(stub).size()));
     counts.replaceAll((stub, count) -> count - test.callsOf(stub).size() + callsOf(stub).size());
     counts.values().removeIf(count -> count == 0);
     return counts;

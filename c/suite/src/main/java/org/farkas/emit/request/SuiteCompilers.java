@@ -2,6 +2,7 @@ package org.farkas.emit.request;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Which compilers a suite is for: gcc and clang, unless gcc does not take the source under test
@@ -10,31 +11,47 @@ import java.util.Optional;
  * @param gccRefusal why gcc does not take it, if that is so
  * @param clangRefusal why clang does not take it, if that is so and gcc does
  * @param atomicLibrary whether compilers leave operations on atomic objects to libatomic
+ * @param overridden the weak functions that the linker replaces with stubs
  */
 public record SuiteCompilers(
-    Optional<String> gccRefusal, Optional<String> clangRefusal, boolean atomicLibrary) {
+    Optional<String> gccRefusal,
+    Optional<String> clangRefusal,
+    boolean atomicLibrary,
+    List<String> overridden) {
+  /** Starts the name of the stub for a weak function. */
+  public static final String OVERRIDE = "farkas_override_";
+
+  public static final String OVERRIDING = "-Wl,--defsym=";
+
   /** For sources of which nothing else is known. */
   public static final SuiteCompilers BOTH =
-      new SuiteCompilers(Optional.empty(), Optional.empty(), false);
+      new SuiteCompilers(Optional.empty(), Optional.empty(), false, List.of());
+
+  public SuiteCompilers overriding(List<String> weak) {
+    return new SuiteCompilers(gccRefusal, clangRefusal, atomicLibrary, weak);
+  }
 
   /** The same without gcc. */
   public SuiteCompilers clangAlone(String why) {
-    return new SuiteCompilers(Optional.of(why), Optional.empty(), atomicLibrary);
+    return new SuiteCompilers(Optional.of(why), Optional.empty(), atomicLibrary, overridden);
   }
 
   /** The same without clang. */
   public SuiteCompilers gccAlone(String why) {
-    return new SuiteCompilers(Optional.empty(), Optional.of(why), atomicLibrary);
+    return new SuiteCompilers(Optional.empty(), Optional.of(why), atomicLibrary, overridden);
   }
 
   /** The same with the library of atomic operations. */
   public SuiteCompilers withAtomicLibrary() {
-    return new SuiteCompilers(gccRefusal, clangRefusal, true);
+    return new SuiteCompilers(gccRefusal, clangRefusal, true, overridden);
   }
 
   /** What programs are linked with, as words of a command. */
   public List<String> libraries() {
-    return atomicLibrary ? List.of("-latomic", "-lm") : List.of("-lm");
+    return Stream.concat(
+            atomicLibrary ? Stream.of("-latomic", "-lm") : Stream.of("-lm"),
+            overridden.stream().map(it -> OVERRIDING + it + "=" + OVERRIDE + it))
+        .toList();
   }
 
   /** Whether gcc is one of them. */

@@ -24,6 +24,7 @@ import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
+import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -43,15 +44,22 @@ public record CallChecks(
   public static boolean forgetsSetUp(EmissionRequest request, EmissionTest test) {
     return !request.assertedCalls().all()
         && test.finding().isEmpty()
+        && !Played.isIn(test.inputs(), request.source())
         && test.inputs().stop().none()
         && test.calls().stream().anyMatch(ObservedCall::setUp)
-        && test.calls().size() == test.run().stubCalls().values().stream().mapToInt(n -> n).sum();
+        && test.calls().stream()
+                .filter(it -> !Played.isWeak(it.function(), request.source()))
+                .count()
+            == test.run().stubCalls().values().stream().mapToInt(n -> n).sum();
   }
 
   /** Writes the checks of all stubs. */
   public void write(Stubs stubs, TestPlan plan) {
     int allCalls = 0;
     for (Stub stub : stubs.all()) {
+      if (stub.irName().equals(test.inputs().kind().unit())) {
+        continue;
+      }
       plan.checks(Check.Query.class)
           .filter(each -> each.stub().equals(stub.irName()))
           .forEach(each -> query(stub, each.calls()));
@@ -60,10 +68,15 @@ public record CallChecks(
               .filter(each -> each.stub().equals(stub.irName()))
               .findFirst()
               .orElse(new Check.Command(stub.irName(), 0, List.of()));
-      allCalls += command.count();
-      if (request.ofModule()
-          ? command.count() > 0
-          : stub.command() && request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
+      allCalls += stub.weak() ? 0 : command.count();
+      if (stub.weak()
+          ? stub.command()
+              && request.testsOfSameUnit(test).stream()
+                  .anyMatch(it -> !it.callsOf(stub.irName()).isEmpty())
+          : request.ofModule()
+              ? command.count() > 0
+              : stub.command()
+                  && request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
         out.line(OwnNames.mark("expect_int(%s, %d);").formatted(stub.calls(), command.count()));
         for (int i = 0; i < command.first().size(); i++) {
           arguments(

@@ -30,6 +30,7 @@ import org.farkas.testcase.VerifierFunctions;
  * @param writesResult whether it writes what it returns through its first parameter, too
  * @param readsEnvironment whether it first looks for what a test says of environment variables
  * @param numbers the negative keys of the outputs that some test plans, see {@link StubCall}
+ * @param weak whether it overrides a weak function of the source, and calls that if it has no row
  * @param hasRows whether some test plans a call
  */
 public record Stub(
@@ -49,7 +50,8 @@ public record Stub(
     boolean readsEnvironment,
     StubSummary summary,
     SortedSet<Integer> numbers,
-    boolean hasRows) {
+    boolean hasRows,
+    boolean weak) {
   /**
    * What calls write through a parameter.
    *
@@ -78,12 +80,12 @@ public record Stub(
 
   /** Whether the linker has to be told that it is the function that the source calls. */
   boolean labelled() {
-    return !fileLocal && !name.equals(irName);
+    return !weak && !fileLocal && !name.equals(irName);
   }
 
   /** What the source calls. */
   String calledAs() {
-    return labelled() ? irName : name;
+    return labelled() || weak ? irName : name;
   }
 
   boolean returnsValue() {
@@ -93,7 +95,9 @@ public record Stub(
   /** Whether calls differ by what a test plans for them. */
   boolean planned() {
     return !ending
-        && (summary.acts() ? hasRows : returnsValue() || !outputs.isEmpty() || !numbers.isEmpty());
+        && (summary.acts() || weak
+            ? hasRows
+            : returnsValue() || !outputs.isEmpty() || !numbers.isEmpty());
   }
 
   /** Whether a call ends the process if its first argument is zero. */

@@ -84,9 +84,9 @@ public final class StubDefinitions {
     for (Stub stub : stubs.all()) {
       CodeText own = new CodeText();
       if (stub.planned()) {
-        planned(stub, count, own);
+        planned(stub, stub.weak() ? List.of() : count, stubs.effectsOf(stub), own);
       } else {
-        counted(stub, count, own);
+        counted(stub, stub.weak() ? List.of() : count, stubs.effectsOf(stub), own);
       }
       if (!stub.fileLocal()) { // one for function pointers is written only for tests that use it
         parts.put(SuiteParts.stub(stub.irName()), own.toString());
@@ -144,7 +144,7 @@ public final class StubDefinitions {
     out.line("static int " + OwnNames.mark("farkas_stub_calls(void)")).open("{");
     out.line(
         stubs.all().stream()
-            .filter(Stub::command)
+            .filter(it -> it.command() && !it.weak())
             .map(Stub::calls)
             .collect(Collectors.joining("\n        + ", "return ", ";")));
     return out.close("}").toString();
@@ -159,7 +159,7 @@ public final class StubDefinitions {
     return statements;
   }
 
-  private static void counted(Stub stub, List<String> count, CodeText out) {
+  private static void counted(Stub stub, List<String> count, List<String> effects, CodeText out) {
     String does =
         stub.summary().acts()
             ? SummaryText.described(stub.summary())
@@ -167,7 +167,7 @@ public final class StubDefinitions {
                 ? "it never returns, so it ends the test"
                 : stub.endsIfZero()
                     ? "it ends the test if its argument is zero"
-                    : "it does nothing";
+                    : stub.weak() ? "it runs the weak function" : "it does nothing";
     out.line(
         "/* Stub for "
             + (stub.fileLocal() ? "function pointers" : stub.calledAs() + "()")
@@ -189,6 +189,10 @@ public final class StubDefinitions {
     arguments.record(out);
     out.line(stub.calls() + "++;");
     out.lines(count);
+    out.lines(effects);
+    if (stub.weak()) {
+      out.line(weakCall(stub));
+    }
     if (stub.endsIfZero()) {
       out.open("if (!%s) {".formatted(stub.parameterNames().getFirst()));
       out.line(OwnNames.mark("farkas_end();"));
@@ -202,7 +206,7 @@ public final class StubDefinitions {
     out.close("}");
   }
 
-  private static void planned(Stub stub, List<String> count, CodeText out) {
+  private static void planned(Stub stub, List<String> count, List<String> effects, CodeText out) {
     out.line(
         stub.fileLocal()
             ? "/* Stub for function pointers that do not point to a function of the source. */"
@@ -230,10 +234,11 @@ public final class StubDefinitions {
     StubRecord arguments = new StubRecord(stub);
     arguments.declare(out);
     out.blank();
-    body(stub, arguments, count, out);
+    body(stub, arguments, count, effects, out);
   }
 
-  private static void body(Stub stub, StubRecord arguments, List<String> count, CodeText out) {
+  private static void body(
+      Stub stub, StubRecord arguments, List<String> count, List<String> effects, CodeText out) {
     String call = OwnNames.mark("farkas_call");
     label(stub, out);
     out.line(head(stub)).open("{");
@@ -271,6 +276,9 @@ public final class StubDefinitions {
     if (stub.summary().acts()) {
       out.open("if (" + call + " == &nothing) {").line(SummaryText.action(stub)).close("}");
     }
+    if (stub.weak()) {
+      out.open("if (" + call + " == &nothing) {").line(weakCall(stub)).close("}");
+    }
     for (int parameter : stub.outputs().keySet()) {
       String member = call + "->" + stub.outputMember(parameter);
       out.open("if (" + call + "->" + stub.writesMember(parameter) + ") {");
@@ -289,14 +297,28 @@ public final class StubDefinitions {
       String value = call + "->returns";
       out.call(OwnNames.mark("farkas_write"), List.of(to, "&" + value, "sizeof " + value), ";");
     }
+    out.lines(effects);
     SummaryText.use(stub, call, out);
     out.close("}");
   }
 
   private static void label(Stub stub, CodeText out) {
+    if (stub.weak()) {
+      out.line(
+          "static __typeof__(%1$s) %2$s __attribute__((alias(\"%1$s\")));"
+              .formatted(stub.irName(), OwnNames.mark("farkas_weak_" + stub.irName())));
+    }
     if (stub.labelled()) {
       out.line(head(stub) + " __asm__(\"" + stub.irName() + "\");");
     }
+  }
+
+  private static String weakCall(Stub stub) {
+    return "%s%s(%s);"
+        .formatted(
+            stub.returnsValue() ? "return " : "",
+            OwnNames.mark("farkas_weak_" + stub.irName()),
+            String.join(", ", stub.parameterNames()));
   }
 
   private static String head(Stub stub) {

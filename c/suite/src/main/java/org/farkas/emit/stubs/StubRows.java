@@ -63,7 +63,7 @@ public final class StubRows {
       Addresses addresses,
       Names names,
       int indent) {
-    String name = names.fresh(stub.name() + "_rows");
+    String name = names.fresh((stub.weak() ? stub.stem() : stub.name()) + "_rows");
     List<Initialiser.Item> rows = new ArrayList<>();
     IntPredicate declared = _ -> true;
     int last = calls.stream().mapToInt(StubCall::call).max().orElse(-1);

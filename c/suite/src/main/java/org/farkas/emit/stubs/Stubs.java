@@ -13,9 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
+import org.farkas.emit.played.EffectText;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.NativeOutcome;
+import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.RunTimeLengths;
@@ -45,11 +47,13 @@ public final class Stubs {
 
   private final Map<String, Stub> byIrName = new LinkedHashMap<>();
 
+  private final EmissionRequest request;
   private final boolean stopTests;
   private final boolean forgetCalls;
   private TestPlanner planner;
 
   private Stubs(EmissionRequest request) {
+    this.request = request;
     this.stopTests = request.tests().stream().anyMatch(test -> test.inputs().stop().stubCall() > 0);
     this.forgetCalls =
         request.tests().stream().anyMatch(test -> CallChecks.forgetsSetUp(request, test));
@@ -86,6 +90,15 @@ public final class Stubs {
               : ReplacedFunctions.respelled(function) ? function.spelling() : name;
       stubs.add(request, name, function, false, own, fileNames);
     }
+    for (String name : request.compilers().overridden()) {
+      stubs.add(
+          request,
+          name,
+          declared(request.source(), name),
+          false,
+          SuiteCompilers.OVERRIDE + name,
+          fileNames);
+    }
     int pointerStubs = 0;
     for (EmissionTest test : request.tests()) {
       for (Map.Entry<String, CType.Function> each : pointerStubs(test.inputs()).entrySet()) {
@@ -111,6 +124,10 @@ public final class Stubs {
         test.inputs(), new NativeOutcome(test, !CallChecks.forgetsSetUp(request, test)));
   }
 
+  List<String> effectsOf(Stub stub) {
+    return EffectText.inStub(stub, request);
+  }
+
   /** All stubs, in the order in which they are defined. */
   public List<Stub> all() {
     return List.copyOf(byIrName.values());
@@ -119,10 +136,10 @@ public final class Stubs {
   /** A function's name in the emitted text. */
   public String nameOf(String irName) {
     Stub stub = byIrName.get(irName);
-    return stub == null ? irName : stub.name();
+    return stub == null || stub.weak() ? irName : stub.name();
   }
 
-  Optional<Stub> find(String irName) {
+  public Optional<Stub> find(String irName) {
     return Optional.ofNullable(byIrName.get(irName));
   }
 
@@ -177,7 +194,8 @@ public final class Stubs {
             rows.stream()
                 .flatMap(call -> call.outputs().headMap(0).keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new)),
-            !rows.isEmpty()));
+            !rows.isEmpty(),
+            request.compilers().overridden().contains(irName)));
   }
 
   private static boolean hasEnvironment(EmissionRequest request) {

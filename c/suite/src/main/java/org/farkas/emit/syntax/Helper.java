@@ -19,6 +19,8 @@ public enum Helper {
   ENVIRONMENT("farkas_environment.c", "farkas_environment("),
   SET("farkas_set.c", "farkas_set(", "farkas_clear("),
   WATCH("farkas_watch.c", "farkas_watch(", "farkas_watch_padded("),
+  EFFECTS("farkas_effects.c", "farkas_play("),
+  ACCESSES("farkas_accesses.c", "farkas_end_accesses("),
   WRITE("farkas_write.c", "farkas_write("),
   KEEP_TEXT("farkas_keep_text.c", "farkas_keep_text("),
   KEEP_BYTES("farkas_keep_bytes.c", "farkas_keep_bytes("),

@@ -15,7 +15,7 @@ public final class OwnNames {
   private static final Pattern MARKED = Pattern.compile(MARK + "(\\w+)");
   private static final Pattern IN_HELPERS =
       Pattern.compile(
-          "\\b(?:farkas_|expect_|FARKAS_(?!(?:ONE_PROCESS|SECONDS|BOARD|FIRST|LAST|KEY|STREAMS)\\b))\\w*");
+          "\\b(?:farkas_|expect_|FARKAS_(?!(?:ACCESSES|ONE_PROCESS|SECONDS|BOARD|FIRST|LAST|KEY|STREAMS)\\b))\\w*");
 
   private OwnNames() {}
 

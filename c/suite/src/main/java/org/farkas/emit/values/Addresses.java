@@ -2,6 +2,7 @@ package org.farkas.emit.values;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.farkas.emit.syntax.Declarators;
@@ -20,6 +21,9 @@ public final class Addresses {
 
   private static final String UNTYPED = "(void *)";
 
+  /** The names of members in the code that the test runs. */
+  final Set<String> members;
+
   private final SourceModel source;
   private final Map<Integer, Place> places;
   private final UnaryOperator<String> functionNames;
@@ -29,7 +33,11 @@ public final class Addresses {
    * @param functionNames from a function's IR name to its name in the text
    */
   public Addresses(
-      SourceModel source, Map<Integer, Place> places, UnaryOperator<String> functionNames) {
+      SourceModel source,
+      Map<Integer, Place> places,
+      UnaryOperator<String> functionNames,
+      Set<String> members) {
+    this.members = members;
     this.source = source;
     this.places = places;
     this.functionNames = functionNames;

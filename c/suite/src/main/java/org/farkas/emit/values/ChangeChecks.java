@@ -1,12 +1,14 @@
 package org.farkas.emit.values;
 
 import java.util.BitSet;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
@@ -24,8 +26,15 @@ public final class ChangeChecks {
   /** The bytes that have changed or hold no comparable value. */
   private final BitSet touched;
 
+  private final Set<Accesses.Span> written;
+
   private ChangeChecks(
-      Comparisons comparisons, CodeText out, SkippedBytes.Mask skipped, BitSet touched) {
+      Comparisons comparisons,
+      CodeText out,
+      SkippedBytes.Mask skipped,
+      BitSet touched,
+      Set<Accesses.Span> written) {
+    this.written = written;
     this.comparisons = comparisons;
     this.out = out;
     this.skipped = skipped;
@@ -43,6 +52,7 @@ public final class ChangeChecks {
       ObjectValue after,
       SkippedBytes.Mask skipped,
       Comparisons comparisons,
+      Set<Accesses.Span> written,
       CodeText out) {
     CType type = place.array() ? new CType.Array(place.element(), place.count()) : place.element();
     BitSet touched = skipped.bytes();
@@ -55,7 +65,8 @@ public final class ChangeChecks {
         .filter(at -> !before.targetAt(at).equals(after.targetAt(at)))
         .forEach(at -> touched.set(Math.toIntExact(at)));
     touched.and(Watches.valueBytes(type));
-    new ChangeChecks(comparisons, out, skipped, touched).part(type, 0, new Lvalue(place.name(), 0));
+    new ChangeChecks(comparisons, out, skipped, touched, written)
+        .part(type, 0, new Lvalue(place.name(), 0));
   }
 
   private boolean touched(long offset, long sizeBytes) {
@@ -67,7 +78,18 @@ public final class ChangeChecks {
     if (!touched(offset, type.sizeBytes())) {
       return;
     }
-    if (type instanceof CType.Record record && byMembers(record, offset)) {
+    if (type instanceof CType.Record union
+        && union.union()
+        && comparisons.writtenMember(union, offset, written).orElse(null)
+            instanceof CType.Field field
+        && !field.name().isEmpty()) {
+      BitSet rest = touched.get((int) offset, (int) (offset + union.sizeBytes()));
+      rest.andNot(Watches.valueBytes(field.type()));
+      if (!rest.isEmpty()) {
+        out.line(OwnNames.mark("farkas_ignore(") + actual.text() + ");");
+      }
+      part(field.type(), offset, actual.member(field, offset));
+    } else if (type instanceof CType.Record record && byMembers(record, offset)) {
       for (CType.Field field : record.fields()) {
         long at = offset + field.offsetBits() / Byte.SIZE;
         if (!field.bitField()) {
@@ -107,7 +129,12 @@ public final class ChangeChecks {
   private boolean byMembers(CType.Record record, long offset) {
     return !record.union()
         && record.fields().stream()
-            .filter(field -> field.bitField() || field.name().isEmpty())
+            .filter(
+                field ->
+                    field.bitField()
+                        || (field.name().isEmpty()
+                            && !hasWrittenMember(
+                                field.type(), offset + field.offsetBits() / Byte.SIZE)))
             .noneMatch(
                 field -> {
                   long bits =
@@ -116,6 +143,15 @@ public final class ChangeChecks {
                   return touched(
                       offset + first, Math.ceilDiv(field.offsetBits() + bits, Byte.SIZE) - first);
                 });
+  }
+
+  private boolean hasWrittenMember(CType type, long offset) {
+    return type instanceof CType.Record union
+        && union.union()
+        && comparisons
+            .writtenMember(union, offset, written)
+            .filter(it -> !it.name().isEmpty())
+            .isPresent();
   }
 
   private boolean byElements(CType.Array array, long offset) {

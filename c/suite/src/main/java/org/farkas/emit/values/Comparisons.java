@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.farkas.emit.request.SkippedBytes;
@@ -19,6 +20,7 @@ import org.farkas.emit.syntax.Initialiser;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.source.CType;
 import org.farkas.source.TypeBytes;
 import org.farkas.testcase.ObjectValue;
@@ -270,14 +272,20 @@ public final class Comparisons implements ValueChecks {
     }
   }
 
+  Optional<CType.Field> writtenMember(CType.Record union, long offset, Set<Accesses.Span> spans) {
+    return UnionMembers.written(union, value, offset, spans, addresses.members);
+  }
+
   private Comparisons ofPointee(Contents contents, SkippedBytes.Mask mask) {
     return new Comparisons(
         addresses, names, out, contents.value(), mask, ValueSpelling.PLAIN, pointees);
   }
 
   private void union(CType.Record type, long offset, Lvalue actual) {
-    Optional<CType.Field> member = UnionMembers.choose(type, value, offset);
-    boolean whole = !skipped.touches(offset, type.sizeBytes());
+    Optional<CType.Field> member = UnionMembers.choose(type, value, offset, addresses.members);
+    boolean whole =
+        !skipped.touches(offset, type.sizeBytes())
+            || member.filter(it -> addresses.members.contains(it.name())).isPresent();
     boolean pointers = !value.pointers().subMap(offset, offset + type.sizeBytes()).isEmpty();
     if (member.isPresent() && (whole || pointers)) {
       member(type, member.get(), offset, actual);

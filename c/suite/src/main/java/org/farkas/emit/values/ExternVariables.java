@@ -3,6 +3,7 @@ package org.farkas.emit.values;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cfg.linked.LinkerTables;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.syntax.CodeText;
@@ -41,7 +42,7 @@ public final class ExternVariables {
         out.line(placeholder(variable));
       }
     }
-    String text = out.toString();
+    String text = out + LinkerTables.ends(request.source());
     return text.isEmpty() ? "" : "/* Variables of other files. */\n" + text;
   }
 
@@ -105,7 +106,8 @@ public final class ExternVariables {
   private static boolean renamed(VariableInfo variable) {
     return variable.hidden()
         && (variable.type().containsPointer() && !(variable.type() instanceof CType.Record)
-            || !variable.name().equals(variable.irName()))
+            || !variable.name().equals(variable.irName())
+            || variable.completed() && !variable.defined())
         && Declarators.spell(variable.type()).isPresent();
   }
 

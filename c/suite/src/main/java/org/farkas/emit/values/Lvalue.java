@@ -46,7 +46,8 @@ record Lvalue(String text, long startBytes, boolean readOnly) {
     return field.name().isEmpty()
         ? new Lvalue(text, startBytes, constant)
         : new Lvalue(
-            (text.startsWith("*") ? text.substring(1) + "->" : text + ".") + field.name(),
+            (text.startsWith("*") ? text.substring(1) + "->" : Place.member(text, "."))
+                + field.name(),
             offsetBytes,
             constant);
   }

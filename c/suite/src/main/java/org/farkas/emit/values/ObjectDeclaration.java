@@ -72,7 +72,7 @@ public record ObjectDeclaration(String definition, List<String> statements) {
     boolean incomplete = needsStatements(place.element(), true) && !unionsOnly;
     boolean assignable =
         initialiser instanceof Initialiser.Zero || !Lvalue.hasConstMember(place.element());
-    if (inUnion || incomplete && assignable) {
+    if (inUnion || (incomplete || writer.partial) && assignable) {
       definition =
           flexible ? head + " = " + room(place.element(), addresses).flat() + ";" : head + ";";
       statements.add(
@@ -149,7 +149,7 @@ public record ObjectDeclaration(String definition, List<String> statements) {
             next = Integer.parseInt(designator, 1, designator.length() - 1, 10);
           }
           String part = designator.isEmpty() ? "[" + next + "]" : designator;
-          assign(lvalue + part, item.value(), statements);
+          assign(Place.member(lvalue, part), item.value(), statements);
           next++;
         }
       }

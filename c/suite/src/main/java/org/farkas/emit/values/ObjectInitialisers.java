@@ -37,6 +37,9 @@ public final class ObjectInitialisers {
   private final List<String> unionClearings = new ArrayList<>();
   private ValueSpelling spelling = ValueSpelling.PLAIN;
 
+  /** Whether it names a member that is smaller than its union. */
+  boolean partial;
+
   /**
    * @param declared whether an object's declaration stands before this one
    * @param constantsOnly whether the object has static storage, so that its initialiser may only
@@ -206,12 +209,14 @@ public final class ObjectInitialisers {
   }
 
   private Optional<Initialiser> union(CType.Record type, long offset, Lvalue lvalue) {
-    Optional<CType.Field> member = UnionMembers.choose(type, value, offset);
+    Optional<CType.Field> member = UnionMembers.choose(type, value, offset, addresses.members);
     if (member.isPresent()) {
       List<Initialiser.Item> items = new ArrayList<>();
       addMember(items, member.get(), offset, lvalue);
       if (items.isEmpty()) {
         clear(type, offset, lvalue);
+      } else {
+        partial |= member.get().type().sizeBytes() < type.sizeBytes();
       }
       return items.isEmpty() ? Optional.empty() : Optional.of(new Initialiser.Braces(items));
     }

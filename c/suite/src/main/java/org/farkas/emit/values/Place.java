@@ -16,6 +16,13 @@ public record Place(String name, CType element, long count, boolean array, Value
     this(name, element, count, array, ValueSpelling.PLAIN);
   }
 
+  /** An lvalue with a path of members; {@code (*p).a} is written {@code p->a}. */
+  public static String member(String lvalue, String path) {
+    return lvalue.startsWith("(*") && path.startsWith(".") && lvalue.matches("\\(\\*\\w+\\)")
+        ? lvalue.substring(2, lvalue.length() - 1) + "->" + path.substring(1)
+        : lvalue + path;
+  }
+
   /** The same object with another spelling of its values. */
   public Place spelled(ValueSpelling other) {
     return new Place(name, element, count, array, other);

@@ -3,12 +3,16 @@ package org.farkas.emit.values;
 import java.math.BigInteger;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.farkas.base.ExtendedFloat;
+import org.farkas.exec.observe.Accesses;
 import org.farkas.source.CType;
 import org.farkas.source.TypeBytes;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerTarget;
 
 /** Which member of a union stands for its contents. */
 final class UnionMembers {
@@ -22,12 +26,91 @@ final class UnionMembers {
    * a member with the union's pointers, where there are any; scalars go before other members, and
    * floating numbers that look like some before the integers that they would be.
    */
-  static Optional<CType.Field> choose(CType.Record union, ObjectValue value, long offsetBytes) {
+  static Optional<CType.Field> choose(
+      CType.Record union, ObjectValue value, long offsetBytes, Set<String> named) {
     return union.fields().stream()
-        .filter(field -> !field.bitField() && field.type().sizeBytes() == union.sizeBytes())
+        .filter(
+            field ->
+                !field.bitField()
+                    && (field.type().sizeBytes() == union.sizeBytes() || isNamed(field, named)))
         .filter(field -> holds(field, union, value, offsetBytes))
         .filter(field -> hasLiterals(field.type(), value, offsetBytes))
-        .min(Comparator.comparingInt(field -> rank(field.type(), value, offsetBytes)));
+        .min(preference(value, offsetBytes, named));
+  }
+
+  /** The member whose parts are what a run has written to a union. */
+  static Optional<CType.Field> written(
+      CType.Record union,
+      ObjectValue value,
+      long offsetBytes,
+      Set<Accesses.Span> spans,
+      Set<String> named) {
+    List<Accesses.Span> inside =
+        spans.stream()
+            .filter(
+                it ->
+                    it.offset() >= offsetBytes
+                        && it.offset() + it.bytes() <= offsetBytes + union.sizeBytes())
+            .toList();
+    return union.fields().stream()
+        .filter(
+            field ->
+                !field.bitField()
+                    && isNamed(field, named)
+                    && hasLiterals(field.type(), value, offsetBytes))
+        .filter(
+            field ->
+                inside.stream()
+                    .allMatch(
+                        it ->
+                            it.bytes() == union.sizeBytes()
+                                || it.offset() - offsetBytes + it.bytes()
+                                    <= field.type().sizeBytes()))
+        .filter(
+            field ->
+                value
+                    .pointers()
+                    .subMap(offsetBytes, offsetBytes + field.type().sizeBytes())
+                    .entrySet()
+                    .stream()
+                    .allMatch(
+                        it ->
+                            it.getValue() instanceof PointerTarget.Null
+                                || TypeBytes.pointers(field.type())
+                                    .get((int) (it.getKey() - offsetBytes))))
+        .filter(_ -> !inside.isEmpty())
+        .min(
+            Comparator.comparingLong(
+                    (CType.Field field) ->
+                        inside.stream()
+                            .filter(
+                                it ->
+                                    Subobjects.path(
+                                            field.type(),
+                                            it.offset() - offsetBytes,
+                                            part ->
+                                                part.sizeBytes() == it.bytes()
+                                                    && part.isScalar()
+                                                    && (!(part instanceof CType.Pointer)
+                                                        || value
+                                                            .pointers()
+                                                            .containsKey(it.offset())))
+                                        .isEmpty())
+                            .count())
+                .thenComparing(preference(value, offsetBytes, named)));
+  }
+
+  private static Comparator<CType.Field> preference(
+      ObjectValue value, long offsetBytes, Set<String> named) {
+    return Comparator.comparing((CType.Field field) -> !isNamed(field, named))
+        .thenComparingInt(field -> rank(field.type(), value, offsetBytes));
+  }
+
+  private static boolean isNamed(CType.Field field, Set<String> named) {
+    return field.name().isEmpty()
+        ? field.type() instanceof CType.Record inner
+            && inner.fields().stream().anyMatch(it -> isNamed(it, named))
+        : named.contains(field.name());
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.farkas.cfg.linked.LinkerTables;
 import org.farkas.emit.syntax.RecordDefinitions;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.StreamFunctions;
@@ -117,6 +118,7 @@ final class HarnessWriter {
         writeStorage(variable);
       }
     }
+    text.append(LinkerTables.ends(source));
     declarations.ifPresent(
         each -> text.insert(0, "#ifdef __cplusplus\n#define _Bool bool\n#endif\n" + each.text()));
     return new Harness(

@@ -5,8 +5,11 @@ import static org.farkas.source.stubs.StubSummary.RESULT;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.stubs.MemberPointer;
 import org.farkas.replay.build.NativeProgram;
@@ -17,7 +20,10 @@ import org.farkas.source.stubs.StubSummary.PointsIntoItself;
 import org.farkas.source.stubs.StubSummary.Releases;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,7 +38,10 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
     ERRNO,
     RESULT_POINTER,
     OUTPUT_POINTER,
-    MEMBER_POINTER
+    MEMBER_POINTER,
+    SET,
+    FILL,
+    CALLBACK
   }
 
   /** In the order of {@code enum farkas_action_kind}. */
@@ -47,11 +56,11 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
     List<long[]> calls = new ArrayList<>();
     List<long[]> outputs = new ArrayList<>();
     for (StubCall call : inputs.stubCalls()) {
-      int stub = program.stubs().indexOf(call.function());
-      if (stub < 0) {
-        throw DiagnosticException.internal(
-            "stub-missing", "the native program has no stub for " + call.function());
+      Optional<Long> planned = key(call.function());
+      if (planned.isEmpty()) {
+        continue;
       }
+      long stub = planned.get();
       int first = outputs.size();
       // Derived pointers, whose keys are negative, overwrite what the other outputs hold.
       call.outputs()
@@ -69,6 +78,7 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
             outputs.size() - first
           });
     }
+    addEffects(calls, outputs);
     List<long[]> actions = new ArrayList<>();
     inputs
         .layout()
@@ -84,6 +94,65 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
       message.number(table.size());
       table.forEach(row -> Arrays.stream(row).forEach(message::number));
     }
+  }
+
+  /** The number of a stub, or an address; empty for an effect of a stub. */
+  private Optional<Long> key(String function) {
+    Optional<Effect> effect = Effect.named(function);
+    if (effect.isPresent()) {
+      return effect.filter(it -> it.kind() == Effect.Kind.READ).flatMap(this::address);
+    }
+    if (Played.isWeak(function, program.source())) {
+      return Optional.of(addresses.number(new PointerTarget.Function(function)));
+    }
+    int stub = program.stubs().indexOf(function);
+    if (stub < 0) {
+      throw DiagnosticException.internal(
+          "stub-missing", "the native program has no stub for " + function);
+    }
+    return Optional.of((long) stub);
+  }
+
+  private Optional<Long> address(Effect effect) {
+    return effect.object(inputs.layout()).map(it -> addresses.address(it) + effect.offset());
+  }
+
+  private void addEffects(List<long[]> calls, List<long[]> outputs) {
+    Map<List<Integer>, List<long[]>> byCall = new LinkedHashMap<>();
+    for (StubCall call : inputs.stubCalls()) {
+      Effect.named(call.function())
+          .filter(it -> program.stubs().contains(it.stub()))
+          .ifPresent(
+              it ->
+                  byCall
+                      .computeIfAbsent(
+                          List.of(program.stubs().indexOf(it.stub()), call.call()),
+                          _ -> new ArrayList<>())
+                      .add(effect(it, inputs.object(call.result().orElseThrow()))));
+    }
+    byCall.forEach(
+        (call, rows) -> {
+          calls.add(
+              new long[] {~call.getFirst(), call.getLast(), 0, 0, outputs.size(), rows.size()});
+          outputs.addAll(rows);
+        });
+  }
+
+  private long[] effect(Effect effect, InputObject values) {
+    return switch (effect.kind()) {
+      case READ, SET -> row(Output.SET, values, 0, address(effect).orElse(0L), 0);
+      case FILL -> row(Output.FILL, values, effect.parameter(), 0, effect.offset());
+      case CALLBACK ->
+          row(
+              Output.CALLBACK,
+              values,
+              effect.parameter(),
+              IntStream.range(
+                      0, effect.callback(program.source()).orElseThrow().parameters().size())
+                  .mapToLong(i -> (effect.forwarded(i, program.source()) + 1L) << (Byte.SIZE * i))
+                  .sum(),
+              0);
+    };
   }
 
   /** Empty if the source no longer has the members that the output is about. */
@@ -119,7 +188,7 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
                 });
   }
 
-  private long[] row(Output kind, InputObject object, int parameter, int from, int member) {
+  private long[] row(Output kind, InputObject object, int parameter, long from, int member) {
     return new long[] {
       kind.ordinal(), addresses.address(object), object.sizeBytes(), parameter, from, member
     };

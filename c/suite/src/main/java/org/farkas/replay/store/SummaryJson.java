@@ -43,6 +43,7 @@ final class SummaryJson {
           Map.entry(ReturnsOneOf.class, "returnsOneOf"),
           Map.entry(ReturnsRange.class, "returnsRange"),
           Map.entry(Succeeds.class, "succeeds"),
+          Map.entry(StubSummary.SetsOnly.class, "setsOnly"),
           Map.entry(SetsErrno.class, "setsErrno"),
           Map.entry(WritesOutput.class, "writesOutput"),
           Map.entry(OnlyReads.class, "onlyReads"),

@@ -12,8 +12,10 @@ import org.farkas.base.Executables;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.OtherFile;
+import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.BuildToolchain;
@@ -83,6 +85,22 @@ public record SuiteBuild(
         unity,
         redirected,
         toolchain.named());
+  }
+
+  public SuiteBuild withAccessHooks() {
+    return new SuiteBuild(
+        program,
+        needsClang,
+        AccessHooks.added(flags),
+        parts,
+        libraries,
+        pkgConfig,
+        needsUnity,
+        unity,
+        redirected.stream()
+            .map(it -> new Redirected(AccessHooks.added(it.flags()), it.others()))
+            .toList(),
+        compiler);
   }
 
   /** The build's compiler for the files of a language, if it is not the usual one. */
@@ -233,7 +251,12 @@ public record SuiteBuild(
     List<String> all =
         libraries.containsAll(other.libraries)
             ? libraries
-            : Stream.concat(other.libraries.stream(), libraries.stream()).distinct().toList();
+            : Stream.concat(
+                    other.libraries.stream()
+                        .filter(it -> !it.startsWith(SuiteCompilers.OVERRIDING)),
+                    libraries.stream())
+                .distinct()
+                .toList();
     return new SuiteBuild(
         program, needsClang, flags, parts, all, pkgConfig, needsUnity, unity, redirected, compiler);
   }

@@ -13,6 +13,7 @@ import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.ToolRun;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
@@ -83,7 +84,7 @@ public record SuiteCompiler(
   private List<String> command(List<String> warnings, SuiteBuild.Part part) {
     List<String> command = new ArrayList<>(compilers.apply(part.cpp() ? Language.CPP : Language.C));
     command.addAll(1, warnings);
-    command.addAll(build.flagsOf(part));
+    command.addAll(AccessHooks.forCompiler(command.getFirst(), build.flagsOf(part)));
     if (container.isPresent()) {
       command.add("-fno-pie");
       if (variant == Variant.MUTANTS || !build.cpp()) {

@@ -110,12 +110,12 @@ void __farkas_exit(int code) {
 }
 
 /* Called by the checks of UBSan in the unit, except in a sanitized build; the run goes on.
-   The upper half of the counter has the first failure, as an index in NativeRun.UNDEFINED. */
+   The upper half of the counter has the first failure, as the code of a FailedCheck. */
 #define farkas_count_failures_of(check, index) \
-  void __ubsan_handle_##check##_minimal(void) { \
+  void __ubsan_handle_##check##_minimal(int place) { \
     farkas_record_undefined(index); \
     if (farkas_recorder.shared->undefined == 0) \
-      farkas_recorder.shared->undefined = (uint64_t)(index) << 32; \
+      farkas_recorder.shared->undefined = (uint64_t)((index) | place) << 32; \
     farkas_recorder.shared->undefined++; \
   }
 farkas_count_failures_of(shift_out_of_bounds, 0)
@@ -128,7 +128,7 @@ farkas_count_failures_of(nonnull_arg, 6)
 #ifdef FARKAS_SEARCH
 farkas_count_failures_of(overflow, 7)
 void __farkas_count_overflow(int overflows) {
-  if (overflows) __ubsan_handle_overflow_minimal();
+  if (overflows) __ubsan_handle_overflow_minimal(0);
 }
 #endif
 

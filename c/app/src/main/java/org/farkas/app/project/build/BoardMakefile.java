@@ -96,7 +96,10 @@ final class BoardMakefile {
           \t$(CC) $(BOARD_FLAGS) $(SUITE_FLAGS) $(CFLAGS)%s $(filter -O%%,$(CFLAGS)) -MMD -MP -c %s -o $@
           """
               .formatted(
-                  object, PATH, Makefile.words(suite.flagsOf(part)), Makefile.word(part.source())));
+                  object,
+                  PATH,
+                  Makefile.flags(suite.flagsOf(part), false),
+                  Makefile.word(part.source())));
     }
     out.append(
         "%s.elf: %s $(START)\n\t$(CC) $(BOARD_FLAGS) $(CFLAGS) $(BOARD_LINK) $(LDFLAGS) -o $@ $^%s\n"

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
@@ -76,7 +77,18 @@ public final class CMakeLists {
       out.append("add_library(%s OBJECT %s)\n".formatted(library, quoted(part.source())));
       out.append(
           "target_compile_options(%s PRIVATE %s)\n"
-              .formatted(library, options(suite.flagsOf(part))));
+              .formatted(library, options(AccessHooks.common(suite.flagsOf(part)))));
+      if (AccessHooks.areIn(suite.flagsOf(part))) {
+        out.append(
+            """
+            if(CMAKE_C_COMPILER_ID MATCHES Clang) # redirects volatile accesses
+            target_compile_options(%1$s PRIVATE %2$s)
+            else()
+            target_compile_options(%1$s PRIVATE %3$s)
+            endif()
+            """
+                .formatted(library, options(AccessHooks.FOR_CLANG), options(AccessHooks.FOR_GCC)));
+      }
       if (suite.needsUnity()) {
         out.append("target_include_directories(%s PRIVATE \"${UNITY}\")\n".formatted(library));
       } else if (!framework.isEmpty()) {

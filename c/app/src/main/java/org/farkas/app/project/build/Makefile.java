@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.base.Shell;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,7 +55,23 @@ public final class Makefile {
       -include $(wildcard obj/*.d)
       """;
 
+  private static final String ACCESSES =
+      """
+      # Redirects accesses, for tests that list volatile reads or check the order of writes.
+      ifneq ($(findstring clang,$(shell $(CC) --version)),)
+      ACCESSES =%s
+      else
+      ACCESSES =%s
+      endif
+      """;
+
   private Makefile() {}
+
+  static String flags(List<String> flags, boolean clang) {
+    return clang || !AccessHooks.areIn(flags)
+        ? words(AccessHooks.forCompiler("clang", flags))
+        : words(AccessHooks.common(flags)) + " $(ACCESSES)";
+  }
 
   /** The rule that checks the copies; empty text if the suites have none. */
   static String copiesRule(List<SuiteBuild> suites) {
@@ -99,6 +116,9 @@ public final class Makefile {
     boolean boards = suites.stream().anyMatch(BoardMakefile::runsOnBoards);
     StringBuilder out = new StringBuilder(HEAD);
     out.append(compiler(suites, false)).append(compiler(suites, true));
+    if (suites.stream().anyMatch(it -> AccessHooks.areIn(it.flags()))) {
+      out.append(ACCESSES.formatted(words(AccessHooks.FOR_CLANG), words(AccessHooks.FOR_GCC)));
+    }
     out.append(boards ? BoardMakefile.SWITCH : "").append(unityLines);
     out.append(suites.stream().anyMatch(Makefile::isOfCpp) ? FILL : "").append("PROGRAMS =");
     suites.forEach(suite -> out.append(' ').append(suite.program()));
@@ -156,7 +176,7 @@ public final class Makefile {
               .formatted(
                   object,
                   (part.cpp() ? cpp : compiler) + (isOfCpp(suite) ? " $(FILL)" : ""),
-                  words(suite.flagsOf(part)),
+                  flags(suite.flagsOf(part), suite.needsClang()),
                   headers,
                   // The last -O counts, so the user's comes after the suite's -O0.
                   " $(filter -O%," + (part.cpp() ? "$(CFLAGS) $(CXXFLAGS))" : "$(CFLAGS))"),

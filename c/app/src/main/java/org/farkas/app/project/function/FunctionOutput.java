@@ -9,7 +9,6 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.CertificateFiles;
-import org.farkas.app.generate.VolatileAdvice;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateJson;
 import org.farkas.criteria.SuitePlan;
@@ -24,7 +23,6 @@ import org.farkas.model.Decision;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -121,16 +119,6 @@ record FunctionOutput(
                 OutputFile.text(
                     CertificateFiles.path(each.id()), CertificateJson.write(each, basis()), false))
         .toList();
-  }
-
-  @Override
-  public Optional<String> advice(Report report) {
-    boolean fits =
-        options.source().entries().volatileReads() == 0
-            && engine.source().language().has(Language.Trait.VOLATILE_READS)
-            && VolatileAdvice.fits(report)
-            && engine.readsVolatile(unit.function());
-    return fits ? Optional.of(VolatileAdvice.of(unit.function())) : Optional.empty();
   }
 
   private CertificateBasis basis() {

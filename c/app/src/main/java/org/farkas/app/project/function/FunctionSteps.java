@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
+import org.farkas.app.search.PlayedSearch;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.MutationCriterion;
@@ -56,7 +57,9 @@ public final class FunctionSteps {
     long millis = task.budget().remainingMillis();
     long start = task.budget().nowMillis();
     UnitEngine.Outcome found = engine.search(task);
-    StrategyResult admitted = admission.admitted(found.result(), task.ledger(), millis);
+    StrategyResult admitted =
+        PlayedSearch.run(
+            engine, task, admission.admitted(found.result(), task.ledger(), millis), millis, whole);
     searchedMillis += task.budget().nowMillis() - start;
     return new UnitEngine.Outcome(admitted, found.paths());
   }

@@ -79,7 +79,10 @@ record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
     SuiteText merged = SuiteMerge.of(new SuiteText(texts), fresh.text, request);
     return new Draft(
         merged,
-        fresh.build.withLibrariesOf(build),
+        (merged.texts().values().stream().anyMatch(it -> it.contains("farkas_end_accesses("))
+                ? fresh.build.withAccessHooks()
+                : fresh.build)
+            .withLibrariesOf(build),
         fresh.others.stream()
             .map(
                 it ->

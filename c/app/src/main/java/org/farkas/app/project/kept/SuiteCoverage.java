@@ -20,6 +20,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Resources;
+import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.Program;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.SuiteBuild;
@@ -36,8 +37,6 @@ final class SuiteCoverage {
   private static final String SOURCE = "farkas_marked.h";
   private static final String RUNTIME = "farkas_marks.c";
   private static final Pattern LINE = Pattern.compile("@farkas(?: \\p{XDigit}{8}){2,}+");
-  private static final Pattern INCLUDE =
-      Pattern.compile("(?m)^[ \\t]*#[ \\t]*include[ \\t]*\"(?:[^\"]*/)?([^\"/]+)\"");
 
   private final TraceReader reader;
 
@@ -125,14 +124,22 @@ final class SuiteCoverage {
         (name, each) ->
             (name.endsWith(".c") ? "" : "extern \"C\" ")
                 + "void __farkas_test(int);\n"
-                + INCLUDE
-                    .matcher(each.replaceFirst("^\u00ef\u00bb\u00bf", ""))
-                    .replaceAll(
-                        it ->
-                            it.group(1).equals(source)
-                                ? "#include \"" + SOURCE + "\""
-                                : held.contains(it.group(1)) ? "" : "$0"));
+                + including(each.replaceFirst("^\u00ef\u00bb\u00bf", ""), source, held));
     return new SuiteText(files);
+  }
+
+  private static String including(String text, String source, Set<String> held) {
+    StringBuilder result = new StringBuilder(text);
+    for (Include each : Include.in(text).reversed()) {
+      String name = each.name().substring(each.name().lastIndexOf('/') + 1);
+      if (each.isQuoted() && (name.equals(source) || held.contains(name))) {
+        result.replace(
+            text.lastIndexOf('#', each.start()),
+            each.start() + each.name().length() + 1,
+            name.equals(source) ? "#include \"" + SOURCE + "\"" : "");
+      }
+    }
+    return result.toString();
   }
 
   private static String fileName(Path file) {

@@ -23,7 +23,7 @@ record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed) {
   /** The framework that the options ask for. C++ keeps the one it has, unless they name another. */
   String wanted() {
     Optional<String> named = code.options("").format().map(SuiteFormat::name);
-    return isCpp()
+    return keepsFramework()
         ? named
             .filter(it -> it.matches("plain|googletest"))
             .or(() -> committed.map(SuiteBuild::framework))
@@ -31,14 +31,16 @@ record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed) {
         : named.orElse("plain");
   }
 
-  private boolean isCpp() {
+  private boolean keepsFramework() {
     return code.engine().source().language().has(Language.Trait.DEFAULT_FRAMEWORK);
   }
 
   GenerateOptions options() {
     String name = committed.map(SuiteBuild::framework).orElse("");
     Optional<SuiteFormat> format =
-        isCpp() && name.equals("plain") ? Optional.of(new PlainCpp()) : SuiteFormat.named(name);
+        keepsFramework() && name.equals("plain")
+            ? Optional.of(new PlainCpp())
+            : SuiteFormat.named(name);
     return committed.isEmpty() ? code.options("") : code.options("").withFormat(format);
   }
 

@@ -7,8 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.callees.CalleeGraph;
+import org.farkas.base.Reachable;
 import org.farkas.cfg.FunctionGraph;
 import org.farkas.cfg.Loops;
 import org.farkas.ir.Block;
@@ -16,6 +19,7 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
+import org.farkas.ir.Operands;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Value;
 import org.farkas.source.stubs.StubSummaries;
@@ -42,6 +46,7 @@ final class CallSummaries {
   private final Module module;
   private final StubSummaries configured;
   private final Map<String, StubSummary> derived = new HashMap<>();
+  private final Map<String, Set<String>> symbols = new HashMap<>();
 
   /**
    * Derives nothing yet.
@@ -136,6 +141,32 @@ final class CallSummaries {
       derived.put(name, known);
     }
     return known;
+  }
+
+  /**
+   * Those of some variables that a function or its known callees use for more than a plain read.
+   */
+  StubSummary variablesSet(String name, Set<String> shared) {
+    List<String> set =
+        Reachable.fromAll(List.of(name), it -> symbolsOf(it).stream()).stream()
+            .filter(shared::contains)
+            .sorted()
+            .toList();
+    return graph.function(name).filter(it -> !it.declaration()).isEmpty()
+        ? StubSummary.NONE
+        : StubSummary.of(new StubSummary.SetsOnly(set));
+  }
+
+  private Set<String> symbolsOf(String function) {
+    return symbols.computeIfAbsent(
+        function,
+        _ ->
+            graph.function(function).stream()
+                .flatMap(Function::instructions)
+                .filter(it -> !(it instanceof Instruction.Load))
+                .flatMap(it -> Operands.of(it).stream())
+                .flatMap(Operands::symbolsIn)
+                .collect(Collectors.toSet()));
   }
 
   private StubSummary withoutCode(String name) {

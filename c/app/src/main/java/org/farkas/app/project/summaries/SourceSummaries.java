@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.callees.StubbedCallees;
 import org.farkas.base.DebugLog;
@@ -57,6 +59,21 @@ public final class SourceSummaries {
         new SourceSummaries(new CallSummaries(stubbed.graph(), program.module(), configured));
     try {
       stubbed.defined().forEach(name -> program.source().function(name).ifPresent(all::add));
+      Set<String> shared =
+          program.source().variables().stream()
+              .filter(
+                  it ->
+                      !it.fileLocal()
+                          && !it.constant()
+                          && !it.foreignConstant()
+                          && !it.fromSystemHeader()
+                          && it.enclosingFunction().isEmpty())
+              .map(VariableInfo::irName)
+              .collect(Collectors.toSet());
+      if (!shared.isEmpty()) {
+        all.found.replaceAll(
+            (name, summary) -> summary.orElse(all.calls.variablesSet(name, shared)));
+      }
       for (VariableInfo each : program.source().variables()) {
         all.calls.pointers(each.irName()).forEach(pointer -> all.add(each, pointer));
       }

@@ -250,7 +250,8 @@ public final class CppSource {
         graphs,
         mutants,
         constants,
-        StubSummaries.NONE);
+        StubSummaries.NONE,
+        Map.of());
   }
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */

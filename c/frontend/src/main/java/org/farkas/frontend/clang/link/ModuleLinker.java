@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cfg.linked.GuardedCounts;
+import org.farkas.cfg.linked.WeakSymbols;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;

@@ -46,24 +46,52 @@ final class Hooks implements AutoCloseable {
   }
 
   private LLVMValueRef call(LLVMValueRef function, LLVMValueRef... arguments) {
-    return LLVM.LLVMBuildCall2(
-        builder,
-        LLVM.LLVMGlobalGetValueType(function),
-        function,
-        list.put(arguments),
-        arguments.length,
-        "");
+    // Clang has declared the handlers of UBSan without parameters.
+    LLVMTypeRef type = LLVM.LLVMGlobalGetValueType(function);
+    if (LLVM.LLVMCountParamTypes(type) != arguments.length) {
+      type = typeOf(arguments);
+    }
+    return LLVM.LLVMBuildCall2(builder, type, function, list.put(arguments), arguments.length, "");
+  }
+
+  /** Lets a test change a volatile object before it is read, and override a weak function. */
+  void letTestsPlay(LLVMValueRef instruction) {
+    int opcode = LLVM.LLVMGetInstructionOpcode(instruction);
+    if ((opcode == LLVM.LLVMLoad
+            && (LLVM.LLVMGetVolatile(instruction) != 0
+                || LLVM.LLVMGetOrdering(instruction) != LLVM.LLVMAtomicOrderingNotAtomic))
+        || opcode == LLVM.LLVMAtomicRMW
+        || opcode == LLVM.LLVMAtomicCmpXchg) {
+      if (isPlain(LLVM.LLVMGetOperand(instruction, 0))) {
+        before(instruction);
+        call("__farkas_read", LLVM.LLVMGetOperand(instruction, 0));
+      }
+    } else if (opcode == LLVM.LLVMCall) {
+      LLVMValueRef callee = LLVM.LLVMGetCalledValue(instruction);
+      if (Llvm.exists(LLVM.LLVMIsAFunction(callee))
+          && LLVM.LLVMGetLinkage(callee) == LLVM.LLVMWeakAnyLinkage) {
+        LLVMTypeRef pointer = LLVM.LLVMTypeOf(callee);
+        LLVMValueRef choice =
+            declared.computeIfAbsent(
+                "__farkas_weak",
+                name ->
+                    LLVM.LLVMAddFunction(
+                        module, name, LLVM.LLVMFunctionType(pointer, list.put(0, pointer), 1, 0)));
+        before(instruction);
+        LLVM.LLVMSetOperand(
+            instruction, LLVM.LLVMGetNumOperands(instruction) - 1, call(choice, callee));
+      }
+    }
   }
 
   private LLVMValueRef declare(String name, LLVMValueRef... arguments) {
     LLVMValueRef known = LLVM.LLVMGetNamedFunction(module, name);
+    return Llvm.exists(known) ? known : LLVM.LLVMAddFunction(module, name, typeOf(arguments));
+  }
+
+  private LLVMTypeRef typeOf(LLVMValueRef... arguments) {
     list.put(Stream.of(arguments).map(LLVM::LLVMTypeOf).toArray(Pointer[]::new));
-    return Llvm.exists(known)
-        ? known
-        : LLVM.LLVMAddFunction(
-            module,
-            name,
-            LLVM.LLVMFunctionType(LLVM.LLVMVoidTypeInContext(context), list, arguments.length, 0));
+    return LLVM.LLVMFunctionType(LLVM.LLVMVoidTypeInContext(context), list, arguments.length, 0);
   }
 
   LLVMValueRef integer(int bits, long value) {

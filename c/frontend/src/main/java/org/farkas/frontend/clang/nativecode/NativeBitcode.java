@@ -17,6 +17,7 @@ import org.farkas.frontend.clang.lowering.CppLowering;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.source.CppStub;
 import org.farkas.source.Language;
+import org.farkas.testcase.FailedCheck;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -75,9 +76,17 @@ public record NativeBitcode(Purpose purpose, Language language) {
     }
   }
 
+  private static int place(LLVMValueRef instruction) {
+    int line = LLVM.LLVMGetDebugLocLine(instruction);
+    return line == 0
+        ? 0
+        : FailedCheck.place(
+            LLVM.LLVMGetDebugLocFilename(instruction, new int[1]).getString(), line);
+  }
+
   private void adapt(BitcodeFile file, boolean tested) {
     try (Hooks hooks = new Hooks(file)) {
-      if (purpose != Purpose.SANITIZERS && !records()) {
+      if (purpose == Purpose.SEARCHES) {
         LLVM.LLVMStripModuleDebugInfo(file.module());
       } else {
         LLVM.LLVMSetIsNewDbgInfoFormat(file.module(), 0); // declarations become calls
@@ -100,7 +109,9 @@ public record NativeBitcode(Purpose purpose, Language language) {
       Consumer<LLVMValueRef> instrumentation =
           switch (purpose) {
             case TRACES ->
-                records() ? new SanitizerChecks(hooks, checks)::addForRecordings : _ -> {};
+                records()
+                    ? new SanitizerChecks(hooks, checks)::addForRecordings
+                    : function -> Llvm.instructions(function).forEach(hooks::letTestsPlay);
             case SEARCHES -> new OperandRecording(hooks, checks, tested)::addTo;
             case SANITIZERS -> new SanitizerChecks(hooks, checks)::addTo;
           };
@@ -110,7 +121,7 @@ public record NativeBitcode(Purpose purpose, Language language) {
       checks.all().forEach(each -> callHandler(each, hooks));
       if (purpose == Purpose.SANITIZERS) {
         file.run("strip-nonlinetable-debuginfo");
-      } else if (records()) {
+      } else {
         LLVM.LLVMStripModuleDebugInfo(file.module());
       }
     }
@@ -143,7 +154,8 @@ public record NativeBitcode(Purpose purpose, Language language) {
             + (check.name().equals(NativeChecks.SHIFT_EXPONENT) && !records()
                 ? SHIFT
                 : check.name())
-            + (purpose == Purpose.SANITIZERS ? "" : NativeChecks.MINIMAL));
+            + (purpose == Purpose.SANITIZERS ? "" : NativeChecks.MINIMAL),
+        hooks.integer(Integer.SIZE, place(check.report())));
     LLVM.LLVMBuildBr(hooks.builder, LLVM.LLVMGetSuccessor(check.branch(), 0));
     LLVM.LLVMInstructionEraseFromParent(check.report());
     LLVM.LLVMInstructionEraseFromParent(end);

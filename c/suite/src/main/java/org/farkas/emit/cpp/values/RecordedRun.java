@@ -15,7 +15,7 @@ import org.farkas.plan.CppCheck;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
 import org.farkas.source.tree.Expression;
-import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.FailedCheck;
 import org.farkas.testcase.observed.Recorder.Event;
 import org.jspecify.annotations.NullMarked;
 
@@ -113,7 +113,7 @@ public final class RecordedRun {
       case "calls at end" -> callsAtEnd.put(event.path(), number);
       case "leaked" -> leaked.add(number);
       case "released" -> released.add(number);
-      case "undefined" -> undefined = Optional.of(NativeRun.undefinedBehaviour(number));
+      case "undefined" -> undefined = Optional.of(new FailedCheck(number).text());
       case "end" -> leaks = number;
       default ->
           root.ifPresent(

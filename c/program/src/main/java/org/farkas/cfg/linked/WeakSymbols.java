@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.link;
+package org.farkas.cfg.linked;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.farkas.ir.Value;
  * of its address as a value takes for granted that it is defined ({@code __farkas_presume}). Calls
  * of it, and accesses of it, need nothing: without it they are undefined.
  */
-final class WeakSymbols {
+public final class WeakSymbols {
   private static final String PRESUME = "__farkas_presume";
   private static final String TEXT_PREFIX = ".weak.";
 
@@ -49,7 +49,7 @@ final class WeakSymbols {
    *
    * @param weak names that every file that declares them declares weak
    */
-  static Module presumed(Module module, Set<String> weak) {
+  public static Module presumed(Module module, Set<String> weak) {
     Set<String> symbols = new LinkedHashSet<>();
     for (String name : weak) {
       Function function = module.functions().get(name);

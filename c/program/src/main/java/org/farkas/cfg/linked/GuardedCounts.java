@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.link;
+package org.farkas.cfg.linked;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.farkas.ir.Value;
  * which does no harm there; here poison ends a path. So these counts are told to give their width
  * for 0.
  */
-final class GuardedCounts {
+public final class GuardedCounts {
   private static final Set<String> COUNTS = Set.of("llvm.ctlz.", "llvm.cttz.");
 
   /** How many instructions may stand between a count and what throws it away. */
@@ -59,7 +59,7 @@ final class GuardedCounts {
   }
 
   /** The module with such counts defined for 0. */
-  static Module defined(Module module) {
+  public static Module defined(Module module) {
     SequencedMap<String, Function> functions = new LinkedHashMap<>();
     module
         .functions()

@@ -1,4 +1,4 @@
-package org.farkas.frontend.clang.link;
+package org.farkas.cfg.linked;
 
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,0 +1,103 @@
+package org.farkas.exec.machine;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.exec.memory.MemoryObject;
+import org.farkas.exec.observe.Accesses;
+import org.farkas.source.Language;
+import org.farkas.testcase.InputObject;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects the {@link Accesses} of one concrete run. */
+@NullMarked
+final class AccessObserver {
+  private static final int MAX_SPANS = 64;
+
+  private final Execution x;
+  private final Map<MemoryObject, Set<Accesses.Span>> read = new HashMap<>();
+  private final Map<MemoryObject, Set<Accesses.Span>> written = new HashMap<>();
+  private final Set<String> functions = new HashSet<>();
+  private final List<Accesses.Write> registers = new ArrayList<>();
+  private final Set<Integer> overaligned = new HashSet<>();
+  private boolean listable;
+
+  AccessObserver(Execution x) {
+    this.x = x;
+    this.listable = x.program.source().language().has(Language.Trait.VOLATILE_READS);
+  }
+
+  void accessed(MemoryObject object, long offset, long size, boolean write) {
+    Set<Accesses.Span> spans =
+        (write ? written : read).computeIfAbsent(object, _ -> new HashSet<>());
+    if (spans.size() < MAX_SPANS && spans.add(new Accesses.Span(offset, size))) {
+      functions.add(x.frame.code.function().name());
+    }
+  }
+
+  void aligned(MemoryObject object, int alignBytes) {
+    object
+        .input()
+        .filter(it -> it.elementType().alignBytes() < alignBytes)
+        .ifPresent(it -> overaligned.add(it.id()));
+  }
+
+  /** A volatile store has been made. */
+  void stored(MemoryObject object, long offset, Op.Store op) {
+    InputObject input = object.input().orElse(null);
+    if (listable
+        && input != null
+        && (input.origin() instanceof InputObject.Fixed
+            || (input.origin() instanceof InputObject.Pointee
+                && !input.elementType().containsPointer()))) {
+      registers.add(
+          new Accesses.Write(
+              input.id(), new Accesses.Span(offset, op.width() / Byte.SIZE), x.bits(op.value())));
+      listable = x.reference(op.value()) == null && registers.size() <= Accesses.MAX_WRITES;
+    }
+  }
+
+  /** Whether the run may have checks that the contents of its objects do not give. */
+  boolean hasEffects() {
+    return registers.size() > 1 || x.program.errorNumber().filter(written::containsKey).isPresent();
+  }
+
+  Accesses atEnd(State state) {
+    Map<Integer, Set<Accesses.Span>> writes = byId(written, state);
+    // An object that also gets ordinary writes is no device.
+    List<Accesses.Write> listed =
+        registers.stream()
+            .filter(
+                each ->
+                    listable
+                        && registers.stream()
+                            .filter(it -> it.object() == each.object())
+                            .map(Accesses.Write::span)
+                            .collect(Collectors.toSet())
+                            .equals(writes.get(each.object())))
+            .toList();
+    int error =
+        x.program
+            .errorNumber()
+            .filter(written::containsKey)
+            .flatMap(state.memory()::contents)
+            .filter(it -> it.plain(0, Integer.BYTES))
+            .map(it -> (int) it.read(0, Integer.BYTES))
+            .orElse(0);
+    return new Accesses(byId(read, state), writes, functions, overaligned, listed, error);
+  }
+
+  private static Map<Integer, Set<Accesses.Span>> byId(
+      Map<MemoryObject, Set<Accesses.Span>> spans, State state) {
+    List<MemoryObject> objects = state.inputState().objects();
+    return IntStream.range(0, objects.size())
+        .filter(id -> spans.containsKey(objects.get(id)))
+        .boxed()
+        .collect(Collectors.toMap(id -> id, id -> spans.getOrDefault(objects.get(id), Set.of())));
+  }
+}

@@ -1,0 +1,2 @@
+/** What follows from the IR of a whole, linked program. */
+package org.farkas.cfg.linked;
