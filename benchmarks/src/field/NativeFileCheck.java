@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /** Scores what Farkas delivered for one C or C++ file. */
 @NullMarked
 record NativeFileCheck(MeasuredFile source, Pending<MutantSchema> schema, Optional<Builds> builds) {
-  /** The four builds of a suite. */
+  /** The builds of a suite. */
   record Builds(
       Suite suite,
       Pending<Command> sanitized,

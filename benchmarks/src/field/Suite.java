@@ -38,10 +38,19 @@ public record Suite(Path file) {
     return buildAndRun("plain", List.of(), Map.of()).outcome().passed();
   }
 
+  /** Runs under ASan and UBSan of gcc and of clang, and at -O2; returns the first failure. */
   Command underSanitizers() throws IOException {
-    String flags = "CFLAGS=-g -fsanitize=address,undefined -fno-sanitize-recover=all";
-    return buildAndRun("sanitized", List.of(flags), Map.of("UBSAN_OPTIONS", "print_stacktrace=1"))
-        .outcome();
+    List<String> flags =
+        List.of("-g1", "-fsanitize=address,undefined", "-fno-sanitize-recover=all");
+    Map<String, String> variables = Map.of("UBSAN_OPTIONS", "print_stacktrace=1");
+    Command last =
+        buildAndRun("sanitized", List.of("CFLAGS=" + String.join(" ", flags)), variables).outcome();
+    if (last.passed()) {
+      last = buildAndRun("clang-sanitized", clang(flags), variables).outcome();
+    }
+    return last.passed()
+        ? buildAndRun("optimised", List.of("CFLAGS=-O2"), Map.of()).outcome()
+        : last;
   }
 
   /** Returns the arguments of make for a program that runs with {@link #PROFILE}. */

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.StoredSeeds;
@@ -113,7 +114,10 @@ record ProjectCommand(Session session, CRunOptions options) {
     try (CProject files =
         new CProject(options.selection(), project, this::module, console, session.budget())) {
       outcome = files.run(session.budget());
-      advice = files.advice();
+      advice =
+          Stream.of(files.advice(), files.frameworkAdvice())
+              .flatMap(Optional::stream)
+              .reduce((one, other) -> one + "\n" + other);
       if (outcome.status() != ExitStatus.RESOURCES) {
         committed.afterRun(
             options.path(),

@@ -2,6 +2,7 @@ package org.farkas.plan;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,10 +15,7 @@ import org.farkas.plan.RecordedObjects.Role;
 import org.farkas.plan.RecordedObjects.Root;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppEntry.DataMember;
-import org.farkas.source.tree.Expression;
 import org.farkas.source.tree.Expression.Call;
-import org.farkas.source.tree.Expression.Member;
-import org.farkas.source.tree.Expression.Name;
 
 /**
  * The rules by which {@link TestPlanner} chooses the parts of C++ objects that a test compares:
@@ -25,7 +23,11 @@ import org.farkas.source.tree.Expression.Name;
  * accidents of the set-up.
  */
 final class ObjectParts {
-  private static final int MOST_UNCHANGED = 12;
+  private static final int MOST_UNCHANGED = 4;
+
+  /** A test with more checks of one object leaves out those of the objects behind it. */
+  private static final int MANY_CHECKS = 8;
+
   private static final int MOST_AS_LAST_RESORT = 3;
 
   /** By the step of an observer, the one or two members that it reads. */
@@ -37,9 +39,7 @@ final class ObjectParts {
   ObjectParts(CppEntry.Effects effects) {
     for (List<CppEntry.Observer> ofClass : effects.observers().members().values()) {
       for (CppEntry.Observer each : ofClass) {
-        if (each.reads().size() <= 2) {
-          reads.put(each.text(), each.reads());
-        }
+        reads.put(each.text(), each.reads());
         if (!Collections.disjoint(each.reads(), effects.written())) {
           affected.add(each.text());
         }
@@ -65,7 +65,11 @@ final class ObjectParts {
                                   && isAffected(it)
                                   && (early || !isPrivate(it)))
                       .map(CppCheck::topic),
-                  root.parts().stream().map(CppCheck::topic).filter(watched::contains))
+                  root.parts().stream()
+                      .filter(it -> early || !isPrivate(it))
+                      .sorted(Comparator.comparing(ObjectParts::isPrivate))
+                      .map(CppCheck::topic)
+                      .filter(watched::contains))
               .filter(it -> !changed.contains(it))
               .distinct()
               .limit(MOST_UNCHANGED)
@@ -80,8 +84,18 @@ final class ObjectParts {
                   changed.contains(it.topic())
                       || unchanged.contains(it.topic())
                       || !root.seen().contains(it.topic());
-      List<CppCheck> chosen = withGuards(root.parts(), wanted);
-      chosen.stream().filter(it -> !repeatsGetter(it, chosen)).forEach(checks::add);
+      List<CppCheck> chosen = root.parts().stream().filter(wanted).toList();
+      boolean observed =
+          chosen.stream().anyMatch(it -> !isPrivate(it) && changed.contains(it.topic()));
+      List<CppCheck> needed =
+          chosen.stream()
+              .filter(
+                  it ->
+                      !isPrivate(it) || (!isObserved(it, chosen, changed) && (early || !observed)))
+              .toList();
+      boolean many = needed.size() > MANY_CHECKS && needed.stream().anyMatch(it -> calls(it) < 2);
+      checks.addAll(
+          withGuards(root.parts(), it -> needed.contains(it) && !(many && calls(it) > 2)));
     }
     return checks;
   }
@@ -95,24 +109,24 @@ final class ObjectParts {
         .toList();
   }
 
-  /**
-   * Whether it is about a private number that a getter shows too, such as one that takes a lock.
-   */
-  private boolean repeatsGetter(CppCheck check, List<CppCheck> others) {
-    return isPrivate(check)
-        && check.value() instanceof Member(Name _, String step)
-        && others.stream()
-            .filter(it -> it.kind() == check.kind() && it.expected().equals(check.expected()))
-            .flatMap(it -> membersRead(it.value()).stream())
-            .anyMatch(member -> step.equals(DataMember.HIDDEN + member));
+  /** Whether a public observer that reads a private member shows its value, or its change. */
+  private boolean isObserved(CppCheck check, List<CppCheck> others, Set<String> changed) {
+    return others.stream()
+        .filter(it -> !isPrivate(it))
+        .anyMatch(
+            it -> {
+              Set<String> members =
+                  it.value().steps().stream().findFirst().map(reads::get).orElse(Set.of());
+              return members.stream()
+                      .map(DataMember.HIDDEN::concat)
+                      .anyMatch(check.value().steps()::contains)
+                  && (members.size() <= 2
+                      || changed.contains(it.topic()) == changed.contains(check.topic()));
+            });
   }
 
-  /** The members that a value depends on, if an observer of the variable itself gives it. */
-  private Set<String> membersRead(Expression value) {
-    Expression observer = value instanceof Call it ? it.callee() : value;
-    return observer instanceof Member(Name _, _)
-        ? reads.getOrDefault(value.steps().getFirst(), Set.of())
-        : Set.of();
+  private static long calls(CppCheck check) {
+    return check.value().nodes().stream().filter(Call.class::isInstance).count();
   }
 
   /** Whether the unit writes by name what each step of a path reads. */

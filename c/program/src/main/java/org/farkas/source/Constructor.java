@@ -91,10 +91,12 @@ public record Constructor(FunctionInfo function, CType.Record type, Form form, i
 
   /** Whether its name says that it makes something new, as opposed to appending to a list. */
   public boolean startsAnew() {
-    return form != Form.STORES_POINTER
-        || !type.complete()
-        || isNamed(function, INITIALISERS)
-        || isNamed(function, MAKERS);
+    return form != Form.STORES_POINTER || !type.complete() || makes(function);
+  }
+
+  /** Whether its name says that it makes something new. */
+  public static boolean makes(FunctionInfo function) {
+    return isNamed(function, INITIALISERS) || isNamed(function, MAKERS);
   }
 
   /** Whether a function has the name of one that initialises. */

@@ -27,6 +27,27 @@ public final class Corpus {
 
   private final SequencedMap<String, Tests> byFunction = new LinkedHashMap<>();
 
+  private final Literals literals;
+
+  /** What the project's code and tests pass to its functions. */
+  @FunctionalInterface
+  public interface Literals {
+    /** The numbers, as {@link Double}s, and the strings of one argument in calls with so many. */
+    List<Object> of(String function, int count, int position);
+  }
+
+  public Corpus() {
+    this((_, _, _) -> List.of());
+  }
+
+  public Corpus(Literals literals) {
+    this.literals = literals;
+  }
+
+  public Literals literals() {
+    return literals;
+  }
+
   /** Replaces the tests of a function. */
   public synchronized void put(String function, List<Candidate> tests) {
     List<Candidate> deepest =

@@ -30,6 +30,7 @@ import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.RecordDefinitions;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.emit.values.ExternVariables;
 import org.farkas.emit.values.Watches;
@@ -83,7 +84,7 @@ public final class SuiteFile {
       candidates.add(new SuiteTests.Entry(request.unit(), id, test.title(), function, end, alone));
     }
     List<SuiteTests.Entry> entries = new ArrayList<>();
-    CodeText body = new CodeText();
+    TestTables body = new TestTables(request.words().macros()::contains);
     for (int i = 0; i < candidates.size(); i++) {
       if (add(request.tests().get(i), candidates.get(i), body)) {
         entries.add(candidates.get(i));
@@ -96,7 +97,11 @@ public final class SuiteFile {
       return List.of(file(plain.fileName(none), SuiteHeader.alone(this, none, plain), true));
     }
     List<EmittedFile> files = new ArrayList<>();
-    files.add(file(style.fileName(suite), assemble(suite, body.toString()), false));
+    files.add(
+        file(
+            style.fileName(suite),
+            assemble(suite, String.join("\n", body.texts(parts)) + "\n"),
+            false));
     for (EmittedFile each : style.beside(suite)) {
       files.add(new EmittedFile(each.kind(), each.name(), resolved(each.content()), List.of()));
     }
@@ -130,15 +135,14 @@ public final class SuiteFile {
   }
 
   /** Adds a test, or the reason why it is left out. */
-  private boolean add(EmissionTest test, SuiteTests.Entry entry, CodeText body) {
+  private boolean add(EmissionTest test, SuiteTests.Entry entry, TestTables body) {
     Optional<String> obstacle = test.obstacle();
     if (obstacle.isPresent()) {
       leaveOut(test, obstacle.get());
       return false;
     }
-    CodeText text = new CodeText();
     try {
-      write(test, entry, text);
+      body.add(row(test, entry));
     } catch (DiagnosticException e) {
       if (e.diagnostic().category() != Category.UNSUPPORTED) {
         throw e;
@@ -146,8 +150,7 @@ public final class SuiteFile {
       leaveOut(test, e.diagnostic().message());
       return false;
     }
-    parts.put(SuiteParts.test(test), text.toString());
-    body.raw(text.toString()).blank();
+
     return true;
   }
 
@@ -288,12 +291,25 @@ public final class SuiteFile {
     out.line(" */");
   }
 
-  private void write(EmissionTest test, SuiteTests.Entry entry, CodeText out) {
-    comment(test, out);
-    out.line(style.head(entry)).open("{");
-    out.lines(style.first(entry));
+  private TestTables.Row row(EmissionTest test, SuiteTests.Entry entry) {
+    CodeText comment = new CodeText();
+    comment(test, comment);
+    CodeText out = new CodeText().open("{").lines(style.first(entry));
     TestBody.write(request, test, stubs, names, watches, shared, out, !findings);
     out.lines(style.last(entry));
-    out.close(style.foot(entry));
+    String head = comment + style.head(entry);
+    String foot = style.foot(entry) + "\n";
+    // Boards know the tests of a suite with registers by their text.
+    boolean joins =
+        request.ofModule()
+            && !findings
+            && request.source().fixedMemory().isEmpty()
+            && !DeviceMemory.isUsedBy(test);
+    return new TestTables.Row(
+        SuiteParts.test(test),
+        test.inputs().kind().unit(),
+        out.toString().substring("{\n".length()),
+        statements -> head + "\n{\n" + statements + foot,
+        joins ? Optional.of(call -> head + " { " + call + " " + foot) : Optional.empty());
   }
 }

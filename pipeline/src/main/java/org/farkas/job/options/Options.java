@@ -77,8 +77,8 @@ public final class Options {
   public static final Option<String> FRAMEWORK =
       text("framework", "NAME", COMMON, SAME_RESULTS)
           .help(
-              "C: plain (default), cmocka, check, unity, googletest, cpputest or test-comp. C++:"
-                  + " googletest (default if installed) or plain. Java: junit4, junit5 or junit6"
+              "C: plain (default), cmocka, check, unity, cpputest, test-comp, or as for C++:"
+                  + " googletest (its default), catch2, doctest. Java: junit4, junit5 or junit6"
                   + " (default: the project's).",
               "Use unity for Ceedling.");
   public static final Option<Path> OUT =

@@ -14,6 +14,7 @@ import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.exec.observe.Observation;
@@ -87,7 +88,7 @@ final class CppSuiteWriter implements SuiteWriter {
     if (unsupported.isPresent()) {
       throw ClangFlags.notForCpp(
           "suites for %s are not supported for C++".formatted(unsupported.get().name()),
-          "use --framework googletest or --framework plain");
+          "use --framework googletest, catch2, doctest or plain");
     }
     return Optional.empty();
   }
@@ -101,6 +102,8 @@ final class CppSuiteWriter implements SuiteWriter {
   }
 
   private static boolean supports(SuiteFormat format) {
-    return format instanceof PlainCpp || format.name().equals("googletest");
+    return format instanceof PlainCpp
+        || format instanceof CatchStyle
+        || format.name().equals("googletest");
   }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.cpp.CppSuite;
+import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.EmissionTest;
@@ -131,7 +132,8 @@ public final class CppDelivery {
         names ->
             SuiteBuild.ofCpp(
                     names.getFirst(),
-                    flags(),
+                    Stream.concat(flags().stream(), catchStyle().map(CatchStyle::flag).stream())
+                        .toList(),
                     trial.build().otherParts(),
                     libraries,
                     gccRefusal.isPresent())
@@ -152,16 +154,15 @@ public final class CppDelivery {
   private RepairRound round(Set<String> chosen, Set<String> omitted) {
 
     CppSuite suite = suite(chosen, omitted, false);
-    if (!triesGoogleTest() || (repairing && !trial.of(compiler(), suite.plain()).passed())) {
+    if (!triesFramework() || (repairing && !trial.of(compiler(), suite.plain()).passed())) {
       return plainRound(suite, chosen, omitted);
     }
-    CppProgram framed = suite.googleTest(mocks);
+    CppProgram framed = framed(suite);
     CppTrial.Result framework = trial.of(compiler(), framed);
     if (framework.passed()) {
       return RepairRound.last(
           passed(
-              framework.incomplete() ? suite(chosen, omitted, true).googleTest(mocks) : framed,
-              framework));
+              framework.incomplete() ? framed(suite(chosen, omitted, true)) : framed, framework));
     }
     if (quiet.addAll(framework.warnings())) {
       return RepairRound.again();
@@ -196,8 +197,16 @@ public final class CppDelivery {
         () -> Attempt.refused(plain.file(), result.problem().orElseThrow()));
   }
 
-  private boolean triesGoogleTest() {
+  private boolean triesFramework() {
     return form.format().filter(PlainCpp.class::isInstance).isEmpty();
+  }
+
+  private Optional<CatchStyle> catchStyle() {
+    return form.format().filter(CatchStyle.class::isInstance).map(CatchStyle.class::cast);
+  }
+
+  private CppProgram framed(CppSuite suite) {
+    return catchStyle().map(suite::with).orElseGet(() -> suite.googleTest(mocks));
   }
 
   private boolean dropsMocks(CppProgram framed, CppTrial.Result result) {
@@ -267,8 +276,8 @@ public final class CppDelivery {
     sourceChecked = true;
     gccRefusal = gcc.flatMap(compiler -> trial.refusal(compiler, source()));
     gcc = gcc.filter(_ -> gccRefusal.isEmpty());
-    boolean framework = form.format().isPresent() && triesGoogleTest();
-    CppProgram tried = framework ? suite.googleTest() : suite.plain();
+    boolean framework = form.format().isPresent() && triesFramework();
+    CppProgram tried = framework ? framed(suite) : suite.plain();
     renamed = List.copyOf(trial.libraryNames(source(), tried.file()));
     return gccRefusal.isPresent() || !renamed.isEmpty();
   }

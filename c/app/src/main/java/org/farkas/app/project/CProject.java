@@ -343,6 +343,31 @@ public final class CProject implements Project, AutoCloseable {
                 .formatted(Suggestions.listing(stubs)));
   }
 
+  /** Suggests the framework of the project's own tests, if none is chosen and no suite has it. */
+  public Optional<String> frameworkAdvice() {
+    List<SuiteBuild> suites = modules.stream().flatMap(it -> it.store.build().stream()).toList();
+    return suites.isEmpty()
+            || !options.writesSuites()
+            || optionsOf
+                .apply(linked.code().root().resolve(all.getFirst().file()))
+                .general()
+                .format()
+                .isPresent()
+        ? Optional.empty()
+        : linked
+            .code()
+            .usage
+            .framework()
+            .filter(
+                name ->
+                    suites.stream().noneMatch(it -> it.framework().equals(name))
+                        && (name.matches("googletest|catch2|doctest")
+                            || suites.stream().anyMatch(it -> !it.cpp())))
+            .map(
+                "The project's tests use %1$s. For suites like them, pass --framework %1$s."
+                    ::formatted);
+  }
+
   /** The compilers of the suites, with their versions. */
   public List<String> compilers() {
     return modules.stream()

@@ -179,7 +179,9 @@ final class LinkedFiles implements AutoCloseable {
         summarised(engine, request, stubbed),
         stubbed,
         new ModuleCallees(
-            stubbed.defined(), wanted -> openWith(wanted, program, engine.program(), options)));
+            stubbed.defined(),
+            wanted -> openWith(wanted, program, engine.program(), options),
+            code.usage));
   }
 
   /** Opens a module once more, with some of its callees. No result refers to their wrappers. */

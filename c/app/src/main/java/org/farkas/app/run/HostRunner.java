@@ -87,7 +87,7 @@ final class HostRunner {
     ResultSyntax syntax = ResultSyntax.of(build);
     HostResults results = new HostResults(syntax, names);
     List<String> command = new ArrayList<>(List.of(program.toString()));
-    command.addAll(syntax.arguments());
+    command.addAll(syntax.arguments(build));
     try (RunningCommand running =
         new RunningCommand(command, scratch, ResultSyntax.environment(), budget)) {
       long deadline = RunningCommand.deadline(timeoutMillis + MARGIN_MILLIS);

@@ -3,6 +3,7 @@ package org.farkas.app.run;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.TapVerdict;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,11 @@ enum ResultSyntax {
       ".*\\[  SKIPPED ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
       ".*\\[       OK ] (?<title>.*?)(?: \\(\\d+ ms\\))?",
       ".*\\[  FAILED  ] (?<title>.*?)(?: \\(\\d+ ms\\))?"),
+  /** Catch2 and doctest print the time of a test after its failures. */
+  DURATIONS(
+      "(?![-=.~]{9}|test_\\w+$|TEST CASE:|\\[doctest]|Run with|.* is a Catch|\\S+:\\d+:?$)(.+)",
+      "(?!)", ".*?\\d+\\.\\d+ s: (?<title>.*)", "(?!)"),
+
   UNITY(
       "(?!)(.*)",
       ".*?:\\d+:(?<title>test_\\w+):IGNORE:? ?(?<cause>.*)",
@@ -49,6 +55,9 @@ enum ResultSyntax {
   }
 
   static ResultSyntax of(SuiteBuild build) {
+    if (build.catchStyle().isPresent()) {
+      return DURATIONS;
+    }
     if (build.needsUnity()) {
       return UNITY;
     }
@@ -60,8 +69,10 @@ enum ResultSyntax {
     };
   }
 
-  List<String> arguments() {
-    return this == CPPUTEST ? List.of("-oteamcity") : List.of();
+  List<String> arguments(SuiteBuild build) {
+    return this == CPPUTEST
+        ? List.of("-oteamcity")
+        : build.catchStyle().map(CatchStyle::arguments).orElse(List.of());
   }
 
   /** The variables that choose this syntax, and make every test run once. */
@@ -76,6 +87,8 @@ enum ResultSyntax {
 
   /** Whether a line says that the running test has failed, before the line that ends it. */
   boolean failure(String line) {
-    return this == CPPUTEST && line.contains("##teamcity[testFailed ");
+    return this == DURATIONS
+        ? line.matches(".*:\\d+: (FAILED|(FATAL )?ERROR):.*")
+        : this == CPPUTEST && line.contains("##teamcity[testFailed ");
   }
 }

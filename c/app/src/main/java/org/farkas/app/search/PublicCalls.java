@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +22,7 @@ import org.farkas.ir.Block;
 import org.farkas.ir.Terminator;
 import org.farkas.source.CType;
 import org.farkas.source.Constructor;
+import org.farkas.source.Destructors;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.HandleTypes;
 import org.farkas.source.Preparation;
@@ -37,9 +37,6 @@ final class PublicCalls {
   private static final int MAX_OPERATIONS = 16;
   private static final int MAX_AUTOMATIC_OPERATIONS = 6;
   private static final long MAX_STRUCTURE_BYTES = 300L << 10;
-  private static final Set<String> DESTRUCTORS =
-      Set.of(
-          "destroy", "free", "delete", "dispose", "unref", "deinit", "uninit", "cleanup", "fini");
   private static final Set<String> INSERTIONS =
       Set.of(
           "add",
@@ -98,7 +95,7 @@ final class PublicCalls {
             .toList();
     this.constructors =
         api.stream()
-            .filter(each -> !isDestructor(each))
+            .filter(each -> !Destructors.contains(each))
             .flatMap(each -> Constructor.of(each).stream())
             .filter(this::storesItsResult)
             .filter(
@@ -198,7 +195,7 @@ final class PublicCalls {
             : entry.automatic() ? variablesRead(unit) : reach(unit.name()).variables();
     Predicate<FunctionInfo> changes =
         each ->
-            !isDestructor(each)
+            !Destructors.contains(each)
                 && (changesHandle(each, handles, built) || writes.toAny(each.name(), state));
     List<String> operations = new ArrayList<>();
     if (again || changes.test(unit)) {
@@ -250,16 +247,6 @@ final class PublicCalls {
 
   private Set<String> members(FunctionInfo function) {
     return UsedMembers.of(source, reach(function.name()).functions()).names().orElse(Set.of());
-  }
-
-  /** A guess that saves time. A test that uses a freed handle is discarded anyway. */
-  private static boolean isDestructor(FunctionInfo function) {
-    boolean removesElement =
-        function.parameters().size() > 1 && Constructor.isNamed(function, Set.of("delete"));
-    return !(function.type().result() instanceof CType.Pointer)
-        && !function.name().toLowerCase(Locale.ROOT).contains("freertos")
-        && !removesElement
-        && Constructor.isNamed(function, DESTRUCTORS);
   }
 
   private boolean changesHandle(

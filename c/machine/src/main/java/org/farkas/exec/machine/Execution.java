@@ -51,6 +51,9 @@ final class Execution {
   /** While a run is watched for it: the bytes of each object that it has read or written. */
   Map<MemoryObject, BitSet> accessed;
 
+  /** Those of these bytes that are read before they are written. */
+  final Map<MemoryObject, BitSet> readFirst = new HashMap<>();
+
   State state;
   Frame frame;
 
@@ -95,7 +98,13 @@ final class Execution {
         && offset >= 0
         && size >= 0
         && offset <= object.sizeBytes() - size) {
-      accessed.computeIfAbsent(object, _ -> new BitSet()).set((int) offset, (int) (offset + size));
+      BitSet bytes = accessed.computeIfAbsent(object, _ -> new BitSet());
+      if (!write && bytes.nextClearBit((int) offset) < offset + size) {
+        readFirst
+            .computeIfAbsent(object, _ -> new BitSet())
+            .set((int) offset, (int) (offset + size));
+      }
+      bytes.set((int) offset, (int) (offset + size));
     }
   }
 

@@ -288,6 +288,10 @@ final class InputState {
     observed = Optional.of(observer);
   }
 
+  void endObservation() {
+    observed = Optional.empty();
+  }
+
   Optional<CallObserver> observed() {
     return observed;
   }

@@ -161,6 +161,10 @@ public final class Machine {
     return interpreter.runToBlock(state, Long.MAX_VALUE / 2);
   }
 
+  public Module module() {
+    return program.module();
+  }
+
   /** A reader of what this machine's states hold. */
   public StateReader reader() {
     return new StateReader(execution);
@@ -342,7 +346,7 @@ public final class Machine {
 
   /** What a test with these inputs can assert beyond the values of a native run. */
   public Observation observe(InputVector inputs, long maxInstructions) {
-    Watched run = watch(inputs, maxInstructions);
+    Watched run = watch(inputs, maxInstructions, true);
     return new Observation(run.calls(), run.end().get());
   }
 
@@ -353,7 +357,7 @@ public final class Machine {
       Optional<String> printed,
       Supplier<Optional<Observation.End>> end) {}
 
-  Watched watch(InputVector inputs, long maxInstructions) {
+  Watched watch(InputVector inputs, long maxInstructions, boolean destroys) {
     CallObserver observer = new CallObserver(execution);
     Ended run = end(inputs, maxInstructions, Optional.of(observer));
     return new Watched(
@@ -362,7 +366,14 @@ public final class Machine {
         observer.printed(),
         () ->
             run.end() instanceof PathEnd.Returned
-                ? Optional.of(new Snapshots(execution, run.state()).end(observer.printed()))
+                ? Optional.of(
+                    new Snapshots(execution, run.state())
+                        .end(
+                            observer.printed(),
+                            () ->
+                                destroys
+                                    ? new Destructions(execution, interpreter, run.state()).all()
+                                    : List.of()))
                 : Optional.empty());
   }
 

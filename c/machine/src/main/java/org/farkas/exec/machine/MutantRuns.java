@@ -44,7 +44,8 @@ public final class MutantRuns {
    * @param accessed by object id, the bytes of the inputs that it read or wrote
    * @param planned the same inputs with a result of zero for each stub call that had none
    */
-  public record Original(Run run, List<BitSet> accessed, InputVector planned) {}
+  public record Original(
+      Run run, List<BitSet> accessed, List<BitSet> readFirst, InputVector planned) {}
 
   public MutantRuns(Machine machine) {
     this.machine = machine;
@@ -60,9 +61,13 @@ public final class MutantRuns {
       return new Original(
           run,
           state.objects().stream().map(each -> accessed.getOrDefault(each, new BitSet())).toList(),
+          state.objects().stream()
+              .map(each -> x.readFirst.getOrDefault(each, new BitSet()))
+              .toList(),
           state.unplanned().withResults(inputs));
     } finally {
       x.accessed = null;
+      x.readFirst.clear();
     }
   }
 
@@ -74,7 +79,7 @@ public final class MutantRuns {
   private Run run(
       InputVector inputs, int mutant, long maxInstructions, Predicate<ConcreteRun> needsEnd) {
     BitSet reached = x.marks.select(mutant);
-    Machine.Watched watched = machine.watch(inputs, maxInstructions);
+    Machine.Watched watched = machine.watch(inputs, maxInstructions, false);
     ConcreteRun result = watched.run().get();
     return new Run(
         result,

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.AggregateValue;
 import org.farkas.exec.memory.ChoicePointer;
@@ -113,7 +114,8 @@ final class Snapshots {
   }
 
   /** The state of a run that has returned, with all that its pointers point to. */
-  Observation.End end(Optional<String> printed) {
+  Observation.End end(
+      Optional<String> printed, Supplier<List<Observation.Destruction>> destructions) {
     observed.addAll(state.inputState().objects());
     maxObserved = observed.size() + MAX_OBSERVED_BLOCKS;
     Type result = state.frame(0).code.function().result();
@@ -138,7 +140,8 @@ final class Snapshots {
         state.inputState().allocations(),
         state.memory().heapObjects(),
         printed,
-        state.inputState().observed().orElseThrow().accesses.atEnd(state));
+        state.inputState().observed().orElseThrow().accesses.atEnd(state),
+        destructions.get());
   }
 
   private boolean readable(MemoryObject object) {

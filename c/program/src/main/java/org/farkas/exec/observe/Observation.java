@@ -35,5 +35,15 @@ public record Observation(List<ObservedCall> calls, Optional<End> end) {
       int allocations,
       int liveBlocks,
       Optional<String> printed,
-      Accesses accesses) {}
+      Accesses accesses,
+      List<Destruction> destructions) {}
+
+  /**
+   * A call with which a test ends, after its checks.
+   *
+   * @param object the input object that is the structure, or that holds the pointer to it; empty
+   *     for the result
+   * @param liveBlocks those that are left afterwards
+   */
+  public record Destruction(String function, Optional<Integer> object, int liveBlocks) {}
 }

@@ -55,6 +55,7 @@ public final class Faults {
 
   private final UnitTask task;
   private final Map<SourceSpan, Boolean> registerAccesses = new HashMap<>();
+  private final Map<SourceSpan, Optional<String>> divisors = new HashMap<>();
   private final PointerRelevance relevance;
   private final AddressRuns addressRuns;
   private final SequencedMap<String, Finding> findings = new LinkedHashMap<>();
@@ -122,6 +123,13 @@ public final class Faults {
 
   private void classify(PathEnd end, InputVector inputs, NativeRun run) {
     switch (end) {
+      case PathEnd.Undefined division
+          when division.kind() == UndefinedKind.DIVISION_BY_ZERO
+              && divisorAt(division.where()).isPresent() ->
+          demand(
+              divisorAt(division.where()).orElseThrow(),
+              "must not be 0, because the code divides by it",
+              division.where());
       case PathEnd.Undefined undefined -> {
         if (undefined.guessedSubject().isEmpty()
             && undefined.kind() == UndefinedKind.NULL_DEREFERENCE
@@ -155,6 +163,10 @@ public final class Faults {
       case PathEnd.Approximate address -> addressRuns.record(address, run.trace());
       case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Unsupported _ -> {}
     }
+  }
+
+  private Optional<String> divisorAt(SourceSpan where) {
+    return divisors.computeIfAbsent(where, new Divisors(task)::parameterAt);
   }
 
   /** Whether a precondition on this input might name memory that the unit never accesses. */
@@ -266,7 +278,9 @@ public final class Faults {
 
   /** Whether a finding at this place is known already. */
   public synchronized boolean knowsFinding(String kind, SourceSpan where) {
-    return findings.containsKey(kind + "@" + where);
+    return findings.containsKey(kind + "@" + where)
+        || (kind.equals(UndefinedKind.DIVISION_BY_ZERO.label())
+            && divisors.getOrDefault(where, Optional.empty()).isPresent());
   }
 
   /** Whether a required precondition about this input is known already. */

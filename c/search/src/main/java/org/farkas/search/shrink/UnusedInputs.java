@@ -83,6 +83,23 @@ public final class UnusedInputs {
     return new ObjectValue(bytes, pointers);
   }
 
+  /** The inputs with each guessed array cut after its last accessed element. */
+  public static InputVector shortened(InputVector inputs, List<BitSet> accessed) {
+    InputVector result = inputs;
+    for (int id = 0; id < Math.min(inputs.objectCount(), accessed.size()); id++) {
+      InputObject object = inputs.object(id);
+      long count =
+          Math.max(
+              1,
+              Math.ceilDiv(accessed.get(id).length(), Math.max(1, object.elementType().sizeBytes()))
+                  + (object.terminated() ? 1 : 0));
+      if (isMemory(object) && object.guessedCount() && count < object.count()) {
+        result = Shortening.of(result, id, count).orElse(result);
+      }
+    }
+    return result;
+  }
+
   private static boolean isSet(PointerTarget target) {
     return !(target instanceof PointerTarget.Null || target instanceof PointerTarget.Number);
   }

@@ -1,7 +1,6 @@
 package org.farkas.strategy.simplify;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
@@ -330,7 +330,8 @@ public final class SuiteSimplifier {
     Predicate<InputVector> holds = candidate -> hasTime() && holds(candidate, essence);
     InputVector inputs =
         entryShrinker(essence)
-            .withFewerCalls(UnusedInputs.isBulky(given) ? withoutUnused(given, essence) : given);
+            .withFewerCalls(
+                UnusedInputs.isBulky(given) || !hasTime() ? withoutUnused(given, essence) : given);
     long bytes = inputs.values().stream().mapToLong(value -> value.sizeBytes()).sum();
     InputVector simpler =
         bytes > MAX_INPUT_BYTES || !holds.test(inputs) ? inputs : shrinker(inputs, holds).shrink();
@@ -362,9 +363,12 @@ public final class SuiteSimplifier {
   }
 
   private InputVector withoutUnused(InputVector inputs, Essence essence) {
-    List<BitSet> accessed = new MutantRuns(machine).original(inputs, MAX_INSTRUCTIONS).accessed();
-    InputVector cleared = UnusedInputs.cleared(inputs, accessed, plain);
-    return !budget.cancelled() && holds(cleared, essence) ? cleared : inputs;
+    MutantRuns.Original run = new MutantRuns(machine).original(inputs, MAX_INSTRUCTIONS);
+    InputVector cleared = UnusedInputs.cleared(inputs, run.readFirst(), plain);
+    return Stream.of(UnusedInputs.shortened(cleared, run.accessed()), cleared)
+        .filter(it -> !it.equals(inputs) && !budget.cancelled() && holds(it, essence))
+        .findFirst()
+        .orElse(inputs);
   }
 
   private InputVector thinned(InputVector inputs, Essence essence) {
@@ -380,7 +384,9 @@ public final class SuiteSimplifier {
     return !hasTime()
         && !isDense(inputs)
         && !Played.isIn(inputs, task.source())
-        && !UnusedInputs.isBulky(inputs);
+        && (task.function().cpp().isPresent()
+            ? !UnusedInputs.isBulky(inputs)
+            : UnusedInputs.values(inputs) == 0);
   }
 
   private static boolean isDense(InputVector inputs) {

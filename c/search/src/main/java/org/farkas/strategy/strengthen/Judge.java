@@ -15,6 +15,7 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.plan.Check;
 import org.farkas.plan.TestPlan;
 import org.farkas.plan.TestPlanner;
 import org.farkas.search.Effort;
@@ -135,7 +136,11 @@ final class Judge {
 
   /** Whether two runs without a mutant give a test the same to assert. */
   boolean assertSame(Baseline one, Baseline other) {
-    return !planner.plan(one.inputs, withoutCursors(one)).failsIn(withoutCursors(other));
+    List<Check> checks =
+        planner.plan(one.inputs, withoutCursors(one)).checks().stream()
+            .filter(it -> !(it instanceof Check.State))
+            .toList();
+    return !new TestPlan(one.inputs, checks, planner).failsIn(withoutCursors(other));
   }
 
   /** Tests of C++ do not compare a number that a stub gets by reference, such as an index. */

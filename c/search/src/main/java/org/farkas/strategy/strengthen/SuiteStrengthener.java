@@ -116,7 +116,7 @@ public final class SuiteStrengthener {
       }
     }
     suite.dropSuperfluous();
-    reduceStubPlans();
+    reduceSetUp();
     return result(found);
   }
 
@@ -187,12 +187,12 @@ public final class SuiteStrengthener {
                     own.function().name(), _ -> new Entry(own.with(task.budget()))));
   }
 
-  private void reduceStubPlans() {
+  private void reduceSetUp() {
     for (Suite.Test test : suite.tests()) {
       if (!test.fixed) {
         Budget counted = task.budget().ofWork(Math.max(1, REDUCTION_MILLIS / suite.tests().size()));
         judge.spendFrom(counted);
-        new StubPlanReduction(judge, suite, test, counted).run();
+        new SetUpReduction(judge, suite, test, counted).run();
       }
     }
   }
@@ -215,7 +215,11 @@ public final class SuiteStrengthener {
         new EntryShrinker(task.source(), test.entry.plain, each -> suite.keeps(test, each))
             .withoutPointlessCalls(inputs);
     InputVector distinct =
-        DistinctValues.of(shorter, judge, used, test.entry, each -> suite.keeps(test, each));
+        CallerValues.in(
+            DistinctValues.of(shorter, judge, used, test.entry, each -> suite.keeps(test, each)),
+            task.source(),
+            task.known().corpus(),
+            each -> suite.keeps(test, each));
     if (!distinct.equals(inputs)) {
       suite.replace(test, distinct);
     }

@@ -20,6 +20,7 @@ import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.ChangeChecks;
@@ -33,6 +34,7 @@ import org.farkas.exec.stubs.ErrorNames;
 import org.farkas.plan.Check;
 import org.farkas.plan.ObservedValue;
 import org.farkas.plan.TestPlan;
+import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 
@@ -130,9 +132,19 @@ final class StateChecks {
   /**
    * Frees the blocks that the source has allocated, and checks that there are no more than before.
    */
-  void freeBlocks() {
+  void freeBlocks(String result) {
     Optional<Integer> left =
         plan.checks(Check.LiveBlocks.class).findFirst().map(Check.LiveBlocks::most);
+    for (Observation.Destruction each :
+        test.skipped().observed().map(Observation.End::destructions).orElse(List.of())) {
+      String argument =
+          each.object()
+              .map(objects.places()::get)
+              .map(it -> it.element() instanceof CType.Pointer ? it.elementAt(0) : it.addressOf(0))
+              .orElse(result);
+      out.line("%s(%s);".formatted(each.function(), argument));
+      left = left.map(_ -> each.liveBlocks());
+    }
     if (left.isPresent() && ReplacedFunctions.of(request).tracksBlocks()) {
       out.line(
           OwnNames.markAll(
@@ -157,7 +169,8 @@ final class StateChecks {
             it ->
                 out.line(
                     OwnNames.mark("expect_int(errno, %s);")
-                        .formatted(ErrorNames.of(it.expected()))));
+                        .formatted(
+                            TestTables.cell("expected_errno", ErrorNames.of(it.expected())))));
   }
 
   /**

@@ -62,7 +62,7 @@ public final class TestBody {
     this.names = names;
     this.out = out;
     this.function = request.functionInfo(test);
-    this.objects = TestObjects.of(request, test.inputs(), names);
+    this.objects = TestObjects.of(request, test, names);
     this.addresses =
         new Addresses(
             request.source(),
@@ -249,7 +249,7 @@ public final class TestBody {
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));
       }
-      state.freeBlocks();
+      state.freeBlocks(calls.lastResult());
       if (out.toString().indexOf(OwnNames.mark("expect_"), start) < 0) {
         out.line(
             "/* No result to check. The suite needs this test for the code that it covers. */");

@@ -9,7 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.values.Addresses;
@@ -49,7 +51,8 @@ final class TestObjects {
     this.spellings = spellings;
   }
 
-  static TestObjects of(EmissionRequest request, InputVector inputs, Names names) {
+  static TestObjects of(EmissionRequest request, EmissionTest test, Names names) {
+    InputVector inputs = test.inputs();
     TestObjects objects =
         new TestObjects(
             new InputSpellings(request.source(), SourceInclude.constants(request), inputs));
@@ -59,6 +62,9 @@ final class TestObjects {
         .forEach(v -> fileScope.put(v.irName(), v));
     for (int id = 0; id < inputs.objectCount(); id++) {
       if (inputs.object(id).origin() instanceof InputObject.Fixed fixed) {
+        if (isUnused(test, id)) {
+          continue;
+        }
         objects.places.put(id, objects.placeOf(inputs.object(id), fixed, names));
         objects.variables.add(id);
         continue;
@@ -99,6 +105,20 @@ final class TestObjects {
     }
     objects.places.replaceAll((id, place) -> place.spelled(objects.spellings.of(id)));
     return objects;
+  }
+
+  /** Registers that only other paths of the function use. */
+  private static boolean isUnused(EmissionTest test, int id) {
+    return test.skipped().observed().isPresent()
+        && test.accesses().of(id).findAny().isEmpty()
+        && test.calls().stream()
+            .flatMap(it -> it.values().values().stream())
+            .allMatch(it -> it.value().pointers().isEmpty())
+        && Stream.of(
+                test.inputs().values(), test.run().after(), test.run().returned().stream().toList())
+            .flatMap(List::stream)
+            .flatMap(it -> it.pointers().values().stream())
+            .noneMatch(it -> it instanceof PointerTarget.Into into && into.object() == id);
   }
 
   /** Memory at a fixed address, as an lvalue of its own type. */
@@ -195,7 +215,7 @@ final class TestObjects {
       boolean incomplete = object.elementType() instanceof CType.Record r && !r.complete();
       boolean stream = isStream(object);
       InputObject.Contents contents = object.contents();
-      boolean array = contents.count() != 1 || incomplete || stream;
+      boolean array = contents.count() != 1 || incomplete || stream || object.terminated();
       String text = FlexibleArrays.objectIn(name, contents.element());
       places.put(id, new Place(text, contents.element(), contents.count(), array));
     }

@@ -8,6 +8,7 @@ import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.RunTimeLengths;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
@@ -18,6 +19,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.Stop;
 
@@ -199,7 +201,9 @@ final class UnitCalls {
         writer
             .of(new Place(object.name(), type, 1, false, objects.spellings().of(object.id())))
             .flat();
-    return prototyped ? suffixed(type, text) : castTo(type, text);
+    return prototyped
+        ? TestTables.cell(PreparedInputs.label(inputs, object.name()), suffixed(type, text))
+        : castTo(type, text);
   }
 
   private static String castTo(CType type, String text) {

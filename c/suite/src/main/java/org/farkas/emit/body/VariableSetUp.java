@@ -9,6 +9,7 @@ import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.LargeValues;
 import org.farkas.emit.values.ObjectDeclaration;
@@ -133,7 +134,12 @@ final class VariableSetUp {
   private List<String> assignment(Place place, ObjectValue value) {
     ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
     List<String> all =
-        new ArrayList<>(List.of(place.name() + " = " + writer.of(place).flat() + ";"));
+        new ArrayList<>(
+            List.of(
+                place.name()
+                    + " = "
+                    + TestTables.cell(place.name(), writer.of(place).flat())
+                    + ";"));
     all.addAll(writer.late());
     return all;
   }

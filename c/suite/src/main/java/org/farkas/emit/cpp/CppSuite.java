@@ -14,10 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
+import org.farkas.emit.cpp.values.CatchChecks;
 import org.farkas.emit.cpp.values.PrivateAccess;
+import org.farkas.emit.cpp.values.TableCells;
+import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
@@ -58,6 +62,8 @@ public record CppSuite(
           "message.cpp",
           "FARKAS_FILL",
           "fill.cpp",
+          "farkas_near",
+          "near.cpp",
           "FarkasPointsTo",
           "points_to.cpp",
           "FARKAS_PRIVATE",
@@ -103,7 +109,7 @@ public record CppSuite(
   /** The program without a framework. */
   public CppProgram plain() {
     Map<String, String> parts = new HashMap<>();
-    Bodies bodies = bodies(CppSuite::function, Map.of(), parts);
+    Bodies bodies = bodies(CppSuite::function, (_, it) -> it, Map.of(), parts);
     StringBuilder out = new StringBuilder(bodies.text()).append(startOfMain());
     // A module's list has no numbers, so that a new test changes no other line.
     boolean numbered = tests.stream().allMatch(it -> Character.isDigit(it.test().id().charAt(0)));
@@ -147,11 +153,9 @@ public record CppSuite(
     Map<String, String> parts = new HashMap<>();
     BiFunction<CppTestBody, String, String> frame =
         (test, body) ->
-            (alone.test(test)
-                    ? "TEST(%s, %s) { farkas_alone([] {\n%s}); }\n"
-                    : "TEST(%s, %s) {\n%s}\n")
+            (alone.test(test) ? "TEST(%s, %s) { farkas_alone([] {%s}); }\n" : "TEST(%s, %s) {%s}\n")
                 .formatted(test.function.name(), behaviour(test), body);
-    Bodies bodies = bodies(frame, mocks ? availableMocks() : Map.of(), parts);
+    Bodies bodies = bodies(frame, (_, it) -> it, mocks ? availableMocks() : Map.of(), parts);
     String helpers =
         (tests.stream().anyMatch(alone) ? resource("googletest.cpp") : "")
             + helpersOf(bodies.text());
@@ -166,6 +170,37 @@ public record CppSuite(
     }
     out.append(bodies.text());
     return program(new Frame(libraries, includes, helpers), bodies.doubles(), out, parts);
+  }
+
+  /** The header of the framework comes last, because its macros have common names. */
+  public CppProgram with(CatchStyle style) {
+    Predicate<CppTestBody> alone = test -> subject.stateful().contains(test.function.name());
+    Map<String, String> parts = new HashMap<>();
+    Bodies bodies =
+        bodies(
+            (test, body) ->
+                (alone.test(test)
+                        ? "TEST_CASE(\"%s\") { farkas_alone([] {%s}); }\n"
+                        : "TEST_CASE(\"%s\") {%s}\n")
+                    .formatted(name(test), body),
+            (test, it) -> CatchChecks.of(it, alone.test(test)),
+            Map.of(),
+            parts);
+    boolean narrow = build.flags().contains("-m32");
+    StringBuilder out = new StringBuilder("\n");
+    subject.macros().stream()
+        .filter(it -> it.matches("(CHECK|REQUIRE|WARN)(_\\w+)?|TEST_CASE|INFO|FAIL|MESSAGE"))
+        .sorted()
+        .forEach(it -> out.append("#undef ").append(it).append('\n'));
+    out.append(style.includes(narrow));
+    out.append(bodies.text().contains("EXPECT_") ? "\n" + resource("catch.cpp") : "");
+    out.append(tests.stream().anyMatch(alone) ? "\n" + resource("catch_alone.cpp") : "");
+    return program(
+        new Frame(
+            style.libraries(narrow), WAIT + "#include <exception>\n", helpersOf(bodies.text())),
+        bodies.doubles(),
+        out.append(bodies.text()),
+        parts);
   }
 
   /** A fake that stubs build stays one, because tests do not have its objects. */
@@ -186,6 +221,7 @@ public record CppSuite(
 
   private Bodies bodies(
       BiFunction<CppTestBody, String, String> frame,
+      BiFunction<CppTestBody, Statement, Statement> spelling,
       Map<String, CppMock> mocks,
       Map<String, String> parts) {
     Map<String, Set<String>> watched = new HashMap<>();
@@ -215,18 +251,34 @@ public record CppSuite(
     out.append(aliases.definitions(outside)).append(shared.share(outside));
     Set<String> used = new HashSet<>();
     Set<String> mocked = new TreeSet<>();
+    TestTables tables = new TestTables(subject.macros()::contains);
     for (int i = 0; i < tests.size(); i++) {
       CppTestBody test = tests.get(i);
       List<Statement> lines =
           Statement.expand(texts.get(i).lines(), it -> shared.applied(aliases.applied(it)));
       String comments =
           texts.get(i).comments().stream().map(CppPreface::comment).collect(Collectors.joining());
-      String body = PlainSpelling.printer(test.scenario().objects.locals()).body(lines);
-      add(SuiteParts.test(test.test()), comments + frame.apply(test, body), out, parts);
+      boolean joins = lines.size() > 1 && !Character.isDigit(test.test().id().charAt(0));
+      String body =
+          PlainSpelling.printer(test.scenario().objects.locals())
+              .body(
+                  Statement.expand(
+                      lines,
+                      it -> List.of(spelling.apply(test, joins ? TableCells.marked(it) : it))));
+      tables.add(
+          new TestTables.Row(
+              SuiteParts.test(test.test()),
+              test.function.name(),
+              body,
+              it -> comments + frame.apply(test, "\n" + it),
+              joins && !body.contains("//")
+                  ? Optional.of(it -> comments + frame.apply(test, " " + it + " "))
+                  : Optional.empty()));
       Set<String> own = texts.get(i).mocked();
       test.doubles().stream().filter(each -> !own.contains(each)).forEach(used::add);
       mocked.addAll(own);
     }
+    tables.texts(parts).forEach(it -> out.append('\n').append(it));
     return new Bodies(out.toString(), used, mocked.stream().map(mocks::get).toList());
   }
 
@@ -270,7 +322,7 @@ public record CppSuite(
   }
 
   private static String function(CppTestBody test, String body) {
-    return "static void %s() {\n%s}\n".formatted(name(test), body);
+    return "static void %s() {%s}\n".formatted(name(test), body);
   }
 
   private static String name(CppTestBody test) {

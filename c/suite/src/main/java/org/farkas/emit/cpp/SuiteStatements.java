@@ -17,6 +17,8 @@ import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.cpp.values.RecordedArgument;
 import org.farkas.emit.cpp.values.RecordedRun;
+import org.farkas.exec.stubs.ErrorNames;
+import org.farkas.plan.Check.ErrorNumber;
 import org.farkas.plan.CppCheck;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppDoubles;
@@ -109,6 +111,14 @@ record SuiteStatements(CppScenario test) {
     beforeUnit.addAll(separates ? List.of(CppScenario.END_OF_SET_UP) : List.of());
     List<Statement> scope = test.setUp(beforeUnit, this::checked);
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
+    test.plan
+        .checks(ErrorNumber.class)
+        .filter(_ -> !test.calls.ended())
+        .map(
+            it ->
+                new Check(
+                    "EXPECT_EQ", Expression.texts(List.of("errno", ErrorNames.of(it.expected())))))
+        .forEach(scope::add);
     scope.addAll(mocks.afterUnit);
     (test.checksCallsLast() ? after : scope).addAll(ofCalls);
     scope.addAll(CheckStatements.of(state));

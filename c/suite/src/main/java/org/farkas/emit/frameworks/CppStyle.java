@@ -1,6 +1,7 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
+import java.util.Set;
 import org.farkas.base.Shell;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
@@ -8,7 +9,7 @@ import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.syntax.CodeText;
 
 /** A framework for C++: the tests' bodies are C beside a C++ file, since the unit is C. */
-abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTest {
+abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTest, CatchStyle {
   CppStyle(String name, String title, String packageName, String header, String debianPackage) {
     super(name, title, packageName, header, debianPackage);
   }
@@ -42,6 +43,19 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
 
   /** Writes the C++ file. */
   abstract void runner(SuiteTests suite, CodeText out);
+
+  /** Declares the functions of the C file, and defines what they call. */
+  final void declare(SuiteTests suite, CodeText out) {
+    out.raw(own("head.cpp", suite));
+    Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
+    suite
+        .entries()
+        .forEach(
+            each ->
+                out.raw(firsts.contains(each) ? "\n" : "")
+                    .line("void %s(void);".formatted(each.function())));
+    out.raw(own("fixture.cpp", suite));
+  }
 
   /** How to build the two files. */
   final Usage twoFiles(SuiteTests suite) {

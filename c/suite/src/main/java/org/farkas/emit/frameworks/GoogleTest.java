@@ -1,7 +1,6 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.syntax.CodeText;
@@ -33,15 +32,7 @@ final class GoogleTest extends CppStyle {
 
   @Override
   void runner(SuiteTests suite, CodeText out) {
-    out.raw(own("head.cpp", suite));
-    Set<SuiteTests.Entry> firsts = suite.firstOfFunctions();
-    suite
-        .entries()
-        .forEach(
-            each ->
-                out.raw(firsts.contains(each) ? "\n" : "")
-                    .line("void %s(void);".formatted(each.function())));
-    out.raw(own("fixture.cpp", suite));
+    declare(suite, out);
     if (!suite.alone().isEmpty()) {
       out.blank().raw(suite.processes(PROCESSES)).raw(own("alone.cpp", suite));
     }

@@ -16,7 +16,14 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
     permits Cmocka, Check, Unity, CppStyle {
   /** All of them, in the order in which they are listed. */
   public static final List<TestFramework> ALL =
-      List.of(new Cmocka(), new Check(), new Unity(), new GoogleTest(), new CppUTest());
+      List.of(
+          new Cmocka(),
+          new Check(),
+          new Unity(),
+          new GoogleTest(),
+          new CppUTest(),
+          new CatchStyle("Catch2", "catch2/catch.hpp", "catch2"),
+          new CatchStyle("doctest", "doctest/doctest.h", "doctest-dev"));
 
   /** What is taken from the library to run tests in processes. */
   static final Set<String> PROCESSES =
@@ -107,7 +114,7 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
   /** A text of this framework, filled with what the suite is called. */
   final String own(String resource, SuiteTests suite) {
     return HelperText.filled(
-        shared(name + "/" + resource),
+        shared(folderOf(resource) + "/" + resource),
         Map.of("suite", suite.name(), "group", suite.request().unit(), "fixture", fixture(suite)));
   }
 
@@ -123,6 +130,11 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
   /** A C++ class for the tests of a suite. */
   static String fixture(SuiteTests suite) {
     return suite.request().unit() + "Test";
+  }
+
+  /** The folder of one of its templates. */
+  String folderOf(String resource) {
+    return name;
   }
 
   /** A line that names things of the emitted file. */

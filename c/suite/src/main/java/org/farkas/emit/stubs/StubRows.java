@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import org.farkas.emit.syntax.Initialiser;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.InputSpellings;
 import org.farkas.emit.values.ObjectInitialisers;
@@ -85,7 +86,8 @@ public final class StubRows {
     }
     String head = "%s %s[] = ".formatted(stub.rowType(), name);
     Initialiser all = new Initialiser.Braces(rows);
-    declarations.add(head + all.layOut(indent + head.length(), indent) + ";");
+    declarations.add(
+        head + TestTables.cell(name, all.layOut(indent + head.length(), indent)) + ";");
     statements.add(OwnNames.mark("farkas_plan(%s, %s);").formatted(stub.stem(), name));
   }
 

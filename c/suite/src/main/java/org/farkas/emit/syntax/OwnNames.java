@@ -31,7 +31,7 @@ public final class OwnNames {
 
   /** How wide a text will be. */
   static int width(String text) {
-    return text.replace(MARK, "").length();
+    return TestTables.withoutCells(text).replace(MARK, "").length();
   }
 
   /** Whether a text begins with an own name. */
@@ -41,7 +41,7 @@ public final class OwnNames {
 
   /** The text without marks, its own names different from all words of the source. */
   public static String resolve(String text, Set<String> wordsOfTheSource) {
-    Matcher name = MARKED.matcher(text);
+    Matcher name = MARKED.matcher(TestTables.withoutCells(text));
     return name.replaceAll(
         found -> {
           String own = found.group(1);

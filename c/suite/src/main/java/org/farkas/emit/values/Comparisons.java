@@ -19,6 +19,7 @@ import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Initialiser;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.exec.observe.Accesses;
 import org.farkas.source.CType;
@@ -155,6 +156,10 @@ public final class Comparisons implements ValueChecks {
     return "1e" + Math.round(Math.log10(relative));
   }
 
+  private static String cell(Lvalue actual, String expected) {
+    return TestTables.cell("expected_" + actual.text().replaceAll(".*[(.>]", ""), expected);
+  }
+
   /** Whether a byte may be a part of an address. */
   private boolean holdsPointer(long offset) {
     return value.pointers().subMap(offset - Long.BYTES + 1, offset + 1).values().stream()
@@ -216,7 +221,10 @@ public final class Comparisons implements ValueChecks {
         || isAddress(value.pointers().get(first))) {
       return;
     }
-    String expected = spelling.scalar(type, value, bit, width);
+    String expected =
+        width > 64
+            ? spelling.scalar(type, value, bit, width)
+            : cell(actual, spelling.scalar(type, value, bit, width));
     CType.Int representation =
         switch (type) {
           case CType.Int integer -> integer;
@@ -251,7 +259,7 @@ public final class Comparisons implements ValueChecks {
     }
     String check = OwnNames.mark(type.valueBits() == 80 ? "expect_long_double" : "expect_double");
     String expected = FloatingLiterals.withoutPayload(type, value, offset * 8);
-    out.line("%s(%s, %s);".formatted(check, actual.text(), expected));
+    out.line("%s(%s, %s);".formatted(check, actual.text(), cell(actual, expected)));
   }
 
   private void pointer(CType.Pointer type, long offset, Lvalue actual, String checked) {

@@ -8,8 +8,10 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Initialiser;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerTarget;
 
 /**
  * The definition of one object with its contents.
@@ -81,7 +83,19 @@ public record ObjectDeclaration(String definition, List<String> statements) {
       assign(place.name(), initialiser, statements);
     } else {
       String start = head + " = ";
-      definition = start + initialiser.layOut(indent + start.length(), indent) + ";";
+      String values = initialiser.layOut(indent + start.length(), indent);
+      String length = place.name() + "[" + place.count() + "]";
+      definition =
+          start.replace(
+                  length,
+                  place.name()
+                      + "["
+                      + TestTables.cell(place.name() + "_length", String.valueOf(place.count()))
+                      + "]")
+              + (value.pointers().values().stream().anyMatch(PointerTarget.Into.class::isInstance)
+                  ? values
+                  : TestTables.cell(place.name(), values))
+              + ";";
       if (incomplete) {
         statements.addAll(writer.unionClearings());
       }

@@ -69,6 +69,9 @@ public final class ObjectInitialisers {
 
   /** Where the first member has no room for a bare 0, another one must be named. */
   private static Initialiser.Zero zeroAggregate(Place place) {
+    if (place.element().isChar() && place.count() == 1) {
+      return new Initialiser.Zero("\"\"");
+    }
     CType first = place.element();
     while (first instanceof CType.Array array) {
       first = array.element();

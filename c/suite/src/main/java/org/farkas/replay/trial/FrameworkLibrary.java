@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.base.Executables;
 import org.farkas.base.ToolRun;
+import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.replay.build.NativeBuild;
@@ -47,9 +48,17 @@ public record FrameworkLibrary(
     try {
       Path work = Files.createTempDirectory(Files.createDirectories(scratch), "framework");
       Optional<FrameworkLibrary> found =
-          framework.packageName().isPresent()
-              ? packaged(framework, work)
-              : vendored(framework, flags, folder, work);
+          framework instanceof CatchStyle style
+              ? Optional.of(
+                  new FrameworkLibrary(
+                      framework,
+                      "",
+                      List.of(),
+                      style.libraries(!ClangFrontEnd.widthFlags(flags).isEmpty()),
+                      Optional.empty()))
+              : framework.packageName().isPresent()
+                  ? packaged(framework, work)
+                  : vendored(framework, flags, folder, work);
       return found.filter(library -> library.builds(ClangFrontEnd.widthFlags(flags), folder, work));
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);

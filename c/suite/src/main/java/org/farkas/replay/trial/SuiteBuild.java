@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Executables;
 import org.farkas.base.ProjectFiles;
 import org.farkas.emit.board.DeviceMemory;
+import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.played.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
@@ -154,15 +155,27 @@ public record SuiteBuild(
       Optional<TestFramework> framework,
       Path folder) {
 
-    Stream<Part> own = files.stream().map(file -> new Part(file, List.of()));
+    Optional<CatchStyle> style =
+        framework.filter(CatchStyle.class::isInstance).map(CatchStyle.class::cast);
+    Stream<Part> own =
+        files.stream().map(file -> new Part(file, style.map(CatchStyle::flag).stream().toList()));
     Stream<Part> others = partsOf(request.others()).stream();
-    boolean unity = framework.filter(each -> each.packageName().isEmpty()).isPresent();
+    boolean unity =
+        style.isEmpty() && framework.filter(each -> each.packageName().isEmpty()).isPresent();
     return new SuiteBuild(
         "test_" + request.unit(),
         !request.compilers().withGcc(),
         request.compilerFlags(),
         Stream.concat(own, others).toList(),
-        request.compilers().libraries(),
+        Stream.concat(
+                style.stream()
+                    .flatMap(
+                        it ->
+                            it
+                                .libraries(request.source().pointerBytes() == Integer.BYTES)
+                                .stream()),
+                request.compilers().libraries().stream())
+            .toList(),
         framework.flatMap(TestFramework::packageName).orElse(""),
         unity,
         unity ? unityFolder(request.compilerFlags(), folder) : "",
@@ -276,12 +289,18 @@ public record SuiteBuild(
         compiler);
   }
 
+  public Optional<CatchStyle> catchStyle() {
+    return CatchStyle.of(parts.getFirst().flags());
+  }
+
   /** Its framework, as {@code --framework} names it. */
   public String framework() {
     if (pkgConfig.equals("gtest") || libraries.contains("-lgtest")) {
       return "googletest";
     }
-    return needsUnity ? "unity" : pkgConfig.isEmpty() ? "plain" : pkgConfig;
+    return needsUnity
+        ? "unity"
+        : pkgConfig.isEmpty() ? catchStyle().map(CatchStyle::name).orElse("plain") : pkgConfig;
   }
 
   public boolean cpp() {

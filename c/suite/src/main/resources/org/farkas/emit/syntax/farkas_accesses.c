@@ -11,6 +11,9 @@
 #ifndef FARKAS_ACCESSES
 #define FARKAS_ACCESSES 0 /* then only the last value of each register is checked */
 #endif
+#ifndef farkas_differs /* a file of findings checks nothing */
+#define farkas_differs(what, ...) ((void)(what))
+#endif
 #ifdef __clang__
 #define FARKAS_UNHOOKED __attribute__((used, no_sanitize("coverage"), disable_sanitizer_instrumentation))
 #else

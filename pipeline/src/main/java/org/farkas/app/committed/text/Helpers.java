@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 final class Helpers {
   private static final Pattern OF_C =
       Pattern.compile(
-          "(farkas_set_up|(clear|watch)_variables_of)_\\w+|farkas_\\w+_type\\d*(_\\w+)?");
+          "(CASE_OF|farkas_set_up|(clear|watch)_variables_of)_\\w+|farkas_\\w+_type\\d*(_\\w+)?");
 
   private static final Pattern POINTER_STUB = Pattern.compile("\\bpointer_stub_\\d+");
 
@@ -124,6 +124,17 @@ final class Helpers {
     return unused.isEmpty()
         ? withSortedImports(merged, old)
         : withoutUnused(merged.map(it -> unused.contains(it) ? "" : it.text()), old, teamCode);
+  }
+
+  /** Moves the macro of a table up, if a new row stands before it. */
+  static SuiteText withTablesFirst(SuiteText suite) {
+    Set<Piece> defined = new HashSet<>();
+    return suite.map(
+        piece ->
+            piece.isTable()
+                ? (defined.add(piece) ? piece.text() : "")
+                : suite.tableOf(piece).filter(defined::add).map(Piece::text).orElse("")
+                    + piece.text());
   }
 
   private static List<Piece> imports(SuiteText suite) {

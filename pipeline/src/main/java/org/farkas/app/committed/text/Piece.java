@@ -15,6 +15,8 @@ public final class Piece {
   /** The key of the comment that says how to build a suite. */
   static final String HEADER = "header";
 
+  static final String TABLE = "CASE_OF_";
+
   private final String text;
   private final Tokens tokens;
 
@@ -50,6 +52,11 @@ public final class Piece {
     return !isDirective()
         && tokens.next(0, "{") < tokens.size()
         && name().matches("main|farkas_main|farkas_tests(_\\w*)?");
+  }
+
+  /** The macro with the statements of the tests that are the rows of one table. */
+  boolean isTable() {
+    return tokens.is(1, "define") && name().startsWith(TABLE);
   }
 
   /** Whether it has a statement for each stub of a C suite. */

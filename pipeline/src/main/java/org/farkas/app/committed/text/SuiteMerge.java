@@ -91,7 +91,8 @@ public final class SuiteMerge {
                         places(old.files.getOrDefault(name, List.of()), old::testOf),
                         places(pieces, merge.fresh::testOf),
                         Optional.empty()))));
-    return Helpers.withoutUnused(new SuiteText(texts), old, request.teamCode());
+    return Helpers.withoutUnused(
+        Helpers.withTablesFirst(new SuiteText(texts)), old, request.teamCode());
   }
 
   /** The pieces of a test are numbered. A key that occurs several times is told apart likewise. */

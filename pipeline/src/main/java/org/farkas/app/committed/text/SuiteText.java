@@ -37,6 +37,7 @@ public final class SuiteText {
   final SortedMap<String, List<Piece>> files = new TreeMap<>();
   private final SequencedMap<String, List<Piece>> tests = new LinkedHashMap<>();
   private final Map<Piece, String> owners = new HashMap<>();
+  private final Map<String, Piece> tables = new HashMap<>();
 
   /** The words in the lists of tests, and the names of the tests that register themselves. */
   private final Set<String> listed = new HashSet<>();
@@ -57,6 +58,7 @@ public final class SuiteText {
                           owners.put(piece, name);
                           tests.computeIfAbsent(name, _ -> new ArrayList<>()).add(piece);
                         }));
+    pieces().filter(Piece::isTable).forEach(it -> tables.put(it.name(), it));
     tests.values().removeIf(all -> all.stream().noneMatch(it -> it.mentions("{")));
   }
 
@@ -77,6 +79,8 @@ public final class SuiteText {
                       && !tokens.is(0, "import", "package"));
     } else if (tokens.is(0, "START_TEST")) {
       return Optional.of(tokens.text(2));
+    } else if (tokens.is(0, "TEST_CASE") && tokens.text(2).startsWith("\"")) {
+      return Optional.of(tokens.text(2).replaceAll("^\"|\"$|\\\\", ""));
     }
     return MACRO.matcher(tokens.text(0)).matches() && tokens.is(3, ",")
         ? Optional.of(named(tokens.text(2), tokens.text(4)))
@@ -141,6 +145,13 @@ public final class SuiteText {
 
   public List<Piece> piecesOf(String test) {
     return tests.getOrDefault(test, List.of());
+  }
+
+  /** The table that a test is a row of. */
+  public Optional<Piece> tableOf(Piece test) {
+    return !test.text().contains(Piece.TABLE) || test.isTable()
+        ? Optional.empty()
+        : test.tokens().texts().flatMap(it -> Stream.ofNullable(tables.get(it))).findFirst();
   }
 
   /** Empty for supporting code. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.scope.ProjectUsage;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.NullMarked;
 public final class ModuleCallees implements AutoCloseable {
   /** Each one takes seconds to open. */
   private static final int MAX_PROGRAMS = 2;
+
+  public final ProjectUsage usage;
 
   private final Set<String> defined;
   private final Function<List<String>, ClangEngine> opener;
@@ -30,7 +33,9 @@ public final class ModuleCallees implements AutoCloseable {
    *
    * @param opener opens the module with these callees; see {@link LinkPlan#ofSome}
    */
-  public ModuleCallees(Set<String> defined, Function<List<String>, ClangEngine> opener) {
+  public ModuleCallees(
+      Set<String> defined, Function<List<String>, ClangEngine> opener, ProjectUsage usage) {
+    this.usage = usage;
     this.defined = defined;
     this.opener = opener;
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.ScratchFolder;
+import org.farkas.app.project.scope.ProjectUsage;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.DebugLog;
 import org.farkas.frontend.clang.PlainBitcode;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ProjectCode implements AutoCloseable {
+  public final ProjectUsage usage;
+
   private final Path root;
   private final List<ModuleSource> files;
   private final int cores;
@@ -49,6 +52,7 @@ public final class ProjectCode implements AutoCloseable {
   ProjectCode(Path root, List<ModuleSource> files, int cores, Supplier<DefinitionIndex> indexer) {
     this.indexer = indexer;
     this.root = root;
+    this.usage = new ProjectUsage(root);
     this.files = files;
     this.cores = cores;
   }

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.search.Finding;
+import org.farkas.search.confirm.Faults;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -29,11 +30,11 @@ final class AssumedState {
    * The test is simplified, so a value that is not zero matters. Whether the zeros matter shows
    * when they are replaced by ones.
    */
-  static boolean isNeededBy(Finding finding, Machine machine) {
+  static boolean isNeededBy(Finding finding, Set<Integer> ordinary, Machine machine) {
     InputVector inputs = finding.inputs();
     InputVector ones = inputs;
     for (InputObject object : reachable(inputs)) {
-      if (isState(object)) {
+      if (isState(object) && !ordinary.contains(object.id())) {
         ObjectValue value = inputs.values().get(object.id());
         if (!isZero(value)) {
           return true;
@@ -58,14 +59,18 @@ final class AssumedState {
 
   /** Whether the machine stops at an unsupported construct before the fault. */
   static boolean isBeyond(Finding finding, Machine machine) {
-    return course(finding.inputs(), machine).end() instanceof PathEnd.Unsupported;
+    return finding.kind().equals(Faults.REPORTED)
+        || course(finding.inputs(), machine).end() instanceof PathEnd.Unsupported;
   }
 
   /** Whether other inputs have the same fault. */
   static boolean repeats(Finding finding, InputVector inputs, Machine machine) {
-    return course(inputs, machine).end() instanceof PathEnd.Undefined fault
-        && fault.where().equals(finding.where())
-        && fault.kind().label().equals(finding.kind());
+    PathEnd end = course(inputs, machine).end();
+    return end instanceof PathEnd.Aborted aborted
+        ? aborted.where().equals(finding.where())
+        : end instanceof PathEnd.Undefined fault
+            && fault.where().equals(finding.where())
+            && fault.kind().label().equals(finding.kind());
   }
 
   static Machine.Course course(InputVector inputs, Machine machine) {

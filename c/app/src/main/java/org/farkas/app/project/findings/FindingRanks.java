@@ -1,14 +1,18 @@
 package org.farkas.app.project.findings;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.generate.InputListing;
+import org.farkas.app.project.scope.ProjectUsage;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.semantics.UndefinedKind;
@@ -21,6 +25,7 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Postcondition;
 import org.farkas.source.Preparation;
+import org.farkas.testcase.FailedCheck;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;
@@ -41,6 +46,7 @@ public final class FindingRanks {
 
   private final UnitEngine engine;
   private final Machine machine;
+  private final BiPredicate<String, Collection<String>> declaredPublic;
   private final Function<Finding, Optional<Boolean>> withRealCallees;
   private final Map<Finding, Rank> ranks = new HashMap<>();
 
@@ -51,6 +57,17 @@ public final class FindingRanks {
    *     empty if the project defines none of them
    */
   public FindingRanks(UnitEngine engine, Function<Finding, Optional<Boolean>> withRealCallees) {
+    this(engine, withRealCallees, (_, _) -> true);
+  }
+
+  /**
+   * @param declaredPublic see {@link ProjectUsage#isPublic}
+   */
+  public FindingRanks(
+      UnitEngine engine,
+      Function<Finding, Optional<Boolean>> withRealCallees,
+      BiPredicate<String, Collection<String>> declaredPublic) {
+    this.declaredPublic = declaredPublic;
     this.engine = engine;
     this.machine = engine.machine();
     this.withRealCallees = withRealCallees;
@@ -66,9 +83,14 @@ public final class FindingRanks {
     if (finding.kind().equals(Postcondition.VIOLATED)) {
       return Rank.FAULT; // the user has said what is right
     }
-    if (finding.kind().equals(Faults.FAILING_ASSERTION)) {
+    if (finding.kind().equals(Faults.FAILING_ASSERTION) && !isOfLibrary(finding, unit)) {
       return Rank.ASSERTION;
     }
+    if (finding.kind().equals(Faults.REPORTED)
+        && finding.run().failedCheck().filter(FailedCheck::concernsNull).isPresent()) {
+      return Rank.NULL;
+    }
+    Set<Integer> ordinary = ReadStructures.of(finding, unit, engine.source(), machine.module());
     if (InputListing.of(inputs).values().stream().anyMatch(FindingRanks::isExtreme)
         && !overflowsSize(finding, unit)) {
       return Rank.EXTREME;
@@ -76,25 +98,55 @@ public final class FindingRanks {
     Optional<CppFaults> cpp =
         unit.cpp().flatMap(CppFunction::entry).map(entry -> new CppFaults(finding, unit, entry));
     Optional<Rank> ofInputs = cpp.flatMap(CppFaults::ofInputs);
-    if (ofInputs.isPresent() || InvalidArguments.areNeededBy(finding, machine)) {
+    if (ofInputs.isPresent() || InvalidArguments.areNeededBy(finding, ordinary, machine)) {
       return ofInputs.orElse(Rank.INPUT);
     }
-    Rank rank = cpp.flatMap(each -> each.ofCalls(machine)).orElseGet(() -> ofCalls(finding, unit));
+    Rank rank =
+        cpp.flatMap(each -> each.ofCalls(machine))
+            .orElseGet(() -> ofCalls(finding, unit, ordinary));
     Optional<Boolean> real = rank == Rank.FAULT ? withRealCallees.apply(finding) : Optional.empty();
     return real.orElseGet(() -> !AssumedStubs.areNeededBy(finding, machine)) ? rank : Rank.STUB;
   }
 
-  private Rank ofCalls(Finding finding, FunctionInfo unit) {
+  private Rank ofCalls(Finding finding, FunctionInfo unit, Set<Integer> ordinary) {
     if (unit.helper() || (unit.fileLocal() && !unit.inline())) {
       return unit.cpp().isPresent() ? Rank.INTERNAL : Rank.HELPER;
     }
-    if (unit.qualifiedName().startsWith("_") || Constructor.isNamed(unit, INTERNAL)) {
+    if (!isPublic(unit)
+        || Preparation.named(finding.inputs().layout().function(), engine.source()).stream()
+            .flatMap(it -> it.steps().stream())
+            .flatMap(it -> PreparedInputs.callOf(finding.inputs(), it).stream())
+            .anyMatch(it -> !isPublic(it.function()))) {
       return Rank.INTERNAL;
     }
-    if (AssumedState.isNeededBy(finding, machine)) {
+    if (AssumedState.isNeededBy(finding, ordinary, machine)) {
       return Rank.STATE;
     }
     return usesDependentHandle(finding) || givesOnePointerTwice(finding) ? Rank.ORDER : Rank.FAULT;
+  }
+
+  private boolean isPublic(FunctionInfo function) {
+    List<String> siblings =
+        engine.source().functions().stream()
+            .filter(it -> it.defined() && !it.fileLocal() && !it.fromSystemHeader())
+            .map(FindingRanks::simpleName)
+            .toList();
+    String name = simpleName(function);
+    return !function.qualifiedName().startsWith("_")
+        && !Constructor.isNamed(function, INTERNAL)
+        && (name.equals("main") || declaredPublic.test(name, siblings));
+  }
+
+  private static String simpleName(FunctionInfo function) {
+    return function.qualifiedName().replaceAll(".*::~?|\\W.*", "");
+  }
+
+  /** An assertion of the standard library stands for undefined behaviour, not for a contract. */
+  private boolean isOfLibrary(Finding finding, FunctionInfo unit) {
+    return unit.cpp().isPresent()
+        && (finding.message().matches("(?s).*\\b(__[a-z]|_M_).*")
+            || machine.functionsAtEnd(finding.inputs(), AssumedState.MAX_INSTRUCTIONS).stream()
+                .anyMatch(it -> it.file().contains("/c++/")));
   }
 
   /** A container that owns its elements frees one twice if a repeated call inserts it twice. */

@@ -1,11 +1,14 @@
 package org.farkas.app.project.findings;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.search.Finding;
+import org.farkas.search.shrink.InputCell;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
@@ -18,22 +21,34 @@ import org.jspecify.annotations.NullMarked;
 /** Tells whether a fault depends on a number that callers are probably not meant to pass. */
 @NullMarked
 final class InvalidArguments {
+  private static final int MAX_MEMBERS = 16;
+
   private InvalidArguments() {}
 
-  static boolean areNeededBy(Finding finding, Machine machine) {
+  static boolean areNeededBy(Finding finding, Set<Integer> structures, Machine machine) {
     // Other values tell nothing about a fault that only a sanitizer sees.
     boolean followed = !AssumedState.isBeyond(finding, machine);
     return AssumedState.reachable(finding.inputs()).stream()
-        .filter(each -> each.origin() instanceof InputObject.Parameter)
+        .flatMap(
+            each ->
+                structures.contains(each.id())
+                    ? InputCell.of(each)
+                        .filter(it -> it.bits(finding.inputs()) != 0)
+                        .limit(MAX_MEMBERS)
+                    : each.origin() instanceof InputObject.Parameter
+                            && each.elementType().isNumber()
+                        ? InputCell.of(each)
+                        : Stream.empty())
+        .filter(each -> each.cell().bitWidth() <= Long.SIZE)
         .anyMatch(
             each ->
                 isOutOfRange(finding, each) || (followed && isUnchecked(finding, each, machine)));
   }
 
   /** A negative number, or a value that its enumeration lacks. */
-  private static boolean isOutOfRange(Finding finding, InputObject argument) {
-    double number = number(finding, argument);
-    return argument.elementType() instanceof CType.Enumeration type
+  private static boolean isOutOfRange(Finding finding, InputCell argument) {
+    double number = argument.floating() ? 0 : argument.real(finding.inputs());
+    return argument.cell().type() instanceof CType.Enumeration type
         ? type.constants().stream().noneMatch(each -> each.value() == number)
         : number < 0;
   }
@@ -43,27 +58,16 @@ final class InvalidArguments {
    * an index or shift has a precondition. Divisors and lengths are different: they often come from
    * outside, and must be checked.
    */
-  private static boolean isUnchecked(Finding finding, InputObject argument, Machine machine) {
+  private static boolean isUnchecked(Finding finding, InputCell argument, Machine machine) {
     if (finding.kind().equals(UndefinedKind.DIVISION_BY_ZERO.label())
-        || argument.sizeBytes() > Long.BYTES
-        || PreparedInputs.withoutValue(finding.inputs()).contains(argument.id())
-        || (LengthNames.isLength(argument.name()) && number(finding, argument) > 0)) {
+        || PreparedInputs.withoutValue(finding.inputs()).contains(argument.object())
+        || (finding.inputs().object(argument.object()).elementType().isInteger()
+            && LengthNames.isLength(argument.cell().path())
+            && argument.real(finding.inputs()) > 0)) {
       return false;
     }
     List<InputVector> others =
-        otherBits(argument)
-            .mapToObj(
-                bits ->
-                    finding
-                        .inputs()
-                        .withValue(
-                            argument.id(),
-                            finding
-                                .inputs()
-                                .values()
-                                .get(argument.id())
-                                .withBits(0, Byte.SIZE * (int) argument.sizeBytes(), bits)))
-            .toList();
+        otherBits(argument).mapToObj(bits -> argument.with(finding.inputs(), bits)).toList();
     if (others.stream().allMatch(each -> AssumedState.repeats(finding, each, machine))) {
       return false;
     }
@@ -74,15 +78,15 @@ final class InvalidArguments {
                 AssumedState.course(each, machine).trace().commonPrefix(before) == before.size());
   }
 
-  private static LongStream otherBits(InputObject argument) {
-    return switch (argument.elementType()) {
+  private static LongStream otherBits(InputCell argument) {
+    return switch (argument.cell().type()) {
       case CType.Int type when type.kind() != CType.IntKind.BOOL ->
-          LongStream.of(0, 1, 10, ScalarCell.of(argument).getFirst().greatest().longValue());
+          LongStream.of(0, 1, 10, argument.cell().greatest().longValue());
       case CType.Floating _ ->
           LongStream.of(-1000, 0, 1, 1000)
               .map(
                   each ->
-                      argument.sizeBytes() == Float.BYTES
+                      argument.cell().bitWidth() == Float.SIZE
                           ? Float.floatToIntBits((float) each)
                           : Double.doubleToLongBits((double) each));
       default -> LongStream.empty();

@@ -44,7 +44,12 @@ final class BuildErrors {
                     !symbol.group().startsWith("undefined")
                         ? it.name().equals(symbol.group(1))
                         : suite.testOf(it).isPresent()
-                            && it.tokens().texts().anyMatch(symbol.group(1)::equals))
+                            && suite
+                                .tableOf(it)
+                                .orElse(it)
+                                .tokens()
+                                .texts()
+                                .anyMatch(symbol.group(1)::equals))
             .forEach(it -> blamed.putIfAbsent(it, message));
       }
     }

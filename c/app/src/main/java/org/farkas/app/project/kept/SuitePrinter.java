@@ -25,7 +25,7 @@ record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed) {
     Optional<String> named = code.options("").format().map(SuiteFormat::name);
     return keepsFramework()
         ? named
-            .filter(it -> it.matches("plain|googletest"))
+            .filter(it -> it.matches("plain|googletest|catch2|doctest"))
             .or(() -> committed.map(SuiteBuild::framework))
             .orElse("")
         : named.orElse("plain");

@@ -102,6 +102,7 @@ final class SuiteRepair {
       }
     }
     int before = broken.size();
+    Map<String, Boolean> followedNow = new HashMap<>();
     if (edits.isEmpty()) {
       errors.forEach(
           (piece, message) ->
@@ -109,17 +110,24 @@ final class SuiteRepair {
                   .testOf(piece)
                   .ifPresent(
                       test -> {
-                        String text = changes.followed(piece.text());
+                        Piece code = tried.tableOf(piece).orElse(piece);
+                        String text = changes.followed(code.text());
                         if (team.tests().contains(test)
                             || followed.containsKey(test)
-                            || text.equals(piece.text())) {
+                            || text.equals(code.text())) {
                           broken.put(test, "does not build: " + message);
                         } else {
-                          followed.put(test, changes.inventsArgument(piece.text()));
-                          edits.put(piece.text(), text);
+                          tried
+                              .pieces()
+                              .filter(it -> tried.tableOf(it).orElse(it).equals(code))
+                              .flatMap(it -> tried.testOf(it).stream())
+                              .forEach(
+                                  it -> followedNow.put(it, changes.inventsArgument(code.text())));
+                          edits.put(code.text(), text);
                         }
                       }));
     }
+    followed.putAll(followedNow);
     draft = draft.with(draft.text().map(it -> edits.getOrDefault(it.text(), it.text())));
     return !edits.isEmpty() || broken.size() > before;
   }

@@ -15,6 +15,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
 import org.farkas.strategy.strengthen.StrengtheningTime;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
@@ -119,7 +120,8 @@ final class FunctionStrengthening {
 
     StrategyResult found =
         steps.strengthen(
-            new UnitEngine.Task(name, ledger, options, time.whole(), module.progress(name)),
+            new UnitEngine.Task(name, ledger, options, time.whole(), module.progress(name))
+                .with(UnitTask.KnownInputs.after(List.of(), module.corpus)),
             StrategyResult.NONE.with(all, List.of(), List.of()),
             new SuiteStrengthener.Request(
                 IntStream.range(0, own).boxed().collect(Collectors.toSet()),

@@ -9,6 +9,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.project.findings.Causes;
 import org.farkas.app.project.findings.FindingRanks;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
@@ -44,7 +45,11 @@ final class ModuleVerdicts {
     this.options = options;
     this.module = module;
     this.searches = searches;
-    this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, time)::confirms);
+    this.ranks =
+        new FindingRanks(
+            module.engine,
+            new RealCalleeCheck(module, time)::confirms,
+            module.callees.usage::isPublic);
   }
 
   /**
@@ -245,7 +250,8 @@ final class ModuleVerdicts {
     return StrategyResult.NONE
         .with(
             FunctionResult.numbered(all.stream().flatMap(each -> each.tests().stream()).toList()),
-            FunctionResult.union(findings, List.of(), Finding::place),
+            new Causes(module.engine.program().module())
+                .first(FunctionResult.union(findings, List.of(), Finding::place)),
             preconditions,
             all.stream().flatMap(each -> each.mismatches().stream()).toList())
         .withCertificates(certificates);

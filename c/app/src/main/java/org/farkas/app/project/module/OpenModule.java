@@ -79,7 +79,7 @@ public final class OpenModule implements ModuleCode {
   /** The targets that need no search: committed tests cover them, or a check knows them as open. */
   final Set<Target> settled = new HashSet<>();
 
-  final Corpus corpus = new Corpus();
+  final Corpus corpus;
 
   private final ModuleSource source;
   private final List<String> stubbed;
@@ -112,6 +112,7 @@ public final class OpenModule implements ModuleCode {
     this.engine = engine;
 
     this.callees = callees;
+    this.corpus = new Corpus(callees.usage::literals);
     this.options = options;
     this.functions = List.copyOf(functions);
     this.layout = layout;
