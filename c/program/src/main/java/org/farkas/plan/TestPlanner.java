@@ -24,6 +24,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.played.Played;
 
 /** Chooses the checks of a program's tests from what their runs have done. */
 public final class TestPlanner {
@@ -181,6 +182,11 @@ public final class TestPlanner {
   }
 
   StubRole roleOf(String name, InputVector inputs) {
+    if (Played.isWeak(name, source)
+        && !(source.function(name).orElseThrow().type().result() instanceof CType.Void)
+        && inputs.stubCalls().stream().noneMatch(it -> it.function().equals(name))) {
+      return StubRole.UNCHECKED; // the test checks what its body does
+    }
     CppStub stub = cppStubs.get(name);
     if (stub == null || asserted.all()) {
       return asserted.isCommand(name, inputs) ? StubRole.COMMAND : StubRole.QUERY;

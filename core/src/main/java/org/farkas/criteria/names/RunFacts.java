@@ -34,6 +34,7 @@ final class RunFacts {
 
   private final DecisionModel source;
   private final String function;
+  private final TestedCall call;
   private final MacroAsides asides;
   private final List<Branch> branches = new ArrayList<>();
   private final List<Fact> details = new ArrayList<>();
@@ -50,10 +51,11 @@ final class RunFacts {
 
   private record Branch(String function, SourceSpan where, Weight weight, Fact fact) {}
 
-  RunFacts(Ledger ledger, int test, String function, MacroAsides asides) {
+  RunFacts(Ledger ledger, int test, TestedCall call, MacroAsides asides) {
     this.asides = asides;
     this.source = ledger.source();
-    this.function = function;
+    this.function = call.function();
+    this.call = call;
     Observations seen = ledger.observations(test);
     Map<Integer, Long> rows =
         seen.rows().stream()
@@ -146,7 +148,7 @@ final class RunFacts {
       Condition condition = source.conditions().get(ids.get(position));
       ConditionValue value = row.values().get(position);
       if (value.evaluated() && condition.constant().isEmpty() && !condition.message()) {
-        String text = condition.text();
+        String text = call.wording().apply(condition);
         texts.add(value == ConditionValue.TRUE ? text : Wording.negation(text));
       }
     }

@@ -68,7 +68,7 @@ public final class TestNames {
   }
 
   private List<String> cause(int test, TestedCall call) {
-    RunFacts run = new RunFacts(ledger, test, call.function(), asides);
+    RunFacts run = new RunFacts(ledger, test, call, asides);
     List<String> cause = run.cause();
     Rivals rivals =
         byCause.computeIfAbsent(

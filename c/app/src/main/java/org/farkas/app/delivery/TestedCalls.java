@@ -80,7 +80,8 @@ public final class TestedCalls {
 
   private TestedCall call() {
     String behaviour = test.clean() ? behaviour() : "fails";
-    return new TestedCall(unit.name(), unit.qualifiedName(), behaviour, facts.inputs());
+    return new TestedCall(
+        unit.name(), unit.qualifiedName(), behaviour, facts.inputs(), ConditionWords.of(source));
   }
 
   private String behaviour() {
@@ -188,7 +189,15 @@ public final class TestedCalls {
         }
       }
     }
-    return changes.stream().min(Comparator.comparing(text -> !text.contains(" to ")));
+    List<String> named = source.pointees().guesses().members().getOrDefault(unit.name(), List.of());
+    // The calls of the set-up have changed the objects too.
+    return changes.stream()
+        .filter(
+            it ->
+                !test.inputs().kind().isPrepared()
+                    || named.isEmpty()
+                    || named.contains(it.split(" ", -1)[1]))
+        .min(Comparator.comparing(text -> !text.contains(" to ")));
   }
 
   /** A function without source and without a result is called for its effect. */

@@ -30,9 +30,27 @@ final class CallObserver {
   private final List<ObservedCall> calls = new ArrayList<>();
   private Optional<String> printed = Optional.of("");
 
-  CallObserver(Execution x) {
+  private final boolean keepsStart;
+  private Optional<State> start = Optional.empty();
+
+  CallObserver(Execution x, boolean keepsStart) {
+    this.keepsStart = keepsStart;
     this.x = x;
     this.accesses = new AccessObserver(x);
+  }
+
+  void entering(String function) {
+    if (keepsStart && x.frame == x.state.frame(0)) {
+      EntryKind entry = EntryKind.of(x.frame.code.function().name());
+      if (entry.isPrepared() && entry.unit().equals(function)) {
+        start = Optional.of(x.state.copy());
+      }
+    }
+  }
+
+  /** The state between the calls of the set-up and that of the function under test. */
+  Optional<State> start() {
+    return start;
   }
 
   List<ObservedCall> calls() {

@@ -71,6 +71,9 @@ final class Calls {
                           x.program.function(defined.name()).map(FunctionInfo::type),
                           op));
         }
+        if (x.state.inputState().observed().isPresent()) {
+          x.state.inputState().observed().get().entering(defined.name());
+        }
         if (defined.name().equals(SAVES_PLACE)) {
           x.state.setPlaceSaved();
         }

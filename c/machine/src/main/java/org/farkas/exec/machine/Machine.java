@@ -339,7 +339,7 @@ public final class Machine {
 
   /** The first calls of functions without source in a run on given inputs, in their order. */
   public List<ObservedCall> calls(InputVector inputs, long maxInstructions) {
-    CallObserver observer = new CallObserver(execution);
+    CallObserver observer = new CallObserver(execution, false);
     end(inputs, maxInstructions, Optional.of(observer));
     return observer.calls();
   }
@@ -357,8 +357,8 @@ public final class Machine {
       Optional<String> printed,
       Supplier<Optional<Observation.End>> end) {}
 
-  Watched watch(InputVector inputs, long maxInstructions, boolean destroys) {
-    CallObserver observer = new CallObserver(execution);
+  Watched watch(InputVector inputs, long maxInstructions, boolean forSuite) {
+    CallObserver observer = new CallObserver(execution, forSuite);
     Ended run = end(inputs, maxInstructions, Optional.of(observer));
     return new Watched(
         () -> concreteRun(run.state(), run.end(), run.vouchedWords()),
@@ -371,7 +371,7 @@ public final class Machine {
                         .end(
                             observer.printed(),
                             () ->
-                                destroys
+                                forSuite
                                     ? new Destructions(execution, interpreter, run.state()).all()
                                     : List.of()))
                 : Optional.empty());

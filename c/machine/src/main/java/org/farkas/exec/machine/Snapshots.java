@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.AggregateValue;
 import org.farkas.exec.memory.ChoicePointer;
@@ -136,12 +137,26 @@ final class Snapshots {
     return new Observation.End(
         returned,
         objects,
+        state
+            .inputState()
+            .observed()
+            .flatMap(CallObserver::start)
+            .map(it -> earlier(it, objects.keySet()))
+            .orElse(Map.of()),
         freed,
         state.inputState().allocations(),
         state.memory().heapObjects(),
         printed,
         state.inputState().observed().orElseThrow().accesses.atEnd(state),
         destructions.get());
+  }
+
+  private Map<Integer, ObservedCall.Contents> earlier(State start, Set<Integer> ids) {
+    Snapshots then = new Snapshots(x, start);
+    then.inputIds.putAll(inputIds);
+    return ids.stream()
+        .filter(id -> then.readable(observed.get(id)))
+        .collect(Collectors.toMap(id -> id, id -> then.observed(then.of(observed.get(id)))));
   }
 
   private boolean readable(MemoryObject object) {

@@ -23,6 +23,8 @@ public record Observation(List<ObservedCall> calls, Optional<End> end) {
    *
    * @param objects by id, the input objects, and the blocks, literals and static locals that
    *     pointers point to; a {@link PointerTarget.Into} may name any of them
+   * @param afterSetUp those of them that existed after the calls of the set-up; empty without such
+   *     calls
    * @param freed ids of the input objects that the run has freed
    * @param allocations how many allocations the run has asked for
    * @param liveBlocks how many of them it has not freed
@@ -31,6 +33,7 @@ public record Observation(List<ObservedCall> calls, Optional<End> end) {
   public record End(
       Optional<Contents> returned,
       Map<Integer, Contents> objects,
+      Map<Integer, Contents> afterSetUp,
       Set<Integer> freed,
       int allocations,
       int liveBlocks,

@@ -1,6 +1,7 @@
 package org.farkas.strategy.calls;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.exec.library.BufferLengths;
@@ -8,6 +9,7 @@ import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,14 +20,15 @@ import org.jspecify.annotations.NullMarked;
  * @param length the same for the number
  */
 @NullMarked
-record BufferArguments(int pointer, int length) {
+public record BufferArguments(int pointer, int length) {
+  private static final int MAX_GROWN = 512;
 
   /**
    * The pairs of one call.
    *
    * @param ids by position, the input object of each argument; negative if it has none
    */
-  static List<BufferArguments> of(FunctionInfo function, List<Integer> ids) {
+  public static List<BufferArguments> of(FunctionInfo function, List<Integer> ids) {
     List<BufferArguments> pairs = new ArrayList<>();
     List<FunctionInfo.Parameter> parameters = function.parameters();
     for (int i = 0; i + 1 < parameters.size(); i++) {
@@ -59,6 +62,26 @@ record BufferArguments(int pointer, int length) {
   InputVector withLength(InputVector inputs, long value) {
     return inputs.withValue(
         length, inputs.values().get(length).withBits(0, widthBits(inputs), value));
+  }
+
+  /** The inputs with a buffer that is as long as the number says, the likeliest way first. */
+  public List<InputVector> agreeing(InputVector inputs) {
+    long said = inputs.values().get(length).bits(0, widthBits(inputs));
+    InputObject array = buffer(inputs).orElse(null);
+    if (array == null || !array.guessedCount() || Long.compareUnsigned(said, array.count()) <= 0) {
+      return List.of();
+    }
+    InputVector shorter = withLength(inputs, array.count());
+    if (Long.compareUnsigned(said, MAX_GROWN) > 0 || !array.slots().isEmpty()) {
+      return List.of(shorter);
+    }
+    InputObject grown = array.withCount(said, List.of());
+    ObjectValue old = inputs.values().get(array.id());
+    return List.of(
+        inputs.with(
+            grown,
+            new ObjectValue(Arrays.copyOf(old.bytes(), (int) grown.sizeBytes()), old.pointers())),
+        shorter);
   }
 
   private int widthBits(InputVector inputs) {

@@ -17,6 +17,7 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.source.SourceModel;
+import org.farkas.strategy.calls.BufferArguments;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -33,6 +34,21 @@ final class CallerValues {
 
   private CallerValues() {}
 
+  /** A call, with the id of the input object of each argument; negative if it has none. */
+  private record Call(FunctionInfo function, List<Integer> objects) {}
+
+  /** The inputs in which no length is greater than its buffer, as far as the condition allows. */
+  static InputVector withWholeBuffers(
+      InputVector inputs, SourceModel source, Predicate<InputVector> holds) {
+    InputVector best = inputs;
+    for (Call call : calls(inputs, source).filter(it -> it.function().cpp().isEmpty()).toList()) {
+      for (BufferArguments pair : BufferArguments.of(call.function(), call.objects())) {
+        best = pair.agreeing(best).stream().filter(holds).findFirst().orElse(best);
+      }
+    }
+    return best;
+  }
+
   /** The input object that is an argument of a function. */
   private record Argument(FunctionInfo function, int position, int count, int object) {}
 
@@ -40,7 +56,11 @@ final class CallerValues {
       InputVector inputs, SourceModel source, Corpus corpus, Predicate<InputVector> holds) {
     InputVector best = inputs;
     Set<Object> taken = new HashSet<>();
-    for (Argument each : arguments(inputs, source).filter(it -> it.object() >= 0).toList()) {
+    for (Argument each :
+        calls(inputs, source)
+            .flatMap(it -> arguments(it.function(), it.objects()))
+            .filter(it -> it.object() >= 0)
+            .toList()) {
       InputVector before = best;
       best =
           corpus
@@ -63,7 +83,7 @@ final class CallerValues {
     return best;
   }
 
-  private static Stream<Argument> arguments(InputVector inputs, SourceModel source) {
+  private static Stream<Call> calls(InputVector inputs, SourceModel source) {
     FunctionInfo unit = source.function(inputs.kind().unit()).orElseThrow();
     Optional<Preparation> preparation = Preparation.named(inputs.layout().function(), source);
     if (preparation.isPresent()) {
@@ -71,24 +91,27 @@ final class CallerValues {
               Stream.of(preparation.get().last()),
               preparation.get().steps().stream()
                   .flatMap(it -> PreparedInputs.callOf(inputs, it).stream()))
-          .flatMap(call -> arguments(call.function(), call.inputIndices()));
+          .map(call -> new Call(call.function(), call.inputIndices()));
     }
-    return arguments(
-        unit,
-        unit.cpp()
-            .flatMap(CppFunction::entry)
-            .map(CppEntry::unit)
-            .map(
-                call ->
-                    call.arguments().stream()
-                        .skip(call.hasReceiver() ? 1 : 0)
-                        .map(
-                            it ->
-                                it instanceof CppArgument.Value value
-                                    ? value.parameter()
-                                    : it instanceof CppArgument.Text text ? text.parameter() : -1)
-                        .toList())
-            .orElseGet(() -> IntStream.range(0, unit.parameters().size()).boxed().toList()));
+    return Stream.of(
+        new Call(
+            unit,
+            unit.cpp()
+                .flatMap(CppFunction::entry)
+                .map(CppEntry::unit)
+                .map(
+                    call ->
+                        call.arguments().stream()
+                            .skip(call.hasReceiver() ? 1 : 0)
+                            .map(
+                                it ->
+                                    it instanceof CppArgument.Value value
+                                        ? value.parameter()
+                                        : it instanceof CppArgument.Text text
+                                            ? text.parameter()
+                                            : -1)
+                            .toList())
+                .orElseGet(() -> IntStream.range(0, unit.parameters().size()).boxed().toList())));
   }
 
   private static Stream<Argument> arguments(FunctionInfo function, List<Integer> objects) {

@@ -193,6 +193,16 @@ public final class SuiteStrengthener {
         Budget counted = task.budget().ofWork(Math.max(1, REDUCTION_MILLIS / suite.tests().size()));
         judge.spendFrom(counted);
         new SetUpReduction(judge, suite, test, counted).run();
+        InputVector whole =
+            CallerValues.withWholeBuffers(
+                Optional.of(UsedInputs.withSingleNumbers(test.baseline))
+                    .filter(it -> !it.equals(test.baseline.inputs) && suite.keeps(test, it))
+                    .orElse(test.baseline.inputs),
+                task.source(),
+                each -> suite.keeps(test, each));
+        if (!whole.equals(test.baseline.inputs)) {
+          suite.replace(test, whole);
+        }
       }
     }
   }

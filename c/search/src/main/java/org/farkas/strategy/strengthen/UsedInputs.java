@@ -181,6 +181,28 @@ final class UsedInputs {
     return trimmed;
   }
 
+  /** The inputs with one number for each array of which a run uses no more. Buffers stay. */
+  static InputVector withSingleNumbers(Baseline test) {
+    InputVector result = test.inputs;
+    for (InputObject object : test.inputs.layout().objects()) {
+      if (isResizable(object)
+          && object.count() > 1
+          && !object.terminated()
+          && !object.elementType().isByte()
+          && accessed(test.original, object.id()).length() <= object.elementType().sizeBytes()
+          && test.inputs.values().stream()
+              .flatMap(it -> it.pointers().values().stream())
+              .noneMatch(
+                  it ->
+                      it instanceof PointerTarget.Into(int id, long offset)
+                          && id == object.id()
+                          && offset != 0)) {
+        result = result.resized(object.id(), 1);
+      }
+    }
+    return result;
+  }
+
   private static boolean isResizable(InputObject object) {
     return varies(object)
         && object.origin() instanceof InputObject.Pointee

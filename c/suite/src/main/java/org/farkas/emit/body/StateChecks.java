@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.emit.played.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SkippedBytes;
@@ -53,6 +54,7 @@ final class StateChecks {
   private final TestPlan plan;
   private final Map<Integer, ObservedValue> states;
   private final PointeeChecks pointees;
+  private final Optional<CallChanges> changes;
   private final Set<Integer> watched = new HashSet<>();
 
   StateChecks(
@@ -73,9 +75,29 @@ final class StateChecks {
     this.states = new HashMap<>(plan.states());
     writes().forEach(it -> states.remove(it.object()));
     states.keySet().removeIf(id -> request.ofModule() && isAside(id));
+    this.changes =
+        test.skipped()
+            .observed()
+            .filter(
+                it ->
+                    request.ofModule()
+                        && !AccessHooks.changesReads(test.inputs())
+                        && !it.afterSetUp().isEmpty()
+                        && it.afterSetUp().keySet().containsAll(states.keySet()))
+            .map(
+                it ->
+                    new CallChanges(
+                        it,
+                        test.inputs().objectCount(),
+                        !(request.functionInfo(test).type().result() instanceof CType.Void)
+                            || plan.checks(Check.Command.class).findAny().isPresent()));
+    changes.ifPresent(it -> states.keySet().removeIf(id -> isHandle(id) && it.of(id).isEmpty()));
     this.pointees =
         new PointeeChecks(
-            test.skipped().observed().map(Observation.End::objects).orElse(Map.of()),
+            changes
+                .map(CallChanges::objects)
+                .or(() -> test.skipped().observed().map(Observation.End::objects))
+                .orElse(Map.of()),
             request.includePath());
   }
 
@@ -85,7 +107,7 @@ final class StateChecks {
     for (int id = 0; request.ofModule() && id < test.inputs().objectCount(); id++) {
       boolean set = !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable);
       Place place = objects.places().get(id);
-      if (place != null && set && !freed(id) && states.containsKey(id)) {
+      if (place != null && set && !freed(id) && !isHandle(id) && states.containsKey(id)) {
         Optional<String> statement = watches.statement(place);
         if (statement.isPresent()) {
           statements.add(statement.get());
@@ -94,6 +116,17 @@ final class StateChecks {
       }
     }
     return statements;
+  }
+
+  /** Whether the objects are watched only after the calls of the set-up. */
+  boolean skipsSetUp() {
+    return changes.isPresent();
+  }
+
+  /** Whether it is the variable for the pointer that a constructor gives. */
+  private boolean isHandle(int id) {
+    InputObject object = test.inputs().object(id);
+    return object.isBlank() && object.elementType() instanceof CType.Pointer;
   }
 
   /** The statement that starts to capture standard output, if the test checks it. */
@@ -173,19 +206,17 @@ final class StateChecks {
                             TestTables.cell("expected_errno", ErrorNames.of(it.expected())))));
   }
 
-  /**
-   * An unchanged object behind other objects, which the run does not use or the function only
-   * reads.
-   */
+  /** An unchanged object that the function only reads, or that lies unused behind other objects. */
   private boolean isAside(int id) {
     InputObject object = test.inputs().object(id);
     return test.skipped().observed().isPresent()
         && object.origin() instanceof InputObject.Pointee(int owner, long _)
-        && !(test.inputs().object(owner).origin() instanceof InputObject.Parameter)
+        && !test.accesses().written().containsKey(id)
         && Arrays.equals(
             test.inputs().values().get(id).bytes(),
             Objects.requireNonNull(states.get(id)).value().bytes())
-        && (test.accesses().of(id).findAny().isEmpty()
+        && ((test.accesses().of(id).findAny().isEmpty()
+                && !(test.inputs().object(owner).origin() instanceof InputObject.Parameter))
             || request.testsOfSameUnit(test).stream()
                 .noneMatch(
                     each ->
@@ -218,8 +249,9 @@ final class StateChecks {
     if (watched.contains(id)) {
       ChangeChecks.write(
           place,
-          test.inputs().values().get(id),
-          after.value(),
+          changes
+              .map(it -> it.of(id))
+              .orElseGet(() -> CallChanges.between(test.inputs().values().get(id), after.value())),
           SkippedBytes.Mask.of(after),
           comparisons,
           test.accesses().written().getOrDefault(id, Set.of()),

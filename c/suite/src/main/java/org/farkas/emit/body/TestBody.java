@@ -193,9 +193,9 @@ public final class TestBody {
     boolean stops = compare && test.run().end().equals(RunEnd.STOPPED);
     TestPlan plan = stubs.plan(request, test);
     StateChecks state = new StateChecks(request, test, plan, objects, addresses, names, out);
-    if (returns || stops) {
-      statements.addAll(variables.withSharedWatches(state.watch(watches), watches));
-    }
+    List<String> watching =
+        returns || stops ? variables.withSharedWatches(state.watch(watches), watches) : List.of();
+    statements.addAll(state.skipsSetUp() ? List.of() : watching);
     EffectText effects =
         new EffectText(test.inputs(), request.source(), objects.places(), addresses);
     statements.addAll(effects.ofStubs(stubs));
@@ -216,6 +216,7 @@ public final class TestBody {
     if (returns && CallChecks.forgetsSetUp(request, test)) {
       out.line(OwnNames.mark("farkas_forget_calls();"));
     }
+    out.lines(state.skipsSetUp() ? watching : List.of());
     out.lines(effects.tracing(writes));
     if (!test.inputs().stop().none()) {
       calls.writeUntil(test.inputs().stop(), out);

@@ -211,7 +211,10 @@ final class TestObjects {
         object.origin() instanceof InputObject.Pointee
             || object.origin() instanceof InputObject.Parameter && !object.elementType().isScalar();
     if (named) {
-      String name = names.fresh(Names.fromPath(PreparedInputs.label(inputs, object.name())));
+      String name =
+          names.fresh(
+              Names.fromPath(PreparedInputs.label(inputs, object.name()))
+                  .replaceFirst("^argument_\\d+_of_(\\w+)_target$", "from_$1"));
       boolean incomplete = object.elementType() instanceof CType.Record r && !r.complete();
       boolean stream = isStream(object);
       InputObject.Contents contents = object.contents();

@@ -113,16 +113,26 @@ record StubChecks(
       return List.of(count);
     }
     List<String> lists =
-        arguments.stream()
-            .map(each -> "{" + String.join(", ", ExpectedArgument.codes(each)) + "}")
-            .toList();
+        arguments.stream().map(each -> "{" + String.join(", ", named(each)) + "}").toList();
     if (arguments.size() < calls) {
       return List.of(count, check("EXPECT_FIRST_CALLS", lists));
     }
     return List.of(
         calls == 1
-            ? check("EXPECT_CALLED_ONCE", ExpectedArgument.codes(arguments.getFirst()))
+            ? check("EXPECT_CALLED_ONCE", named(arguments.getFirst()))
             : check("EXPECT_CALLS", lists));
+  }
+
+  /** The members of an object stand among the arguments, so they get their names. */
+  private List<String> named(List<ExpectedArgument> arguments) {
+    List<String> codes = ExpectedArgument.codes(arguments);
+    List<CppStub.Part> parts = stub.recorded();
+    return IntStream.range(0, codes.size())
+        .mapToObj(
+            i ->
+                (parts.get(i).member().isEmpty() ? "" : "/*" + parts.get(i).member() + "=*/")
+                    + codes.get(i))
+        .toList();
   }
 
   private String check(String macro, List<String> expected) {
@@ -142,7 +152,7 @@ record StubChecks(
         .filter(each -> !each.stream().allMatch(ExpectedArgument::isAny))
         .distinct()
         .limit(MOST_QUERIES)
-        .map(each -> check("EXPECT_CALLED_WITH", ExpectedArgument.codes(each)))
+        .map(each -> check("EXPECT_CALLED_WITH", named(each)))
         .toList();
   }
 

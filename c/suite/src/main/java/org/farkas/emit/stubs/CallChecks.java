@@ -71,6 +71,7 @@ public record CallChecks(
       allCalls += stub.weak() ? 0 : command.count();
       if (stub.weak()
           ? stub.command()
+              && (!stub.returnsValue() || command.count() > 0)
               && request.testsOfSameUnit(test).stream()
                   .anyMatch(it -> !it.callsOf(stub.irName()).isEmpty())
           : request.ofModule()
@@ -84,16 +85,21 @@ public record CallChecks(
         }
       }
     }
-    if (request.ofModule() && callsCommands(stubs)) {
+    if (request.ofModule() && commands(stubs) > (allCalls > 0 ? 1 : 0)) {
       out.line(OwnNames.markAll("expect_int(farkas_stub_calls(), %d);").formatted(allCalls));
     }
   }
 
-  /** Whether some test of the same function calls a command. */
-  private boolean callsCommands(Stubs stubs) {
-    return request.testsOfSameUnit(test).stream()
-        .anyMatch(
-            each -> stubs.all().stream().anyMatch(it -> it.command() && callsIn(each, it) > 0));
+  /** How many commands the tests of the same function call. */
+  private long commands(Stubs stubs) {
+    List<EmissionTest> tests = request.testsOfSameUnit(test);
+    return stubs.all().stream()
+        .filter(
+            it ->
+                it.command()
+                    && !it.weak()
+                    && tests.stream().anyMatch(each -> callsIn(each, it) > 0))
+        .count();
   }
 
   private static int callsIn(EmissionTest test, Stub stub) {
@@ -143,7 +149,13 @@ public record CallChecks(
           type instanceof CType.Pointer pointer
               && value.value().pointers().values().stream()
                   .anyMatch(target -> addresses.of(target, pointer).isPresent());
-      if (!follow || (named && !(kept != null && kept.kind() == KeptPointee.Kind.TEXT))) {
+      boolean localOutput =
+          request.ofModule()
+              && type instanceof CType.Pointer pointer
+              && addresses.of(value.value().targetAt(0), pointer).isEmpty()
+              && stub.outputs().containsKey(i);
+      if ((!follow && !localOutput)
+          || (named && !(kept != null && kept.kind() == KeptPointee.Kind.TEXT))) {
         comparisons(value, spellings.ofArgument(stub.irName(), i, type), conditions)
             .value(type, record + stub.parameterNames().get(i));
       }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Initialiser;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
@@ -67,6 +68,7 @@ public final class StubRows {
     String name = names.fresh((stub.weak() ? stub.stem() : stub.name()) + "_rows");
     List<Initialiser.Item> rows = new ArrayList<>();
     IntPredicate declared = _ -> true;
+    int earlier = statements.size();
     int last = calls.stream().mapToInt(StubCall::call).max().orElse(-1);
     Map<Integer, StubCall> byNumber = new HashMap<>();
     calls.forEach(call -> byNumber.putIfAbsent(call.call(), call));
@@ -84,11 +86,45 @@ public final class StubRows {
                   : row(stub, call, inputs, addresses, declared, name + "[" + i + "]")));
       i = end;
     }
+    if (statements.size() == earlier && addInline(stub, rows, indent)) {
+      return;
+    }
     String head = "%s %s[] = ".formatted(stub.rowType(), name);
     Initialiser all = new Initialiser.Braces(rows);
     declarations.add(
         head + TestTables.cell(name, all.layOut(indent + head.length(), indent)) + ";");
     statements.add(OwnNames.mark("farkas_plan(%s, %s);").formatted(stub.stem(), name));
+  }
+
+  /** Plans the rows in one statement, if each fits a line. */
+  private boolean addInline(Stub stub, List<Initialiser.Item> rows, int indent) {
+    if (rows.stream().anyMatch(it -> !it.designator().isEmpty())) {
+      return false;
+    }
+    if (!stub.returnsValue()
+        && !stub.weak()
+        && rows.stream().allMatch(it -> it.value().equals(Initialiser.Zero.AGGREGATE))) {
+      return true;
+    }
+    if (rows.size() == 1
+        && rows.getFirst().value() instanceof Initialiser.Braces(List<Initialiser.Item> items)
+        && items.size() == 1
+        && items.getFirst().designator().equals(".returns")
+        && !items.getFirst().value().flat().contains("{")) {
+      return statements.add(
+          OwnNames.mark("farkas_returns(%s, %s);")
+              .formatted(
+                  stub.stem(), TestTables.cell(stub.name(), items.getFirst().value().flat())));
+    }
+    List<String> texts = rows.stream().map(it -> it.value().flat()).toList();
+    String start = OwnNames.mark("farkas_answers(") + stub.stem() + ",";
+    String gap =
+        indent + start.length() + String.join(", ", texts).length() < CodeText.WIDTH - 2
+            ? " "
+            : "\n" + " ".repeat(indent + CodeText.INDENT);
+    return texts.stream().allMatch(it -> it.length() < CodeText.WIDTH)
+        && statements.add(
+            start + gap + TestTables.cell(stub.name(), String.join("," + gap, texts)) + ");");
   }
 
   /** Repeated calls share the objects of their stubs' answers. */

@@ -35,6 +35,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
 
@@ -104,7 +105,7 @@ public final class Stubs {
       for (Map.Entry<String, CType.Function> each : pointerStubs(test.inputs()).entrySet()) {
         if (!stubs.byIrName.containsKey(each.getKey())) {
           pointerStubs++;
-          String name = fileNames.fresh("pointer_stub_" + pointerStubs);
+          String name = fileNames.fresh(pointerName(request, each.getKey()) + pointerStubs);
           FunctionInfo unnamed = unnamed(each.getValue());
           stubs.add(request, each.getKey(), unnamed, true, name, fileNames);
         }
@@ -235,7 +236,9 @@ public final class Stubs {
   private static Map<Integer, KeptPointee> pointees(
       EmissionRequest request, String irName, CType.Function type) {
     Map<Integer, KeptPointee> pointees = new TreeMap<>();
-    for (int i = 0; i < type.parameters().size(); i++) {
+    // The tests of a weak function itself call its stub too, with arguments that nobody observes.
+    boolean weak = request.compilers().overridden().contains(irName);
+    for (int i = 0; !weak && i < type.parameters().size(); i++) {
       int parameter = i;
       KeptPointee.of(irName, type, i, request.tests())
           .ifPresent(kept -> pointees.put(parameter, kept));
@@ -272,5 +275,30 @@ public final class Stubs {
       }
     }
     return found;
+  }
+
+  /** A stub has the name of the pointers that lead to it, if they all have the same one. */
+  private static String pointerName(EmissionRequest request, String stub) {
+    List<String> names =
+        request.tests().stream()
+            .map(EmissionTest::inputs)
+            .flatMap(
+                inputs ->
+                    inputs.layout().objects().stream()
+                        .flatMap(
+                            object ->
+                                object.slots().stream()
+                                    .filter(
+                                        it ->
+                                            it.in(inputs.values().get(object.id()))
+                                                    instanceof PointerTarget.Function function
+                                                && function.name().equals(stub)))
+                        .map(it -> PreparedInputs.label(inputs, it.path())))
+            .map(it -> it.replaceAll("\\[\\d+]|.*[.>*]", ""))
+            .distinct()
+            .toList();
+    return request.ofModule() && names.size() == 1 && names.getFirst().matches("[A-Za-z]\\w+")
+        ? names.getFirst() + "_fake_"
+        : "pointer_stub_";
   }
 }

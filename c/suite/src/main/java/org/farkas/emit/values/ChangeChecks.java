@@ -3,14 +3,12 @@ package org.farkas.emit.values;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.exec.observe.Accesses;
 import org.farkas.source.CType;
-import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks the parts of a watched object that a call has changed; see {@link Watches}. */
@@ -27,13 +25,16 @@ public final class ChangeChecks {
   private final BitSet touched;
 
   private final Set<Accesses.Span> written;
+  private final BitSet changedBits;
 
   private ChangeChecks(
       Comparisons comparisons,
       CodeText out,
       SkippedBytes.Mask skipped,
       BitSet touched,
+      BitSet changedBits,
       Set<Accesses.Span> written) {
+    this.changedBits = changedBits;
     this.written = written;
     this.comparisons = comparisons;
     this.out = out;
@@ -48,24 +49,16 @@ public final class ChangeChecks {
    */
   public static void write(
       Place place,
-      ObjectValue before,
-      ObjectValue after,
+      BitSet changedBits,
       SkippedBytes.Mask skipped,
       Comparisons comparisons,
       Set<Accesses.Span> written,
       CodeText out) {
     CType type = place.array() ? new CType.Array(place.element(), place.count()) : place.element();
     BitSet touched = skipped.bytes();
-    for (int i = 0; i < Math.min(before.sizeBytes(), after.sizeBytes()); i++) {
-      if (before.byteAt(i) != after.byteAt(i)) {
-        touched.set(i);
-      }
-    }
-    Stream.concat(before.pointers().keySet().stream(), after.pointers().keySet().stream())
-        .filter(at -> !before.targetAt(at).equals(after.targetAt(at)))
-        .forEach(at -> touched.set(Math.toIntExact(at)));
+    changedBits.stream().forEach(bit -> touched.set(bit / Byte.SIZE));
     touched.and(Watches.valueBytes(type));
-    new ChangeChecks(comparisons, out, skipped, touched, written)
+    new ChangeChecks(comparisons, out, skipped, touched, changedBits, written)
         .part(type, 0, new Lvalue(place.name(), 0));
   }
 
@@ -75,7 +68,7 @@ public final class ChangeChecks {
   }
 
   private void part(CType type, long offset, Lvalue actual) {
-    if (!touched(offset, type.sizeBytes())) {
+    if (!touched(offset, type.sizeBytes()) || byBitFields(type, offset, actual)) {
       return;
     }
     if (type instanceof CType.Record union
@@ -110,6 +103,44 @@ public final class ChangeChecks {
       out.line(OwnNames.mark("farkas_ignore(") + actual.text() + ");");
       comparisons.part(type, offset, actual.text());
     }
+  }
+
+  /**
+   * Checks the changed members of a structure with bit-fields, if they explain the whole change.
+   */
+  private boolean byBitFields(CType type, long offset, Lvalue actual) {
+    if (!(type instanceof CType.Record record)
+        || actual.readOnly()
+        || actual.startBytes() != offset
+        || Lvalue.hasConstMember(type)
+        || skipped.touches(offset, type.sizeBytes())) {
+      return false;
+    }
+    if (record.union()) {
+      return comparisons
+          .namedMembers(record)
+          .anyMatch(
+              it ->
+                  it.type().sizeBytes() == type.sizeBytes()
+                      && byBitFields(it.type(), offset, actual.member(it, offset)));
+    }
+    BitSet changed =
+        changedBits.get((int) offset * Byte.SIZE, (int) (offset + type.sizeBytes()) * Byte.SIZE);
+    if (!UnionMembers.hasBitFieldsFor(record, changed)) {
+      return false;
+    }
+    for (CType.Field field : record.fields()) {
+      long at = offset + field.offsetBits() / Byte.SIZE;
+      if (field.bitField()
+          && !changed
+              .get((int) field.offsetBits(), (int) field.offsetBits() + field.bitWidth())
+              .isEmpty()) {
+        comparisons.changedBits(field, offset, actual.text());
+      } else if (!field.bitField() && !field.name().isEmpty()) {
+        part(field.type(), at, actual.member(field, at));
+      }
+    }
+    return true;
   }
 
   /** Whether a type is an array of bytes that takes one check. */

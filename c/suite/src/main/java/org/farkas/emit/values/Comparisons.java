@@ -11,6 +11,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
@@ -140,6 +141,19 @@ public final class Comparisons implements ValueChecks {
     } else {
       part(type, offset, checked);
     }
+  }
+
+  void changedBits(CType.Field field, long offset, String owner) {
+    integer(
+        field.type(),
+        offset * Byte.SIZE + field.offsetBits(),
+        field.bitWidth(),
+        new Lvalue(
+            OwnNames.mark("farkas_changed_bits(%s, %s)").formatted(owner, field.name()), offset));
+  }
+
+  Stream<CType.Field> namedMembers(CType.Record union) {
+    return union.fields().stream().filter(it -> UnionMembers.isNamed(it, addresses.members));
   }
 
   /** Checks of the elements that a pointer points to, which start at an offset. */

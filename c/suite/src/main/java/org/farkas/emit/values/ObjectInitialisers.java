@@ -212,7 +212,7 @@ public final class ObjectInitialisers {
   }
 
   private Optional<Initialiser> union(CType.Record type, long offset, Lvalue lvalue) {
-    Optional<CType.Field> member = UnionMembers.choose(type, value, offset, addresses.members);
+    Optional<CType.Field> member = UnionMembers.toSet(type, value, offset, addresses.members);
     if (member.isPresent()) {
       List<Initialiser.Item> items = new ArrayList<>();
       addMember(items, member.get(), offset, lvalue);

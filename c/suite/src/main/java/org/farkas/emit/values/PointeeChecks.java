@@ -11,6 +11,7 @@ import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.TestTables;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObservedCall.Contents;
 import org.farkas.testcase.PointerTarget;
@@ -90,7 +91,10 @@ public final class PointeeChecks {
       }
       String expected =
           Comparisons.joined(CharacterText.strings(Arrays.copyOf(bytes, length.get())), out);
-      out.call(OwnNames.mark("expect_text"), List.of(checked, expected), ";");
+      out.call(
+          OwnNames.mark("expect_text"),
+          List.of(checked, TestTables.cell("expected_text", expected)),
+          ";");
       return true;
     }
     long size = element.sizeBytes();

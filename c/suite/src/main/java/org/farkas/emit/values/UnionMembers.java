@@ -1,6 +1,7 @@
 package org.farkas.emit.values;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -106,7 +107,49 @@ final class UnionMembers {
         .thenComparingInt(field -> rank(field.type(), value, offsetBytes));
   }
 
-  private static boolean isNamed(CType.Field field, Set<String> named) {
+  /** Whether a structure has bit-fields, and a member with a name for each of these bits. */
+  static boolean hasBitFieldsFor(CType.Record record, BitSet bits) {
+    BitSet rest = (BitSet) bits.clone();
+    record.fields().stream()
+        .filter(it -> !it.name().isEmpty())
+        .forEach(
+            it ->
+                rest.clear(
+                    (int) it.offsetBits(),
+                    (int)
+                        (it.offsetBits()
+                            + (it.bitField()
+                                ? it.bitWidth()
+                                : it.type().sizeBytes() * Byte.SIZE))));
+    return rest.isEmpty()
+        && record.fields().stream().anyMatch(CType.Field::bitField)
+        && record.fields().stream()
+            .allMatch(it -> it.bitField() ? it.bitWidth() < Long.SIZE : !it.name().isEmpty());
+  }
+
+  /** The member for an initialiser, which lists only the bit-fields that are set. */
+  static Optional<CType.Field> toSet(
+      CType.Record union, ObjectValue value, long offsetBytes, Set<String> named) {
+    return union.fields().stream()
+        .filter(
+            it ->
+                isNamed(it, named)
+                    && it.type() instanceof CType.Record flags
+                    && !flags.union()
+                    && flags.sizeBytes() == union.sizeBytes()
+                    && flags.fields().stream().allMatch(CType.Field::bitField)
+                    && holds(it, union, value, offsetBytes))
+        .findFirst()
+        .or(() -> choose(union, value, offsetBytes, named));
+  }
+
+  private static BitSet bitsOf(CType type, ObjectValue value, long offsetBytes) {
+    return BitSet.valueOf(
+        Arrays.copyOfRange(
+            value.bytes(), (int) offsetBytes, (int) (offsetBytes + type.sizeBytes())));
+  }
+
+  static boolean isNamed(CType.Field field, Set<String> named) {
     return field.name().isEmpty()
         ? field.type() instanceof CType.Record inner
             && inner.fields().stream().anyMatch(it -> isNamed(it, named))
@@ -194,6 +237,12 @@ final class UnionMembers {
       if (!pointers.get(Math.toIntExact(at - offsetBytes))) {
         return false;
       }
+    }
+    if (field.type() instanceof CType.Record flags
+        && !flags.union()
+        && !flags.fields().isEmpty()
+        && flags.fields().stream().allMatch(CType.Field::bitField)) {
+      return hasBitFieldsFor(flags, bitsOf(union, value, offsetBytes));
     }
     BitSet values = TypeBytes.values(field.type());
     for (int i = 0; i < union.sizeBytes(); i++) {

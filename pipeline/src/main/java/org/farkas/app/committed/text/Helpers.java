@@ -20,7 +20,7 @@ final class Helpers {
       Pattern.compile(
           "(CASE_OF|farkas_set_up|(clear|watch)_variables_of)_\\w+|farkas_\\w+_type\\d*(_\\w+)?");
 
-  private static final Pattern POINTER_STUB = Pattern.compile("\\bpointer_stub_\\d+");
+  private static final Pattern POINTER_STUB = Pattern.compile("\\b(pointer_stub|\\w+?_fake)_\\d+");
 
   private Helpers() {}
 
@@ -56,9 +56,7 @@ final class Helpers {
     }
   }
 
-  /**
-   * Stubs for function pointers are numbered by their first use. Each type keeps its old number.
-   */
+  /** Stubs for function pointers are numbered by their first use. Each type keeps its old name. */
   static SuiteText numberedLike(SuiteText old, SuiteText printed) {
     Map<String, String> before = pointerStubs(old);
     Set<String> taken = new HashSet<>(before.values());
@@ -71,8 +69,8 @@ final class Helpers {
                     before.computeIfAbsent(
                         type,
                         _ ->
-                            Stream.iterate(1, i -> i + 1)
-                                .map(i -> "pointer_stub_" + i)
+                            Stream.iterate(before.size() + 1, i -> i + 1)
+                                .map(i -> name.replaceFirst("\\d+$", "") + i)
                                 .filter(taken::add)
                                 .findFirst()
                                 .orElseThrow())));
@@ -90,7 +88,11 @@ final class Helpers {
     for (Piece each :
         suite
             .support()
-            .filter(it -> POINTER_STUB.matcher(it.name()).matches() && it.mentions("{"))
+            .filter(
+                it ->
+                    POINTER_STUB.matcher(it.name()).matches()
+                        && it.mentions("{")
+                        && it.tokens().is(0, "static"))
             .toList()) {
       String type = each.key().replace(each.name(), "");
       while (byType.putIfAbsent(type, each.name()) != null) {

@@ -117,6 +117,25 @@ public final class NativeChecks {
     }
   }
 
+  /** Makes a check of pointer arithmetic fail for {@code NULL + 0} too, as in C23 and clang 19. */
+  public void forbidNullBase(Check check) {
+    LLVMBuilderRef builder = LLVM.LLVMCreateBuilderInContext(file.context());
+    for (LLVMValueRef each = check.branch();
+        Llvm.exists(each) && contain(each);
+        each = LLVM.LLVMGetPreviousInstruction(each)) {
+      // It asks whether base and result are both null or both not.
+      if (LLVM.LLVMGetICmpPredicate(each) == LLVM.LLVMIntEQ
+          && LLVM.LLVMGetICmpPredicate(LLVM.LLVMGetOperand(each, 0)) == LLVM.LLVMIntNE) {
+        LLVM.LLVMPositionBuilderBefore(builder, each);
+        LLVMValueRef both =
+            LLVM.LLVMBuildAnd(
+                builder, LLVM.LLVMGetOperand(each, 0), LLVM.LLVMGetOperand(each, 1), "");
+        LLVM.LLVMReplaceAllUsesWith(each, both);
+      }
+    }
+    LLVM.LLVMDisposeBuilder(builder);
+  }
+
   private static boolean isDead(LLVMValueRef constant) {
     return Llvm.users(constant).stream()
         .allMatch(

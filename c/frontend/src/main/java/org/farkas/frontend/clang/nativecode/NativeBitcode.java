@@ -118,6 +118,10 @@ public record NativeBitcode(Purpose purpose, Language language) {
       Llvm.functions(file.module()).stream()
           .filter(each -> LLVM.LLVMIsDeclaration(each) == 0)
           .forEach(instrumentation);
+      checks.all().stream()
+          .filter(
+              it -> purpose == Purpose.TRACES && !records() && it.name().equals("pointer_overflow"))
+          .forEach(checks::forbidNullBase);
       checks.all().forEach(each -> callHandler(each, hooks));
       if (purpose == Purpose.SANITIZERS) {
         file.run("strip-nonlinetable-debuginfo");
