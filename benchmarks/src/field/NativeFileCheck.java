@@ -21,7 +21,11 @@ record NativeFileCheck(MeasuredFile source, Pending<MutantSchema> schema, Option
 
   /** Starts the builds, the slowest first. */
   static NativeFileCheck start(
-      MeasuredFile source, Pending<MutantSchema> schema, Optional<Suite> suite, Workers workers) {
+      MeasuredFile source,
+      Pending<MutantSchema> schema,
+      Optional<Suite> suite,
+      boolean thorough,
+      Workers workers) {
     return new NativeFileCheck(
         source,
         schema,
@@ -29,7 +33,7 @@ record NativeFileCheck(MeasuredFile source, Pending<MutantSchema> schema, Option
             each ->
                 new Builds(
                     each,
-                    workers.start(each::underSanitizers),
+                    workers.start(() -> each.underSanitizers(thorough)),
                     workers.start(each::passes),
                     workers.start(() -> each.programWith(schema.get())),
                     workers.start(each::coverage))));

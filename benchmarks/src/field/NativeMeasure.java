@@ -37,7 +37,9 @@ record NativeMeasure(Generator generator) implements Measure {
             int mutants = MUTANTS_PER_CODE_BASE / files.size();
             Workers.Pending<MutantSchema> schema =
                 workers.start(() -> new MutantSchema(file, entry, mutants, scratch));
-            checks.add(NativeFileCheck.start(file, schema, results.suite(entry), workers));
+            checks.add(
+                NativeFileCheck.start(
+                    file, schema, results.suite(entry), base.set().equals("work"), workers));
           });
     }
     // Mutants run after all builds have ended, because a timeout counts as a kill.

@@ -38,17 +38,21 @@ public record Suite(Path file) {
     return buildAndRun("plain", List.of(), Map.of()).outcome().passed();
   }
 
-  /** Runs under ASan and UBSan of gcc and of clang, and at -O2; returns the first failure. */
-  Command underSanitizers() throws IOException {
+  /**
+   * Runs under gcc's ASan and UBSan, and returns the first failure.
+   *
+   * @param thorough whether also under clang's, and at -O2
+   */
+  Command underSanitizers(boolean thorough) throws IOException {
     List<String> flags =
         List.of("-g1", "-fsanitize=address,undefined", "-fno-sanitize-recover=all");
     Map<String, String> variables = Map.of("UBSAN_OPTIONS", "print_stacktrace=1");
     Command last =
         buildAndRun("sanitized", List.of("CFLAGS=" + String.join(" ", flags)), variables).outcome();
-    if (last.passed()) {
+    if (thorough && last.passed()) {
       last = buildAndRun("clang-sanitized", clang(flags), variables).outcome();
     }
-    return last.passed()
+    return thorough && last.passed()
         ? buildAndRun("optimised", List.of("CFLAGS=-O2"), Map.of()).outcome()
         : last;
   }

@@ -105,6 +105,10 @@ static __attribute__((noinline)) void farkas_write(void *to, const volatile void
 /* Gives a stub one row for each of its calls. */
 #define farkas_plan(stub, rows) \
     (stub##_plan = (rows), stub##_planned = sizeof(rows) / sizeof((rows)[0]))
+#define farkas_answers(stub, ...) FARKAS_ROWS(stub##_plan, stub##_planned, __VA_ARGS__)
+#define farkas_returns(stub, value) FARKAS_ROWS(stub##_plan, stub##_planned, {.returns = value})
+#define FARKAS_ROWS(plan, count, ...) \
+    (plan = (__typeof__(*plan)[]){__VA_ARGS__}, count = sizeof(__typeof__(*plan)[]){__VA_ARGS__} / sizeof *plan)
 
 #define expect_int(actual, expected) \
     (farkas_line = __LINE__, \
@@ -215,12 +219,9 @@ static void farkas_reset(void)
  */
 static void test_regulate_1(void)
 {
-    struct sensor_read_call sensor_read_rows[] = {
+    farkas_answers(sensor_read,
         {.returns = -1},
-        {.returns = 0, .writes_out = 1, .to_out = {.celsius = -12, .quality = 200}},
-    };
-
-    farkas_plan(sensor_read, sensor_read_rows);
+        {.returns = 0, .writes_out = 1, .to_out = {.celsius = -12, .quality = 200}});
 
     int result = regulate(2, NULL);
 
@@ -241,13 +242,8 @@ static void test_regulate_1(void)
  */
 static void test_regulate_2(void)
 {
-    struct sensor_read_call sensor_read_rows[] = {
-        {.returns = -1}, {.returns = -1}, {.returns = -1},
-    };
-    struct pointer_stub_1_call pointer_stub_1_rows[] = {{.returns = 42}};
-
-    farkas_plan(sensor_read, sensor_read_rows);
-    farkas_plan(pointer_stub_1, pointer_stub_1_rows);
+    farkas_answers(sensor_read, {.returns = -1}, {.returns = -1}, {.returns = -1});
+    farkas_returns(pointer_stub_1, 42);
 
     int result = regulate(0, pointer_stub_1);
 

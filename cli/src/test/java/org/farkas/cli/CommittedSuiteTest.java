@@ -293,8 +293,8 @@ class CommittedSuiteTest extends ProjectFixture {
     file(
         "toll.c",
         """
-        __attribute__((weak)) int ready(void) { return 1; }
-        int toll(void) { return ready() ? 0 : 1; }
+        __attribute__((weak)) double ready(double level) { return level; }
+        int toll(void) { return ready(1) > 0 ? 0 : 1; }
         """);
     assertThat(run()).as(said()).isOne();
     String suite = text(SUITE);

@@ -259,7 +259,9 @@ class CppAssertionsTest extends CppFixture {
     generated(TILL, "--function", "Till::add", "--assert-calls", "all");
 
     assertThat(suite("Till_add"))
-        .contains("EXPECT_CALLS(FakeBus_read_stub, {18}, {18});", "{\"start\", Mode::Off, 0, 0}");
+        .contains(
+            "EXPECT_CALLS(FakeBus_read_stub, {18}, {18});",
+            "{\"start\", Mode::Off, /*low=*/0, /*high=*/0}");
   }
 
   @Test

@@ -33,7 +33,7 @@ class CppObserversTest extends CppFixture {
             "ASSERT_TRUE(std::get<1>(result).has_value());",
             "EXPECT_EQ(journal[0], 5);",
             "(send_stub, {-1, 2}, 2, \"tag\", \"name\", 0.5, Mode::On);",
-            "(draw_stub, 1, 2, {3, 4});",
+            "(draw_stub, /*x=*/1, /*y=*/2, {3, 4});",
             "EXPECT_STREQ(out, \"abc\");\n  std::free(out);",
             "EXPECT_EQ(out->y, 9);\n  delete out;",
             "EXPECT_ELEMENTS(result, 1, 2, 3);\n  delete[] result;",

@@ -60,7 +60,7 @@ class ExplanationTest extends CommandLineFixture {
         resultOf(
             """
             #include <ctype.h>
-            #define RATIO(a, b) ((a) / (b))
+            #define RATIO(a, b) ((a) / ~(b))
             int f(unsigned a, unsigned b, unsigned char k, int c)
             {
               static int kept[2];
@@ -88,7 +88,8 @@ class ExplanationTest extends CommandLineFixture {
   @Test
   void filesAreNamedAsGivenWhereverTheyLie() throws IOException {
     Path sources = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "sources");
-    JsonNode result = resultOf(sources, "int f(int a, unsigned b) { return a > 3 ? 7 / b : 0; }\n");
+    JsonNode result =
+        resultOf(sources, "int f(int a, unsigned b) { return a > 3 ? 7 / ~b : 0; }\n");
     assertThat(findings(result)).containsExactly("1:45 division by zero: 7 / 0");
     assertThat(result.get("findings").get(0).get("file").textValue())
         .isEqualTo(sources.resolve("unit.c").toString());

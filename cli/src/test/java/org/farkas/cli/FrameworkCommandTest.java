@@ -102,6 +102,8 @@ class FrameworkCommandTest extends CommandLineFixture {
 
     assertThat(errors.toString())
         .contains("there is no framework 'nunit' [bad-option]")
-        .contains("the choices are plain, cmocka, check, unity, googletest, cpputest, test-comp");
+        .contains(
+            "the choices are plain, cmocka, check, unity, googletest, cpputest, catch2, doctest,"
+                + " test-comp");
   }
 }

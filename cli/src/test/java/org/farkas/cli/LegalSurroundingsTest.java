@@ -85,12 +85,7 @@ class LegalSurroundingsTest extends CommandLineFixture {
 
     assertThat(gaps)
         .containsOnly(
-            entry("external", "local-effects(scan)"),
-            entry("called_back", "local-effects(each)"),
-            entry("deep", "local-effects(bus)"),
-            entry("enclosing", "local-effects(release)"),
             entry("returned", "local-effects(current)"),
-            entry("weak", "not-overridden(limit)"),
             entry("weak_constant", "not-overridden(setting)"),
             entry("pointer", "local-callbacks(pointer)"),
             entry("local", "infeasible"),
@@ -141,12 +136,9 @@ class LegalSurroundingsTest extends CommandLineFixture {
 
     assertThat(gaps)
         .containsOnly(
-            entry("flag", "stable-volatile(sent)"),
-            entry("atomic", "stable-volatile(ready)"),
             entry("published", "stable-volatile(ready)"),
             entry("barrier", "no-interrupts(barrier)"),
             entry("target_barrier", "no-interrupts(target_barrier)"),
-            entry("narrow", "no-interrupts(narrow)"),
             entry("copied", "no-interrupts(copied)"),
             entry("one_read", "infeasible"));
   }
@@ -160,9 +152,8 @@ class LegalSurroundingsTest extends CommandLineFixture {
         int grade(int level) { sent = 0; while (!sent) {} if (level > 90) return 77; return 0; }
         """;
 
-    assertThat(gapsOf("unit.c", text, "--require", "mcdc=100"))
-        .containsOnly(entry("grade", "stable-volatile(sent)"));
-    assertThat(said()).contains("not met");
+    assertThat(gapsOf("unit.c", text, "--require", "mcdc=100")).isEmpty();
+    assertThat(said()).doesNotContain("not met");
   }
 
   @Test
@@ -187,9 +178,6 @@ class LegalSurroundingsTest extends CommandLineFixture {
 
     assertThat(gaps)
         .containsOnly(
-            entry("failed", "valid-pointers(failed)"),
-            entry("gone", "valid-pointers(gone)"),
-            entry("number", "valid-pointers(number)"),
             entry("aligned", "valid-pointers(aligned)"),
             entry("longer", "declared-arrays(longer)"),
             entry("promised", "infeasible"));
@@ -234,8 +222,9 @@ class LegalSurroundingsTest extends CommandLineFixture {
         int unit(void) { each(large); return large(1); }
         """;
 
-    assertThat(generate(text, "--function", "unit")).as(said()).isEqualTo(1);
-    assertThat(notCovered(result("unit"))).containsExactly("x > 5 true open");
+    assertThat(generate(text, "--function", "unit")).as(said()).isZero();
+    assertThat(notCovered(result("unit"))).isEmpty();
+    assertThat(suite("unit")).contains("farkas_stub_calls_back(each, ");
   }
 
   @Test

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 class NonAsciiFilesTest extends ProjectFixture {
   @Test
   void findingsHaveTheirPathAndColumn() throws IOException {
-    file("src/maß.h", "static int rest(int x) { return 7 % x; }\n");
+    file("src/maß.h", "static int rest(int x) { return 7 % ~x; }\n");
     file(
         "src/größe.c",
         """
         #include "maß.h"
-        int part(int x) { return 7 / x; }
+        int part(int x) { return 7 / ~x; }
         """);
     assertThat(run("--budget", "300ms")).as(said()).isLessThan(2);
     assertThat(project().get("findings"))

@@ -192,7 +192,7 @@ class ProjectRunTest extends ProjectFixture {
         """
         int margin(int v, int m) { return v + m; }
         int twice(int v) { return margin(v, v); }
-        int share(int n) { return 100 / n; }
+        int share(int n) { return 100 / (n - 3); }
         """);
 
     assertThat(run()).as(said()).isZero();
@@ -208,7 +208,7 @@ class ProjectRunTest extends ProjectFixture {
     file(
         "a.c",
         """
-        static int share(int n) { return n == 7 ? 1 : 100 / n; }
+        static int share(int n) { return n == 7 ? 1 : 100 / (n - 3); }
         int f(void) { __asm__ volatile("cpuid" ::: "eax", "ebx", "ecx", "edx"); return share(1); }
         """);
 

@@ -56,7 +56,7 @@ class ReadableSuitesTest extends CommandLineFixture {
             "expect_int(result, -EINVAL);",
             ", 'M', ",
             "(p.flags), READ | WRITE);",
-            ".returns = NAK",
+            "farkas_returns(send, NAK);",
             "CONTROL")
         .containsOnlyOnce("expect_int(result, OTHER);")
         .doesNotContain("-22");

@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Device registers at addresses that the program writes as numbers. */
 class RegistersTest extends CommandLineFixture {
+  /** Its tests do not play the device, so a register keeps its value. */
+  private static final String PLAIN = "--strategy=explore";
+
   private static final String DEVICE =
       """
       #include <stdint.h>
@@ -90,7 +93,8 @@ class RegistersTest extends CommandLineFixture {
                   if (u->CR == 0) return 3;
                   return u == UART1 ? 2 : 0;
                 }
-                """))
+                """,
+                PLAIN))
         .containsExactly("u->CR == 0 true open", "compared");
   }
 
@@ -153,7 +157,8 @@ class RegistersTest extends CommandLineFixture {
                   if (*(volatile uint16_t *)0x70000002 == 0x5566) return 1;
                   return 2;
                 }
-                """))
+                """,
+                PLAIN))
         .containsExactly("*(volatile uint16_t *)0x70000002 == 0x5566 false open", "compared");
     assertThat(
             resultOf(
@@ -164,7 +169,8 @@ class RegistersTest extends CommandLineFixture {
                   first[1] = 7;
                   return *(volatile uint32_t *)0x70000004 == 7 ? 1 : 2;
                 }
-                """))
+                """,
+                PLAIN))
         .containsExactly("*(volatile uint32_t *)0x70000004 == 7 false open", "compared");
   }
 
@@ -247,7 +253,7 @@ class RegistersTest extends CommandLineFixture {
     assertThat(resultOf("send", BASE)).containsExactly("compared");
     assertThat(result("send").toString()).contains("must be the address of device registers");
     assertThat(suite("send")).contains("farkas_map(0x40000000, ", "(0x40000000");
-    assertThat(resultOf("pair", BASE)).contains("MMIO32(from + 0x10) != value true open");
+    assertThat(resultOf("pair", BASE, PLAIN)).contains("MMIO32(from + 0x10) != value true open");
   }
 
   @Test
@@ -298,7 +304,6 @@ class RegistersTest extends CommandLineFixture {
             text + stub.substring(0, end) + "\n" + stub.substring(end) + "\n",
             "--criterion",
             "branch");
-    assertThat(found).noneMatch(each -> each.contains("infeasible"));
-    assertThat(found).anyMatch(each -> each.endsWith(" true open"));
+    assertThat(found).containsExactly("compared");
   }
 }

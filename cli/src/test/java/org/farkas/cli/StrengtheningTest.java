@@ -145,8 +145,8 @@ class StrengtheningTest extends ProjectFixture {
     assertThat(generate(text, "--function=start")).as(said()).isZero();
 
     assertThat(suite("start"))
-        .containsPattern("returns_1_when_power_on_is_[1-9]")
-        .containsPattern("returns_1_when_set_mode_is_[1-9]")
+        .containsPattern("returns_1_when_power_on_is_not_0")
+        .containsPattern("returns_1_when_set_mode_is_not_0")
         .doesNotContain("returns_1_when_res_is_0");
   }
 
@@ -216,7 +216,7 @@ class StrengtheningTest extends ProjectFixture {
   private List<String> callsOfInside() throws IOException {
     return text("farkas-out/tests/test_a.c")
         .lines()
-        .filter(it -> it.contains("= inside("))
+        .filter(it -> it.contains("{ CASE_OF_inside"))
         .toList();
   }
 

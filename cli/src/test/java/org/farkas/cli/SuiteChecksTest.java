@@ -164,12 +164,11 @@ class SuiteChecksTest extends CommandLineFixture {
   @Test
   @InTier(Tier.ALL)
   @Unstrengthened
-  void testsSayIfTheyCheckNothingOrCannotAvoidUndefinedBehaviour() throws Exception {
+  void aTestSaysIfItChecksNothingAndUndefinedBehaviourIsAFinding() throws Exception {
     String source = "void idle(void) {}\nint sign(void) { int one = -1; return one << 3; }\n";
     assertThat(generate(source)).as(said()).isZero();
-    assertThat(suite())
-        .containsOnlyOnce("No result to check")
-        .containsOnlyOnce("UBSan reports undefined behaviour");
+    assertThat(suite()).containsOnlyOnce("No result to check").doesNotContain("sign(");
+    assertThat(said()).containsPattern("Faults found\\s+unit.c:2");
   }
 
   @Test

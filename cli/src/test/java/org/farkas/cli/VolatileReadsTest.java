@@ -87,11 +87,9 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
-  void withoutTheOptionNothingChangesAndTheVerdictSaysSo() throws IOException {
-    assertThat(open("init", INIT)).contains("DEV->SR & 1 false open");
-    assertThat(said())
-        .contains("dead only if", "no-interrupts(init)")
-        .contains("--volatile-reads 4 to let volatile numbers change between reads");
+  void withoutTheOptionTheSuiteListsTheReads() throws IOException {
+    assertThat(open("init", INIT)).isEmpty();
+    assertThat(suite("init")).contains("farkas_reads_give(");
     assertThat(programs("init")).containsOnly("compared");
   }
 
@@ -112,7 +110,8 @@ class VolatileReadsTest extends CommandLineFixture {
     assertThat(open("twice", TWICE, "--strategy", strategy, "--volatile-reads=2")).isEmpty();
     assertThat(open("twice", TWICE, "--strategy", strategy, "--volatile-reads=1")).isEmpty();
     assertThat(open("twice", TWICE, "--strategy", strategy))
-        .anyMatch(target -> target.startsWith("second == 9 true "));
+        .filteredOn(target -> target.startsWith("second == 9 true "))
+        .hasSize(strategy.equals("portfolio") ? 0 : 1);
   }
 
   @Test
@@ -319,7 +318,8 @@ class VolatileReadsTest extends CommandLineFixture {
         }
         """;
     assertThat(open("step", text, "--calls=2", "--volatile-reads=4")).isEmpty();
-    assertThat(open("step", text, "--calls=2")).isNotEmpty();
+    assertThat(open("step", text, "--calls=2")).isEmpty();
+    assertThat(suite("step")).contains("farkas_reads_give(");
   }
 
   @Test

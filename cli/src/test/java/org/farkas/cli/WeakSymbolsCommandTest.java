@@ -184,7 +184,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
     // An inline definition may be one for other files, which the linker would prefer.
     Files.writeString(other, "extern inline int scaled(int a) { return 7 + (a & 1); }\n");
     String weak = "__attribute__((weak)) " + body + use;
-    assertThat(generate(weak, linked.toArray(String[]::new))).as(said()).isOne();
-    assertThat(said()).contains("dead only if", "not-overridden(scaled)");
+    assertThat(generate(weak, linked.toArray(String[]::new))).as(said()).isZero();
+    assertThat(suite("use")).contains("farkas_returns(scaled, 7);");
   }
 }

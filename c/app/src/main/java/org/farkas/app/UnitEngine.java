@@ -23,8 +23,8 @@ import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.PathSink;
 import org.farkas.strategy.allpaths.PathsFound;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.SeedFit;
-import org.farkas.testcase.played.Played;
 import org.farkas.testcase.scenario.Scenario;
 
 /**

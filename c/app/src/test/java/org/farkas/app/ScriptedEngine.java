@@ -34,8 +34,8 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.ShapeOptions;
-import org.farkas.testcase.played.Played;
 import org.farkas.trace.Trace;
 
 /** An engine whose searches replay what a test wrote down: traces per function, or an action. */

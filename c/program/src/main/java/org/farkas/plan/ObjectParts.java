@@ -55,6 +55,10 @@ final class ObjectParts {
   List<CppCheck> chosen(RecordedObjects objects, Set<String> watched, boolean early) {
     Set<String> changed = objects.changed();
     List<CppCheck> checks = new ArrayList<>();
+    boolean observed =
+        objects.roots().stream()
+            .flatMap(it -> it.parts().stream())
+            .anyMatch(it -> !isPrivate(it) && changed.contains(it.topic()));
     for (Root root : objects.roots()) {
       Set<String> unchanged =
           Stream.concat(
@@ -72,7 +76,15 @@ final class ObjectParts {
                       .filter(watched::contains))
               .filter(it -> !changed.contains(it))
               .distinct()
-              .limit(MOST_UNCHANGED)
+              .limit(
+                  early
+                      ? MOST_UNCHANGED
+                      : Math.max(
+                          0,
+                          MOST_UNCHANGED
+                              - root.parts().stream()
+                                  .filter(it -> changed.contains(it.topic()))
+                                  .count()))
               .collect(Collectors.toSet());
       Predicate<CppCheck> wanted =
           root.role() == Role.BUILT
@@ -85,8 +97,7 @@ final class ObjectParts {
                       || unchanged.contains(it.topic())
                       || !root.seen().contains(it.topic());
       List<CppCheck> chosen = root.parts().stream().filter(wanted).toList();
-      boolean observed =
-          chosen.stream().anyMatch(it -> !isPrivate(it) && changed.contains(it.topic()));
+
       List<CppCheck> needed =
           chosen.stream()
               .filter(

@@ -24,7 +24,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 
 /** Chooses the checks of a program's tests from what their runs have done. */
 public final class TestPlanner {

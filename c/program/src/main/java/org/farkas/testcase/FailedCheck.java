@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
+import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,6 +18,7 @@ public record FailedCheck(int code) {
   private static final int KINDS = 1 << 4;
   private static final int LINES = 1 << 18;
   private static final int FILES = 1 << 9;
+  private static final int INVALID_VALUE = 5;
 
   /** In the order of the numbers in {@code child.h}. */
   private static final List<String> TEXTS =
@@ -46,8 +48,24 @@ public record FailedCheck(int code) {
   }
 
   /** Otherwise it comes from the way in which a test makes its inputs. */
-  public boolean isOfCode() {
-    return !text().equals(TEXTS.getLast());
+  public boolean isOfCode(InputVector inputs) {
+    return !text().equals(TEXTS.getLast())
+        && !(code % KINDS == INVALID_VALUE && hasUnnamedValue(inputs));
+  }
+
+  private static boolean hasUnnamedValue(InputVector inputs) {
+    return inputs.layout().objects().stream()
+        .anyMatch(
+            object ->
+                ScalarCell.of(object).stream()
+                    .anyMatch(
+                        cell ->
+                            cell.type() instanceof CType.Enumeration type
+                                && type.constants().stream()
+                                    .noneMatch(
+                                        it ->
+                                            it.value()
+                                                == cell.get(inputs.values().get(object.id())))));
   }
 
   public boolean concernsNull() {

@@ -13,8 +13,6 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
 
 /**
  * Whether the bytes of stored inputs still fit a function, which may have changed since. If they

@@ -17,7 +17,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Postcondition;
-import org.farkas.testcase.played.Played;
 
 /**
  * What the user fixes about the inputs. Keys are paths as in {@link InputPath}: {@code

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.board.BoardRuntime;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.syntax.CodeText;

@@ -14,7 +14,7 @@ import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.body.SharedSetUp;
 import org.farkas.emit.body.SourceInclude;
 import org.farkas.emit.body.TestBody;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
@@ -35,7 +35,7 @@ import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.emit.values.ExternVariables;
 import org.farkas.emit.values.Watches;
 import org.farkas.model.RunEnd;
-import org.farkas.testcase.played.Effect;
+import org.farkas.testcase.Effect;
 
 /** The C file of a suite in some style, and what stands beside it. */
 public final class SuiteFile {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Shell;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;

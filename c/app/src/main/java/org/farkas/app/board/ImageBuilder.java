@@ -17,7 +17,7 @@ import org.farkas.app.FlagPaths;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.job.board.Board;
 import org.farkas.job.board.CommandTemplate;
 import org.farkas.replay.build.NativeBuild;

@@ -27,7 +27,7 @@ import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.source.FunctionInfo;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 import org.jspecify.annotations.NullMarked;
 
 /** The suites of a C file. What a trial shows about the file is kept for its later suites. */

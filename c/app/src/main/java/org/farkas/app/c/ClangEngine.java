@@ -98,10 +98,10 @@ import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.SeedFit;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
-import org.farkas.testcase.played.Played;
 import org.farkas.testcase.scenario.Scenario;
 
 /** C files: read by clang, run natively, searched by one strategy, emitted as C. */

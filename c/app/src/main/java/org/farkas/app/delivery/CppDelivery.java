@@ -206,7 +206,10 @@ public final class CppDelivery {
   }
 
   private CppProgram framed(CppSuite suite) {
-    return catchStyle().map(suite::with).orElseGet(() -> suite.googleTest(mocks));
+    boolean narrow = flags().contains("-m32");
+    return catchStyle()
+        .map(it -> suite.withTestCases(it.includes(narrow), it.libraries(narrow)))
+        .orElseGet(() -> suite.googleTest(mocks));
   }
 
   private boolean dropsMocks(CppProgram framed, CppTrial.Result result) {

@@ -15,7 +15,7 @@ import org.farkas.base.text.Include;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;

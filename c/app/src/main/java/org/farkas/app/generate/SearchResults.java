@@ -13,7 +13,7 @@ import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.model.RunEnd;

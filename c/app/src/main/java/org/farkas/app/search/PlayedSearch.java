@@ -15,7 +15,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 import org.jspecify.annotations.NullMarked;
 
 /** Searches for what is still open with tests that {@linkplain Played play the surroundings}. */
@@ -24,6 +24,7 @@ public final class PlayedSearch {
   /** For targets that no later pass takes up, because they are dead in plain surroundings. */
   private static final long LEAST_MILLIS = 1_500;
 
+  private static final long WAITING_MILLIS = 400;
   private static final long MOST_MILLIS = 10_000;
 
   private PlayedSearch() {}
@@ -36,7 +37,11 @@ public final class PlayedSearch {
       UnitEngine engine, UnitEngine.Task first, StrategyResult earlier, long millis, Budget whole) {
     Ledger ledger = first.ledger();
     GenerateOptions options = first.options();
-    if (ledger.undecided().isEmpty() || !applies(options, engine.source()) || whole.exhausted()) {
+    boolean waits = earlier.candidates().stream().anyMatch(it -> it.inputs().stop().timer());
+    boolean sweep = Strategies.isSweep(options.strategy());
+    if ((!waits && (sweep || ledger.undecided().isEmpty()))
+        || !applies(options, engine.source())
+        || whole.exhausted()) {
       return earlier;
     }
     Played played = engine.playable(first.function(), options);
@@ -49,9 +54,14 @@ public final class PlayedSearch {
     long left = first.budget().remainingMillis();
     long time =
         conditional || played.reads() || !played.sentinels().isEmpty()
-            ? Math.clamp(Math.max(left, millis / 2), conditional ? LEAST_MILLIS : 0, MOST_MILLIS)
+            ? Math.clamp(
+                Math.max(left, millis / 2),
+                conditional ? LEAST_MILLIS : waits ? WAITING_MILLIS : 0,
+                MOST_MILLIS)
             : Math.min(left, LEAST_MILLIS);
-    if (!played.any() || time <= 0) {
+    if (!played.any()
+        || time <= 0
+        || (!played.reads() && (sweep || ledger.undecided().isEmpty()))) {
       return earlier;
     }
     // A test that waits and returns is better than one that is stopped while it waits.
@@ -86,7 +96,8 @@ public final class PlayedSearch {
   }
 
   private static boolean applies(GenerateOptions options, SourceModel source) {
-    return options.strategy().name().equals(Strategies.DEFAULT)
+    return (options.strategy().name().equals(Strategies.DEFAULT)
+            || Strategies.isSweep(options.strategy()))
         && !Strategies.isReview(options.strategy())
         && options.paths().isEmpty()
         && !options.countPaths()

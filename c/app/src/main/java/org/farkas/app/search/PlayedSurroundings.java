@@ -25,7 +25,7 @@ import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -30,9 +30,9 @@ import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.LayoutBuilder;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
-import org.farkas.testcase.played.Played;
 
 /** What is run for the units of a program: a function itself, or a sequence of its calls. */
 public final class RunUnits {

@@ -36,7 +36,7 @@ import org.farkas.strategy.strengthen.ObservableBoundaries;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.systems.LateAliasesSystem;
 import org.farkas.testcase.NativeRunner;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 
 /** Searches one unit: it enumerates its paths, or decides its targets through its routes. */
 public final class UnitSearches {

@@ -12,8 +12,8 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Type;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Effect;
+import org.farkas.testcase.Played;
 
 /** Calls and returns. */
 final class Calls {

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.farkas.exec.memory.MemoryObject;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
 
 /** What a path's inputs are so far: the layout's objects, then what stub calls added. */
 final class InputState {

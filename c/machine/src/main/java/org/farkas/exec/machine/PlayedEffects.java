@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.played.Effect;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -13,10 +13,10 @@ import org.farkas.expr.Term;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.stubs.StubSummary;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ScalarCell;
-import org.farkas.testcase.played.Effect;
 import org.jspecify.annotations.NullMarked;
 
 /** The effects that a symbolic run gives a call of a stub. */

@@ -7,10 +7,10 @@ import org.farkas.cfg.FunctionGraph;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Function;
 import org.farkas.ir.Terminator;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.Stop;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /** Ends concrete runs where the {@link Stop} of their inputs says. */

@@ -19,13 +19,13 @@ import org.farkas.model.Assumption;
 import org.farkas.source.CType;
 import org.farkas.source.Language;
 import org.farkas.source.stubs.StubSummary;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
 
 /**
  * Functions without source: each call's result, and what it writes through its pointers to

@@ -11,6 +11,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -20,7 +21,6 @@ import org.farkas.testcase.SeedFit;
 import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
-import org.farkas.testcase.played.Effect;
 
 /** Turns a scenario into an input vector: first the arguments and the state, then the stubs. */
 final class ScenarioInputs {

@@ -27,13 +27,13 @@ import org.farkas.search.shrink.OddAddresses;
 import org.farkas.source.stubs.StubSummaries;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.CppObstacles;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.PrivateInputs;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
 import org.farkas.trace.Trace;
 
 /**

@@ -29,7 +29,7 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 
 /**
  * What runs show to be wrong: findings, which inputs within the contract reach, and preconditions
@@ -114,7 +114,7 @@ public final class Faults {
             check -> {
               SourceSpan where = check.where(task.source()).orElse(task.function().where());
               String message = check.text() + ", found by UBSan";
-              if (faithful && check.isOfCode()) {
+              if (faithful && check.isOfCode(inputs)) {
                 find(REPORTED, where, message, inputs, run);
               }
               return new RunFault(RunFault.Kind.FAULT, "%s (%s)".formatted(message, where), where);

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.farkas.base.reduce.Reducer;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /** Removes the played effects and overridden calls that a test does not need. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.farkas.search.UnitTask;
+import org.farkas.search.entry.BufferArguments;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.source.CType;

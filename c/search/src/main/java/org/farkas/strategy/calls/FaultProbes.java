@@ -17,6 +17,7 @@ import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.NullChecks;
+import org.farkas.search.entry.BufferArguments;
 import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CType;
 import org.farkas.source.EntryKind;

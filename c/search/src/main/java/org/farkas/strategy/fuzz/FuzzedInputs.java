@@ -30,6 +30,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.MainArguments;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
@@ -38,7 +39,6 @@ import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.fuzz.Field;
 import org.farkas.testcase.fuzz.ImageFormat;
-import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -44,7 +44,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;

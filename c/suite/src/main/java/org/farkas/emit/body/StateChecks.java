@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SkippedBytes;

@@ -17,7 +17,6 @@ import org.farkas.base.Resources;
 import org.farkas.emit.cpp.values.CatchChecks;
 import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.emit.cpp.values.TableCells;
-import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
@@ -172,8 +171,8 @@ public record CppSuite(
     return program(new Frame(libraries, includes, helpers), bodies.doubles(), out, parts);
   }
 
-  /** The header of the framework comes last, because its macros have common names. */
-  public CppProgram with(CatchStyle style) {
+  /** For Catch2 or doctest. Its header comes last, because its macros have common names. */
+  public CppProgram withTestCases(String includes, List<String> libraries) {
     Predicate<CppTestBody> alone = test -> subject.stateful().contains(test.function.name());
     Map<String, String> parts = new HashMap<>();
     Bodies bodies =
@@ -186,18 +185,16 @@ public record CppSuite(
             (test, it) -> CatchChecks.of(it, alone.test(test)),
             Map.of(),
             parts);
-    boolean narrow = build.flags().contains("-m32");
     StringBuilder out = new StringBuilder("\n");
     subject.macros().stream()
         .filter(it -> it.matches("(CHECK|REQUIRE|WARN)(_\\w+)?|TEST_CASE|INFO|FAIL|MESSAGE"))
         .sorted()
         .forEach(it -> out.append("#undef ").append(it).append('\n'));
-    out.append(style.includes(narrow));
+    out.append(includes);
     out.append(bodies.text().contains("EXPECT_") ? "\n" + resource("catch.cpp") : "");
     out.append(tests.stream().anyMatch(alone) ? "\n" + resource("catch_alone.cpp") : "");
     return program(
-        new Frame(
-            style.libraries(narrow), WAIT + "#include <exception>\n", helpersOf(bodies.text())),
+        new Frame(libraries, WAIT + "#include <exception>\n", helpersOf(bodies.text())),
         bodies.doubles(),
         out.append(bodies.text()),
         parts);

@@ -24,7 +24,7 @@ import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
-import org.farkas.testcase.played.Played;
+import org.farkas.testcase.Played;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

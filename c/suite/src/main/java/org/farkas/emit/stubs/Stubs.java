@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
-import org.farkas.emit.played.EffectText;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.NativeOutcome;

@@ -18,12 +18,12 @@ import org.farkas.source.stubs.StubSummary.Allocates;
 import org.farkas.source.stubs.StubSummary.PointsInto;
 import org.farkas.source.stubs.StubSummary.PointsIntoItself;
 import org.farkas.source.stubs.StubSummary.Releases;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.played.Effect;
-import org.farkas.testcase.played.Played;
 import org.jspecify.annotations.NullMarked;
 
 /**

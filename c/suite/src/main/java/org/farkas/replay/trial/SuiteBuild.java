@@ -13,7 +13,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.emit.board.DeviceMemory;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.SuiteCompilers;

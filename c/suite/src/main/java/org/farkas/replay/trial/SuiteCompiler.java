@@ -13,7 +13,7 @@ import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.FrontEndPass;
 import org.farkas.base.ToolRun;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
-import org.farkas.emit.played.AccessHooks;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.replay.trial.SuiteBuild;
 import org.jspecify.annotations.NullMarked;
 

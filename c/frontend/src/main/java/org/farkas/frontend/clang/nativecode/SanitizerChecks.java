@@ -26,6 +26,7 @@ record SanitizerChecks(Hooks hooks, NativeChecks checks) {
         FUNCTION,
         LLVM.LLVMCreateEnumAttribute(hooks.context, Llvm.attribute("sanitize_address"), 0));
     boolean users = isUsers(function);
+    boolean moves = movesIterator(function);
     List<LLVMValueRef> instructions = Llvm.instructions(function);
     if (users) {
       new Lifetimes(hooks).mark(instructions);
@@ -33,7 +34,7 @@ record SanitizerChecks(Hooks hooks, NativeChecks checks) {
     for (LLVMValueRef each : instructions) {
       if (!checks.contain(each)) {
         hooks.checkOverflow(each, "__farkas_check_overflow");
-        if (users) {
+        if (users || moves) {
           add(each);
         }
       }
@@ -45,7 +46,9 @@ record SanitizerChecks(Hooks hooks, NativeChecks checks) {
    */
   void addForRecordings(LLVMValueRef function) {
     for (LLVMValueRef each :
-        isUsers(function) ? Llvm.instructions(function) : List.<LLVMValueRef>of()) {
+        isUsers(function) || movesIterator(function)
+            ? Llvm.instructions(function)
+            : List.<LLVMValueRef>of()) {
       if (LLVM.LLVMGetInstructionOpcode(each) == LLVM.LLVMAlloca) {
         if (!WRITTEN_FIRST.matcher(Llvm.name(each)).matches()
             && LLVM.LLVMGetOperand(each, 0).equals(hooks.integer(Integer.SIZE, 1))) {
@@ -67,6 +70,12 @@ record SanitizerChecks(Hooks hooks, NativeChecks checks) {
           && !Llvm.name(function).contains("__farkas_")
           && !file.matches("farkas-[^.]*");
     }
+  }
+
+  /** The iterators of an empty vector are null pointers. */
+  private static boolean movesIterator(LLVMValueRef function) {
+    return Llvm.name(function)
+        .matches("_ZNK?9__gnu_cxx17__normal_iterator.*E(pp|mm|pL|mI|pl|mi)E[vil]");
   }
 
   private void add(LLVMValueRef instruction) {

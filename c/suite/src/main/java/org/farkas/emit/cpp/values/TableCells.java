@@ -34,6 +34,15 @@ public final class TableCells {
   }
 
   private static Expression marked(Expression whole, String name) {
+    // The printer chooses the form of an index by its value.
+    if (whole.nodes().stream()
+        .anyMatch(
+            it ->
+                it.equals(new Expression.Text("std::next"))
+                    || (it instanceof Expression.Member member
+                        && member.name().equals("operator[]")))) {
+      return whole;
+    }
     return whole.map(
         it ->
             it instanceof Expression.Text(String code) && LITERAL.matcher(code).matches()

@@ -1,4 +1,4 @@
-package org.farkas.emit.played;
+package org.farkas.emit.stubs;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionRequest;
-import org.farkas.emit.stubs.Stub;
-import org.farkas.emit.stubs.Stubs;
 import org.farkas.emit.syntax.Literals;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.ValueSpelling;
@@ -22,10 +20,10 @@ import org.farkas.emit.values.Subobjects;
 import org.farkas.exec.observe.Accesses;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.played.Effect;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes what one test says about its {@link Effect}s and about the writes to registers. */

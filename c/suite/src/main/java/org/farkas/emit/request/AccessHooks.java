@@ -1,10 +1,9 @@
-package org.farkas.emit.played;
+package org.farkas.emit.request;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.farkas.emit.request.EmissionTest;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.played.Effect;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,14 +1,9 @@
-package org.farkas.testcase.played;
+package org.farkas.testcase;
 
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.InputObject;
-import org.farkas.testcase.InputVector;
-import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.StubCall;
 import org.jspecify.annotations.NullMarked;
 
 /**

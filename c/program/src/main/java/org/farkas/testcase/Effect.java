@@ -1,4 +1,4 @@
-package org.farkas.testcase.played;
+package org.farkas.testcase;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,10 +8,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.InputObject;
-import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,4 +1,4 @@
-package org.farkas.strategy.calls;
+package org.farkas.search.entry;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,12 +46,12 @@ public record BufferArguments(int pointer, int length) {
     return pairs;
   }
 
-  static boolean isNumber(FunctionInfo.Parameter parameter) {
+  public static boolean isNumber(FunctionInfo.Parameter parameter) {
     return parameter.declaredType() instanceof CType.Int type && type.widthBits() <= Long.SIZE;
   }
 
   /** The array of numbers to whose start the pointer points. */
-  Optional<InputObject> buffer(InputVector inputs) {
+  public Optional<InputObject> buffer(InputVector inputs) {
     return inputs.values().get(pointer).pointers().get(0L) instanceof PointerTarget.Into into
             && into.offsetBytes() == 0
         ? Optional.of(inputs.object(into.object()))
@@ -59,7 +59,7 @@ public record BufferArguments(int pointer, int length) {
         : Optional.empty();
   }
 
-  InputVector withLength(InputVector inputs, long value) {
+  public InputVector withLength(InputVector inputs, long value) {
     return inputs.withValue(
         length, inputs.values().get(length).withBits(0, widthBits(inputs), value));
   }
