@@ -89,7 +89,6 @@ class CrossCompilerTest extends ProjectFixture {
     assertThat(notCoveredIn(text, "--", "-mcpu=cortex-m4"))
         .containsExactlyInAnyOrder(
             "start: &_sbss != &_ebss false open",
-            "task: argument == (void *)1 true open",
             "receive: b[0] true open",
             "plain: a > 300 true infeasible");
     assertThat(said().replaceAll("\\s+", " "))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import org.farkas.app.board.Boards;
 import org.farkas.testing.InTier;
@@ -42,6 +43,17 @@ int8_t transmit(struct uart *uart, uint8_t byte) {
     assertPasses("CC=clang-19", SANITIZERS + " -O2");
     assertPasses("CFLAGS=-O2");
     assertThat(farkas("replay", results().toString())).as(said()).isZero();
+
+    // A fresh clone has only the suites and their scenarios.
+    Files.move(results().resolve("modules"), folder.resolve("cache"));
+    assertThat(
+            farkas(
+                "check",
+                folder.resolve("project").toString(),
+                "--out=" + results(),
+                "--require=mcdc=100"))
+        .as(said())
+        .isZero();
 
     write("driver.c", "/* A comment. */\n" + DRIVER);
     assertThat(deliver().at("/files/0/gaps")).isEmpty();

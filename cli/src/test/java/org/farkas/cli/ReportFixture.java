@@ -19,7 +19,7 @@ abstract class ReportFixture extends ProjectFixture {
             /* größe */ if (a > 0 && (b < 0 || a < 0))
                 return 1;
             if (c == 7 && b == 0)
-                return a / b;
+                return a / -b;
             return 0;
         }
 

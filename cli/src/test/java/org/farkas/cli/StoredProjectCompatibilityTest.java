@@ -95,7 +95,17 @@ class StoredProjectCompatibilityTest extends CommandLineFixture {
 
     Path stored = RELEASE.resolve("out/" + project);
     Path current = results().resolve(project);
-    assertThat(summary(current)).isEqualTo(summary(stored));
+    if (summary(stored).getLast().equals(List.of("division by zero: 60 / 0"))) {
+      // The divisor is a parameter, so this finding is corrected to a required precondition.
+      assertThat(summary(current))
+          .containsExactly(summary(stored).get(0), summary(stored).get(1), List.of());
+      try (Stream<Path> files = Files.walk(current)) {
+        assertThat(files.filter(each -> each.endsWith("result.json")))
+            .anySatisfy(file -> assertThat(file).content().contains("must not be 0"));
+      }
+    } else {
+      assertThat(summary(current)).isEqualTo(summary(stored));
+    }
     try (Stream<Path> files = Files.walk(stored)) {
       for (Path file : files.filter(each -> each.endsWith("result.json")).toList()) {
         JsonNode before = JSON.readTree(file.toFile());

@@ -106,10 +106,11 @@ class StoredSequencesCompatibilityTest extends CommandLineFixture {
     List<String> before = testLines(files);
     JsonNode stored = JSON.readTree(output.resolve(module + "/result.json").toFile());
 
-    // The proofs of port_send need assumptions that nobody has accepted, so its targets reopen.
-    boolean reopens = project.equals("c");
-    assertThat(generateAgain(project)).as(said()).isEqualTo(reopens ? 1 : 0);
-    assertThat(said().contains("because 4 targets are open")).as(said()).isEqualTo(reopens);
+    // The proofs of port_send need assumptions that nobody has accepted, so tests replace them.
+    assertThat(generateAgain(project)).as(said()).isZero();
+    assertThat(said().contains("new test to review: test_port_send"))
+        .as(said())
+        .isEqualTo(project.equals("c"));
 
     assertThat(testLines(files)).containsSubsequence(before);
     JsonNode current = result(output, module);

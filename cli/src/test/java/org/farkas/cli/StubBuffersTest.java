@@ -203,7 +203,7 @@ class StubBuffersTest extends CommandLineFixture {
                 """,
                 "--criterion", "branch"))
         .as(said())
-        .containsExactly("u_records: v[2].tag == 1 true open");
+        .isEmpty();
   }
 
   /** Parameters in the types of function pointers are adjusted, too (C11 6.7.6.3p7). */

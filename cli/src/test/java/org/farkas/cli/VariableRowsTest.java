@@ -146,7 +146,9 @@ class VariableRowsTest extends CommandLineFixture {
                 "branch"))
         .as(said())
         .isEmpty();
-    assertThat(suite("f")).contains("-Wstringop-overflow");
+    // A length that is not positive is undefined behaviour.
+    assertThat(said()).contains("the length of an array is not positive");
+    assertThat(notInSuite(result("f"))).hasSize(3);
   }
 
   @Test

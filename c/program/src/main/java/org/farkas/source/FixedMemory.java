@@ -13,8 +13,9 @@ import java.util.Set;
  * @param address where it begins
  * @param type of what begins there; whether more of it follows, the program does not say
  * @param users IR names of the functions and variables in whose definitions the address stands
+ * @param macro by which the source names it; empty if there is none
  */
-public record FixedMemory(long address, CType type, Set<String> users) {
+public record FixedMemory(long address, CType type, Set<String> users, String macro) {
   /** Below, no program of the host can have memory. */
   public static final long LOWEST_ADDRESS = 0x1_0000;
 
@@ -39,7 +40,7 @@ public record FixedMemory(long address, CType type, Set<String> users) {
         FixedMemory before = result.removeLast();
         Set<String> users = new HashSet<>(before.users);
         users.addAll(memory.users);
-        result.add(new FixedMemory(before.address, before.type, users));
+        result.add(new FixedMemory(before.address, before.type, users, before.macro));
       }
     }
     return result;

@@ -18,6 +18,10 @@ import org.jspecify.annotations.NullMarked;
 public record Played(Set<String> stubs, boolean reads, Set<String> stable, List<Long> sentinels) {
   public static final Played NONE = new Played(Set.of(), false, Set.of(), List.of());
 
+  public Played onlyReads() {
+    return new Played(Set.of(), reads, stable, List.of());
+  }
+
   public boolean any() {
     return reads || !stubs.isEmpty() || !sentinels.isEmpty();
   }

@@ -37,7 +37,7 @@ public final class SuiteHeader {
       out.line(" *");
       comment(
           out,
-          "The flags after %s redirect volatile accesses. For clang, replace them with"
+          "Only the two flags after %s, which redirect accesses, differ for clang:"
               .formatted(AccessHooks.MACRO));
       comment(out, "  " + String.join(" ", AccessHooks.FOR_CLANG));
     }

@@ -36,7 +36,9 @@ class EnvironmentProbeTest {
             "Check for generated tests",
             "Unity for generated tests",
             "GoogleTest for generated tests",
-            "CppUTest for generated tests");
+            "CppUTest for generated tests",
+            "Catch2 for generated tests",
+            "doctest for generated tests");
     assertThat(checks)
         .filteredOn(check -> !check.name().endsWith("generated tests"))
         .allSatisfy(check -> assertThat(check.status()).isEqualTo(EnvironmentCheck.Status.OK));

@@ -38,8 +38,8 @@ public final class PlayedSearch {
     Ledger ledger = first.ledger();
     GenerateOptions options = first.options();
     boolean waits = earlier.candidates().stream().anyMatch(it -> it.inputs().stop().timer());
-    boolean sweep = Strategies.isSweep(options.strategy());
-    if ((!waits && (sweep || ledger.undecided().isEmpty()))
+
+    if ((!waits && ledger.undecided().isEmpty())
         || !applies(options, engine.source())
         || whole.exhausted()) {
       return earlier;
@@ -59,9 +59,7 @@ public final class PlayedSearch {
                 conditional ? LEAST_MILLIS : waits ? WAITING_MILLIS : 0,
                 MOST_MILLIS)
             : Math.min(left, LEAST_MILLIS);
-    if (!played.any()
-        || time <= 0
-        || (!played.reads() && (sweep || ledger.undecided().isEmpty()))) {
+    if (!played.any() || time <= 0 || (!played.reads() && ledger.undecided().isEmpty())) {
       return earlier;
     }
     // A test that waits and returns is better than one that is stopped while it waits.
@@ -96,10 +94,13 @@ public final class PlayedSearch {
   }
 
   private static boolean applies(GenerateOptions options, SourceModel source) {
-    return (options.strategy().name().equals(Strategies.DEFAULT)
-            || Strategies.isSweep(options.strategy()))
+    return options.strategy().name().equals(Strategies.DEFAULT)
         && !Strategies.isReview(options.strategy())
-        && options.paths().isEmpty()
+        && mayPlay(options, source);
+  }
+
+  static boolean mayPlay(GenerateOptions options, SourceModel source) {
+    return options.paths().isEmpty()
         && !options.countPaths()
         && options.format().filter(TestComp.class::isInstance).isEmpty()
         && source.language().has(Language.Trait.VOLATILE_READS);

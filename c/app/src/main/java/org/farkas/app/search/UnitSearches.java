@@ -205,10 +205,15 @@ public final class UnitSearches {
               unit.ledger(),
               new OpenReason.OtherBound("not reached in the surroundings that tests can play"));
     }
+    // A sweep has no provers, so its tests may already end their waiting loops.
+    Played waiting =
+        Strategies.isSweep(options.strategy()) && PlayedSearch.mayPlay(options, unit.source())
+            ? new PlayedSurroundings(direct.code(), options).find().onlyReads()
+            : Played.NONE;
     StrategyResult found =
         Strategies.of(options, unit.module())
             .run(
-                unit,
+                waiting.any() ? unit.with(unit.code().with(unit.options().playing(waiting))) : unit,
                 options.work().workers(),
                 (confirmer, statistics) -> {
                   if (task.simplification().deferred()

@@ -338,7 +338,7 @@ final class SourceReader {
     WrittenArguments written = new WrittenArguments(types);
     ContainerUses containers = new ContainerUses(types);
     ConstantFinder constants = new ConstantFinder(original, Language.C);
-    FixedAddresses addresses = new FixedAddresses(types);
+    FixedAddresses addresses = new FixedAddresses(types, original::text);
     DeclarationReader reader = new DeclarationReader(unit, describer);
     int volatileReads = entries.volatileReads();
     DecisionFinder finder =

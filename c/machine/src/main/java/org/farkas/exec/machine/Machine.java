@@ -31,6 +31,7 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.Stop;
 import org.farkas.trace.Trace;
@@ -293,6 +294,20 @@ public final class Machine {
         completed(run.state()).isEmpty(),
         run.state().inputState().unplanned().unfaithful().isEmpty(),
         run.state().instructions());
+  }
+
+  /** The inputs with the reads that end their waiting loops, if they wait and then return. */
+  public Optional<InputVector> released(InputVector inputs, Played played) {
+    WaitingLoops loops = new WaitingLoops(execution, played);
+    execution.effects.loops = loops;
+    try {
+      return end(inputs.with(Stop.NONE), FIRST_LOOK - 1, Optional.empty()).end()
+              instanceof PathEnd.Returned
+          ? loops.listed(inputs)
+          : Optional.empty();
+    } finally {
+      execution.effects.loops = null;
+    }
   }
 
   /** Where the functions are defined that are running at the end of a run, the entry first. */

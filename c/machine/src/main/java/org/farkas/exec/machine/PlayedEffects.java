@@ -12,6 +12,7 @@ import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.StubCall;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes {@link Effect}s happen: with new inputs in a symbolic run, and as planned in a concrete
@@ -24,6 +25,9 @@ final class PlayedEffects {
   private final Execution x;
   private final Consumer<List<InputObject>> newInputs;
   private final PossibleEffects possible;
+
+  /** Set for a run that leaves its waiting loops. */
+  @Nullable WaitingLoops loops;
 
   PlayedEffects(Execution x, Consumer<List<InputObject>> newInputs) {
     this.x = x;
@@ -39,17 +43,24 @@ final class PlayedEffects {
   void read(MemoryObject object, int offset, int bits) {
     InputState inputs = x.state.inputState();
     int id =
-        inputs.played().reads() || !inputs.effects().isEmpty()
+        loops != null || inputs.played().reads() || !inputs.effects().isEmpty()
             ? inputs.objects().indexOf(object)
             : -1;
     if (id < 0 || !isWord(bits) || inputs.played().stable().contains(inputs.input(id).name())) {
       return;
     }
-    Effect.placeOf(inputs.input(id), inputs.layout())
-        .map(place -> new Effect(Effect.Kind.READ, "", place, offset, bits / Byte.SIZE, 1))
-        .filter(it -> !object.constant() && (x.concrete() || inputs.callsOf(it.name()) < MAX_READS))
+    Optional<Effect> effect =
+        Effect.placeOf(inputs.input(id), inputs.layout())
+            .map(place -> new Effect(Effect.Kind.READ, "", place, offset, bits / Byte.SIZE, 1))
+            .filter(
+                it ->
+                    !object.constant() && (x.concrete() || inputs.callsOf(it.name()) < MAX_READS));
+    effect
         .flatMap(it -> values(it, inputs.callsOf(it.name())))
         .ifPresent(value -> copy(value, object, offset));
+    if (loops != null && effect.isPresent()) {
+      loops.read(effect.get(), inputs.input(id), object);
+    }
   }
 
   /** Those of the next call of a stub. */

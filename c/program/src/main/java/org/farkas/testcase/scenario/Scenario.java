@@ -8,8 +8,10 @@ import java.util.SequencedMap;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Played;
 import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.Stop;
 import org.farkas.testcase.StubNames;
@@ -138,6 +140,10 @@ public record Scenario(
             .filter(
                 it ->
                     StubNames.isPointerStub(it.function())
+                        || Played.isWeak(it.function(), source)
+                        || Effect.named(it.function())
+                            .flatMap(effect -> effect.type(source))
+                            .isPresent()
                         || source
                             .function(it.function())
                             .filter(stub -> !stub.defined())

@@ -24,6 +24,7 @@ import org.farkas.search.StartingPoint;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.search.shrink.OddAddresses;
+import org.farkas.search.shrink.UnplannedObjects;
 import org.farkas.source.stubs.StubSummaries;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.CppObstacles;
@@ -188,6 +189,11 @@ public final class Confirmer {
     if (!meant(inputs) || (!task.options().played().any() && Played.isIn(inputs, task.source()))) {
       return false;
     }
+    Optional<InputVector> released =
+        !neverReturns && !forFinding ? released(inputs) : Optional.empty();
+    if (released.isPresent()) {
+      return rerun(released.get(), false);
+    }
     if (!inputs.stop().none()) {
       return rerun(inputs, false);
     }
@@ -286,6 +292,14 @@ public final class Confirmer {
       instructions += concrete.instructions();
       credited(inputs, runNatively(inputs, task.testTimeoutMillis()), concrete, true);
     }
+  }
+
+  /** A test that waits and returns is better than one that is stopped while it waits. */
+  private Optional<InputVector> released(InputVector inputs) {
+    Played played = task.options().played();
+    return played.reads()
+        ? machine.released(inputs, played).map(UnplannedObjects::removed)
+        : Optional.empty();
   }
 
   /** A C program has no stub for a function that it only declares. */

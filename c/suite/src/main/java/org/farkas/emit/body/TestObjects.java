@@ -22,6 +22,7 @@ import org.farkas.emit.values.Place;
 import org.farkas.emit.values.Subobjects;
 import org.farkas.source.CType;
 import org.farkas.source.RepeatedCalls;
+import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -65,7 +66,7 @@ final class TestObjects {
         if (isUnused(test, id)) {
           continue;
         }
-        objects.places.put(id, objects.placeOf(inputs.object(id), fixed, names));
+        objects.places.put(id, objects.placeOf(inputs.object(id), fixed, request.source(), names));
         objects.variables.add(id);
         continue;
       }
@@ -122,7 +123,8 @@ final class TestObjects {
   }
 
   /** Memory at a fixed address, as an lvalue of its own type. */
-  private Place placeOf(InputObject object, InputObject.Fixed fixed, Names names) {
+  private Place placeOf(
+      InputObject object, InputObject.Fixed fixed, SourceModel source, Names names) {
     boolean array = object.count() != 1;
     String pointer =
         Declarators.declare(object.elementType(), array ? "(*)[" + object.count() + "]" : "*")
@@ -133,7 +135,12 @@ final class TestObjects {
                 ? Names.fromPath(
                         it.spelling().replaceAll("^(struct|union) |_?(TypeDef|Type|_t)$", ""))
                     .toLowerCase(Locale.ROOT)
-                : "register_%x".formatted(fixed.address()));
+                : source.fixedMemory().stream()
+                    .filter(
+                        memory -> memory.address() == fixed.address() && !memory.macro().isEmpty())
+                    .findFirst()
+                    .map(memory -> "reg_" + memory.macro())
+                    .orElse("register_%x".formatted(fixed.address())));
     registers.add(
         "%s = (%s)%s;"
             .formatted(

@@ -109,7 +109,7 @@ final class VariableSetUp {
     String clearing =
         isScalar(place)
             ? assignment(place, nothing).getFirst()
-            : OwnNames.mark("farkas_clear(") + place.name() + ");";
+            : OwnNames.mark("farkas_clear(") + Place.bare(place.name()) + ");";
     String copy = place.name() + "_before";
     if (object.origin() instanceof InputObject.Fixed(long address)) {
       statements.add(OwnNames.mark("farkas_map(0x%x, %d);").formatted(address, object.sizeBytes()));

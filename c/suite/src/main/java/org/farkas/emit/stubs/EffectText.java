@@ -33,7 +33,10 @@ public record EffectText(
   /** A number in an object. */
   private record Part(String text, CType type, ValueSpelling spelling) {
     String spelled(ObjectValue value) {
-      return spelling.scalar(type, value, 0, (int) type.sizeBytes() * Byte.SIZE);
+      String code = spelling.scalar(type, value, 0, (int) type.sizeBytes() * Byte.SIZE);
+      return type instanceof CType.Int it && !it.signed() && code.matches("\\d{2,9}")
+          ? "0x" + Long.toHexString(Long.parseLong(code))
+          : code;
     }
   }
 
@@ -169,7 +172,7 @@ public record EffectText(
         .map(
             it ->
                 OwnNames.mark("farkas_trace_writes(")
-                    + Objects.requireNonNull(places.get(it.object())).name()
+                    + Place.bare(Objects.requireNonNull(places.get(it.object())).name())
                     + ");")
         .distinct()
         .toList();
@@ -220,7 +223,7 @@ public record EffectText(
                   .map(
                       path ->
                           new Part(
-                              Place.member(place.elementAt(span.offset() / size), path),
+                              Place.bare(Place.member(place.elementAt(span.offset() / size), path)),
                               found.getLast(),
                               place.spelling().ofPart(found.getLast(), span.offset() * Byte.SIZE)))
                   .orElseGet(

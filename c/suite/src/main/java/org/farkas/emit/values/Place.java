@@ -16,6 +16,11 @@ public record Place(String name, CType element, long count, boolean array, Value
     this(name, element, count, array, ValueSpelling.PLAIN);
   }
 
+  /** An expression as a whole argument, where a register needs no parentheses. */
+  public static String bare(String text) {
+    return text.replaceFirst("^\\((\\*\\w+)\\)$", "$1");
+  }
+
   /** An lvalue with a path of members; {@code (*p).a} is written {@code p->a}. */
   public static String member(String lvalue, String path) {
     return lvalue.startsWith("(*") && path.startsWith(".") && lvalue.matches("\\(\\*\\w+\\)")

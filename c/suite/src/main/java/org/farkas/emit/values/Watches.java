@@ -45,7 +45,7 @@ public final class Watches {
     BitSet padding = valueBytes(type);
     padding.flip(0, Math.toIntExact(type.sizeBytes()));
     if (padding.isEmpty()) {
-      return Optional.of(OwnNames.mark("farkas_watch(") + place.name() + ");");
+      return Optional.of(OwnNames.mark("farkas_watch(") + Place.bare(place.name()) + ");");
     }
     List<String> gaps = new ArrayList<>();
     for (int at = padding.nextSetBit(0);

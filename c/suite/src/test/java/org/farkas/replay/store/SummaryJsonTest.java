@@ -20,6 +20,7 @@ class SummaryJsonTest {
       {"fact":"setsErrno"},{"fact":"writesOutput","parameter":1},\
       {"fact":"onlyReads","parameter":2},{"fact":"pointsInto","pointer":-1,"buffer":0},\
       {"fact":"pointsIntoItself","structure":0,"pointer":"at","array":"data"},\
+      {"fact":"setsOnly","variables":["errors"]},\
       {"fact":"failsAssertion"}]}\
       """;
 

@@ -31,20 +31,24 @@ public final class FixedAddresses {
 
   private final Function<CXType, CType> types;
   private final boolean cpp;
+  private final Function<AstNode, String> texts;
+  private final Map<Long, String> macros = new TreeMap<>();
   private final Map<Long, Found> found = new TreeMap<>(Long::compareUnsigned);
 
-  public FixedAddresses(CTypeReader types) {
-    this(types::read, false);
+  public FixedAddresses(CTypeReader types, Function<AstNode, String> texts) {
+    this(types::read, texts, false);
   }
 
-  private FixedAddresses(Function<CXType, CType> types, boolean cpp) {
+  private FixedAddresses(
+      Function<CXType, CType> types, Function<AstNode, String> texts, boolean cpp) {
+    this.texts = texts;
     this.types = types;
     this.cpp = cpp;
   }
 
   /** In C++, an address may also be a constant variable, or the initial value of a member. */
   public static FixedAddresses ofCpp(Function<CXType, CType> types) {
-    return new FixedAddresses(types, true);
+    return new FixedAddresses(types, _ -> "", true);
   }
 
   /**
@@ -110,6 +114,10 @@ public final class FixedAddresses {
                 found.put(address, new Found(type, users));
               }
               found.get(address).users().add(user);
+              macros.computeIfAbsent(
+                  address,
+                  _ ->
+                      Optional.of(texts.apply(cast)).filter(it -> it.matches("\\w+")).orElse(null));
             });
   }
 
@@ -157,7 +165,10 @@ public final class FixedAddresses {
     found.values().forEach(memory -> memory.users().addAll(throughVariables(memory.users())));
     List<FixedMemory> result = new ArrayList<>();
     found.forEach(
-        (address, memory) -> result.add(new FixedMemory(address, memory.type(), memory.users())));
+        (address, memory) ->
+            result.add(
+                new FixedMemory(
+                    address, memory.type(), memory.users(), macros.getOrDefault(address, ""))));
     return FixedMemory.joined(result);
   }
 }

@@ -182,6 +182,6 @@ public final class OutsideImport {
 
   private void add(FixedMemory fixed) {
     Set<String> users = Companions.asLinked(fixed.users(), module);
-    memory.add(new FixedMemory(fixed.address(), types.of(fixed.type()), users));
+    memory.add(new FixedMemory(fixed.address(), types.of(fixed.type()), users, fixed.macro()));
   }
 }
