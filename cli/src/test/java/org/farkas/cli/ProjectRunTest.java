@@ -192,7 +192,7 @@ class ProjectRunTest extends ProjectFixture {
         """
         int margin(int v, int m) { return v + m; }
         int twice(int v) { return margin(v, v); }
-        int share(int n) { return 100 / (n - 3); }
+        int share(int n) { return 100 / (n ^ 3); }
         """);
 
     assertThat(run()).as(said()).isZero();

@@ -25,9 +25,6 @@ final class ConditionWords implements Function<Condition, String> {
   private static final Pattern VARIABLE =
       Pattern.compile(
           "(?i)(r|rc|rv|res|result|ret|retval|err|error|status|ok|len|n)\\b(?![(.\\[-]).*");
-  private static final String ASSIGNED =
-      "(?<![\\w.>])%s\\s*=\\s*(?:\\([\\w"
-          + " ]+\\)\\s*)?[\\w.>:-]*?(\\w+)\\s*\\([^;{}]*\\);\\s*if\\s*\\([^;{}]*$";
   private static final WeakIdentityCache<SourceModel, ConditionWords> KNOWN =
       new WeakIdentityCache<>(_ -> new ConditionWords());
   private final Map<String, List<String>> files = new HashMap<>();
@@ -65,7 +62,10 @@ final class ConditionWords implements Function<Condition, String> {
             + "\n"
             + own.substring(0, Math.min(own.length(), where.column()));
     Matcher call =
-        Pattern.compile(ASSIGNED.formatted(variable.group(1)))
+        Pattern.compile(
+                ("(?<![\\w.>])%s\\s*=\\s*(?:\\([\\w"
+                        + " ]+\\)\\s*)?[\\w.>:-]*?(\\w+)\\s*\\([^;{}]*\\);\\s*if\\s*\\([^;{}]*$")
+                    .formatted(variable.group(1)))
             .matcher(before.replaceAll("//.*|/\\*.*?\\*/", ""));
     return call.find()
         ? call.group(1) + condition.text().substring(variable.end(1))

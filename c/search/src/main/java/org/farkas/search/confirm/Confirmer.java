@@ -23,6 +23,7 @@ import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StartingPoint;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
+import org.farkas.search.entry.PunnedArrays;
 import org.farkas.search.shrink.OddAddresses;
 import org.farkas.search.shrink.UnplannedObjects;
 import org.farkas.source.stubs.StubSummaries;
@@ -184,7 +185,9 @@ public final class Confirmer {
    *
    * @param forFinding whether its undefined behaviour is of interest even if it covers nothing new
    */
-  public synchronized boolean confirm(InputVector inputs, boolean forFinding) {
+  public synchronized boolean confirm(InputVector given, boolean forFinding) {
+    InputVector inputs = PunnedArrays.withoutFunctions(given, task.source());
+
     // The provers beside an ordinary search do not know of played surroundings.
     if (!meant(inputs) || (!task.options().played().any() && Played.isIn(inputs, task.source()))) {
       return false;

@@ -18,6 +18,7 @@ import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.StubCall;
 
 /** What a test plans for its stubs: one array of rows per stub, one row per call. */
@@ -72,6 +73,9 @@ public final class StubRows {
     int last = calls.stream().mapToInt(StubCall::call).max().orElse(-1);
     Map<Integer, StubCall> byNumber = new HashMap<>();
     calls.forEach(call -> byNumber.putIfAbsent(call.call(), call));
+    while (last > 0 && isDefault(stub, byNumber.get(last), inputs)) {
+      last--;
+    }
     for (int i = 0; i <= last; ) {
       StubCall call = byNumber.get(i);
       int end = i + 1;
@@ -125,6 +129,18 @@ public final class StubRows {
     return texts.stream().allMatch(it -> it.length() < CodeText.WIDTH)
         && statements.add(
             start + gap + TestTables.cell(stub.name(), String.join("," + gap, texts)) + ");");
+  }
+
+  /** Whether the stub does the same without this row. */
+  private static boolean isDefault(Stub stub, StubCall call, InputVector inputs) {
+    return call != null
+        && !stub.weak()
+        && !stub.summary().acts()
+        && call.outputs().isEmpty()
+        && call.result()
+            .map(inputs.values()::get)
+            .filter(it -> it.equals(ObjectValue.zero(it.sizeBytes())))
+            .isPresent();
   }
 
   /** Repeated calls share the objects of their stubs' answers. */

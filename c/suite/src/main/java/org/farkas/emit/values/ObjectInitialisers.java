@@ -219,7 +219,10 @@ public final class ObjectInitialisers {
       if (items.isEmpty()) {
         clear(type, offset, lvalue);
       } else {
-        partial |= member.get().type().sizeBytes() < type.sizeBytes();
+        partial |=
+            member.get().type().sizeBytes() < type.sizeBytes()
+                || Watches.valueBytes(member.get().type()).cardinality()
+                    < Watches.valueBytes(type).cardinality();
       }
       return items.isEmpty() ? Optional.empty() : Optional.of(new Initialiser.Braces(items));
     }

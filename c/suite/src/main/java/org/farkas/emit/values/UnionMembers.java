@@ -1,7 +1,6 @@
 package org.farkas.emit.values;
 
 import java.math.BigInteger;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -143,12 +142,6 @@ final class UnionMembers {
         .or(() -> choose(union, value, offsetBytes, named));
   }
 
-  private static BitSet bitsOf(CType type, ObjectValue value, long offsetBytes) {
-    return BitSet.valueOf(
-        Arrays.copyOfRange(
-            value.bytes(), (int) offsetBytes, (int) (offsetBytes + type.sizeBytes())));
-  }
-
   static boolean isNamed(CType.Field field, Set<String> named) {
     return field.name().isEmpty()
         ? field.type() instanceof CType.Record inner
@@ -241,8 +234,13 @@ final class UnionMembers {
     if (field.type() instanceof CType.Record flags
         && !flags.union()
         && !flags.fields().isEmpty()
-        && flags.fields().stream().allMatch(CType.Field::bitField)) {
-      return hasBitFieldsFor(flags, bitsOf(union, value, offsetBytes));
+        && flags.fields().stream().anyMatch(CType.Field::bitField)
+        && flags.sizeBytes() == union.sizeBytes()
+        && value.pointers().subMap(offsetBytes, offsetBytes + union.sizeBytes()).isEmpty()) {
+      // An initialiser leaves the bits without a name undefined.
+      BitSet all = new BitSet();
+      all.set(0, (int) union.sizeBytes() * Byte.SIZE);
+      return hasBitFieldsFor(flags, all);
     }
     BitSet values = TypeBytes.values(field.type());
     for (int i = 0; i < union.sizeBytes(); i++) {

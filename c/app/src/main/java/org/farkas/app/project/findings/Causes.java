@@ -2,6 +2,7 @@ package org.farkas.app.project.findings;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,12 +14,14 @@ import org.farkas.ir.Module;
 import org.farkas.ir.Value;
 import org.farkas.search.Finding;
 import org.farkas.source.PreparedEntry;
+import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one finding for each cause. Faults of a kind have the same cause if they are on one line,
- * or if the same constructors leave the same member without a usable pointer.
+ * if one function overruns one argument, or if the same constructors leave the same member without
+ * a usable pointer.
  */
 @NullMarked
 public record Causes(Module module) {
@@ -76,8 +79,25 @@ public record Causes(Module module) {
                         .flatMap(it -> member(it, finding.where()))
                         .findFirst()
                         .map(offset -> List.of(constructors, offset)))
+            .or(() -> ignoredLength(finding))
             .orElse(finding.where().line());
     return List.of(finding.kind(), finding.where().file(), cause);
+  }
+
+  /** The unit and the buffers that end where their lengths say, if it accesses beyond an object. */
+  private static Optional<Object> ignoredLength(Finding finding) {
+    List<String> exact =
+        finding.inputs().layout().objects().stream()
+            .filter(
+                it ->
+                    it.origin() instanceof InputObject.Pointee
+                        && it.elementType().isByte()
+                        && !it.guessedCount())
+            .map(InputObject::name)
+            .toList();
+    return exact.size() == 1 && finding.kind().equals(UndefinedKind.OUT_OF_BOUNDS.label())
+        ? Optional.of(List.of(finding.inputs().kind().unit(), exact))
+        : Optional.empty();
   }
 
   /** The offset, behind a parameter, of the pointer that the code at a place uses. */

@@ -11,6 +11,8 @@ public final class CatchChecks {
   private CatchChecks() {}
 
   /**
+   * Spells a check with the macros of the framework.
+   *
    * @param fatal whether every failure must end the test
    */
   public static Statement of(Statement statement, boolean fatal) {
