@@ -2,14 +2,17 @@ package org.farkas.app.project.findings;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
 import org.farkas.source.CType;
+import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -17,6 +20,8 @@ import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.SeedFit;
+import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells whether a fault depends on variables or structures that its test assigns. */
@@ -55,6 +60,40 @@ final class AssumedState {
       }
     }
     return !ones.equals(inputs) && !repeats(finding, ones, machine);
+  }
+
+  /**
+   * Whether a buffer also overflows while the variables have their initial values. Other faults may
+   * then only mean that the module must be initialised first.
+   */
+  static boolean overrunsAtStart(Finding finding, SourceModel source, Machine machine) {
+    Scenario all =
+        finding.kind().equals(UndefinedKind.OUT_OF_BOUNDS.label())
+            ? Scenario.of(finding.inputs(), source).orElse(null)
+            : null;
+    if (all == null || all.variables().isEmpty()) {
+      return false;
+    }
+    try {
+      InputVector atStart =
+          new Scenario(
+                  all.operations(),
+                  new LinkedHashMap<>(),
+                  all.surroundings(),
+                  all.objects(),
+                  all.stubs(),
+                  all.failingAllocations(),
+                  all.stop())
+              .inputs(finding.inputs().layout(), source);
+      return repeats(finding, atStart, machine)
+          && !isNeededBy(
+              new Finding(
+                  finding.kind(), finding.where(), finding.message(), atStart, finding.run()),
+              Set.of(),
+              machine);
+    } catch (SeedFit.Misfit _) {
+      return false;
+    }
   }
 
   /** Whether the machine stops at an unsupported construct before the fault. */

@@ -119,7 +119,8 @@ public final class FindingRanks {
             .anyMatch(it -> !isPublic(it.function()))) {
       return Rank.INTERNAL;
     }
-    if (AssumedState.isNeededBy(finding, ordinary, machine)) {
+    if (AssumedState.isNeededBy(finding, ordinary, machine)
+        && !AssumedState.overrunsAtStart(finding, engine.source(), machine)) {
       return Rank.STATE;
     }
     return usesDependentHandle(finding) || givesOnePointerTwice(finding) ? Rank.ORDER : Rank.FAULT;

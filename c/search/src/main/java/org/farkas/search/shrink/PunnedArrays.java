@@ -1,4 +1,4 @@
-package org.farkas.search.entry;
+package org.farkas.search.shrink;
 
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
