@@ -176,10 +176,10 @@ TEST_CASE("test_door_open_2") {
     CHECK(farkas_differences_in(test_door_open_2) == "");
 }
 
-TEST_CASE("test_door_open_3") {
+TEST_CASE("test_door_open_3" * doctest::skip(!FARKAS_PROCESSES)) {
     CHECK(farkas_differences_in(test_door_open_3, FARKAS_EXITS, 3) == "");
 }
 
-TEST_CASE("test_door_open_4") {
+TEST_CASE("test_door_open_4" * doctest::skip(!FARKAS_PROCESSES)) {
     CHECK(farkas_differences_in(test_door_open_4, FARKAS_IS_KILLED, 6) == "");
 }

@@ -95,7 +95,7 @@ class ReducedSuitesTest extends ProjectFixture {
         int probe(void);
         int f(int x, int y) {
           if (x == 5) return probe() / (x - 5);
-          return 10 / ~y;
+          return 10 / -y;
         }
         #ifdef FARKAS_SECONDS
         #pragma GCC poison probe

@@ -349,7 +349,7 @@ public final class CProject implements Project, AutoCloseable {
     return suites.isEmpty()
             || !options.writesSuites()
             || optionsOf
-                .apply(linked.code().root().resolve(all.getFirst().file()))
+                .apply(linked.code().root().resolve(chosen.getFirst().file()))
                 .general()
                 .format()
                 .isPresent()

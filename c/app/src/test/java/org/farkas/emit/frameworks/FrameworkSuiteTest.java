@@ -171,6 +171,8 @@ class FrameworkSuiteTest {
       case "googletest" -> "<stdin>:\\d+: Failure.*result: expected 42 \\(42\\), got 63";
       case "cpputest" ->
           "Failure in TEST\\(door_open, test_2\\) .*<stdin>:\\d+: error: .*result.*<42 .*<63 ";
+      case "catch2", "doctest" ->
+          "test_door_open_2.*<stdin>:\\d+: result: expected 42 \\(42\\), got 63";
       default -> throw new AssertionError(framework);
     };
   }
@@ -248,6 +250,8 @@ class FrameworkSuiteTest {
     return switch (framework) {
       case "unity" -> "2 Tests 0 Failures 2 Ignored";
       case "cpputest" -> "2 ignored";
+      case "catch2" -> "No tests ran";
+      case "doctest" -> "2 skipped";
       default -> "2 test";
     };
   }

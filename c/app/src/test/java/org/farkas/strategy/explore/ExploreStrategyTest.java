@@ -275,7 +275,7 @@ class ExploreStrategyTest {
             """
             int unit(const int *p, int d)
             {
-                if (*p > 3) return 100 / d;
+                if (*p > 3) return 100 / ~d;
                 return 0;
             }
             """);

@@ -119,8 +119,14 @@ public final class CatchStyle extends CppStyle {
           .blank()
           .raw(process(suite, ".cpp"));
     }
+    String skipping =
+        marked(
+            name().equals(CATCH)
+                ? ", FARKAS_PROCESSES ? \"\" : \"[.]\""
+                : " * doctest::skip(!FARKAS_PROCESSES)");
     for (SuiteTests.Entry each : suite.entries()) {
-      out.blank().open("TEST_CASE(\"%s\") {".formatted(each.function()));
+      out.blank()
+          .open("TEST_CASE(\"%s\"%s) {".formatted(each.function(), each.alone() ? skipping : ""));
       out.line(
               marked("CHECK(farkas_differences_in(")
                   + each.function()

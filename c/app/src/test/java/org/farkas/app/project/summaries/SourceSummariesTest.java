@@ -29,6 +29,7 @@ import org.farkas.source.stubs.StubSummary.Releases;
 import org.farkas.source.stubs.StubSummary.ReturnsOneOf;
 import org.farkas.source.stubs.StubSummary.ReturnsRange;
 import org.farkas.source.stubs.StubSummary.SetsErrno;
+import org.farkas.source.stubs.StubSummary.SetsOnly;
 import org.farkas.source.stubs.StubSummary.Succeeds;
 import org.farkas.source.stubs.StubSummary.Success;
 import org.farkas.source.stubs.StubSummary.WritesOutput;
@@ -138,7 +139,13 @@ class SourceSummariesTest {
   }
 
   private static List<Fact> of(String name) {
-    return found.of(name).facts();
+    return found.of(name).facts().stream().filter(it -> !(it instanceof SetsOnly)).toList();
+  }
+
+  @Test
+  void onlyAFunctionWithSourceIsKnownToSetNoVariable() {
+    assertThat(found.of("code").facts()).contains(new SetsOnly(List.of()));
+    assertThat(found.of("broken").facts()).isEmpty();
   }
 
   @Test
