@@ -30,6 +30,8 @@ public final class PlayedSearch {
   private PlayedSearch() {}
 
   /**
+   * Returns the earlier result with the new tests appended.
+   *
    * @param first the task whose proofs have been checked
    * @param millis the time that it had
    */

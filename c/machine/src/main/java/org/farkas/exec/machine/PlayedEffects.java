@@ -124,7 +124,7 @@ final class PlayedEffects {
             .load(
                 x.state,
                 values,
-                i * source.pointerBytes(),
+                (long) i * source.pointerBytes(),
                 callee.code().function().parameters().get(i).type(),
                 x.slot);
       }

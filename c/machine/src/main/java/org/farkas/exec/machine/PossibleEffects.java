@@ -51,7 +51,8 @@ record PossibleEffects(Execution x) {
       ValueSlot argument = new ValueSlot();
       argument.set(x.bits(op.arguments()[i]), x.reference(op.arguments()[i]));
       if (types.get(i) instanceof CType.Pointer pointer
-          && decided(argument).orElse(null) instanceof MemoryObject object) {
+          && decided(argument).isPresent()
+          && argument.reference instanceof MemoryObject object) {
         Effect call = new Effect(Effect.Kind.CALLBACK, stub, String.valueOf(i), 0, 1, 1);
         if (object.hasContents()) {
           all.addAll(
@@ -170,7 +171,8 @@ record PossibleEffects(Execution x) {
             && type.pointee().voidAsBytes() instanceof CType.Int element
             && PlayedEffects.isWord(element.widthBits())
             && x.access.pointerAt(x.memory(), object, at + offset, inner)
-            && decided(inner).orElse(null) instanceof MemoryObject buffer
+            && decided(inner).isPresent()
+            && inner.reference instanceof MemoryObject buffer
             && buffer.hasContents()
             && !buffer.constant()
             && buffer.sizeTerm().isEmpty()

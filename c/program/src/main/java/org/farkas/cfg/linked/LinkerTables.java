@@ -86,8 +86,9 @@ public final class LinkerTables {
             && Stream.of(left, right)
                 .allMatch(
                     name ->
-                        undefined.get(name) instanceof VariableInfo it
-                            && it.type() instanceof CType.Array))) {
+                        Optional.ofNullable(undefined.get(name))
+                            .filter(it -> it.type() instanceof CType.Array)
+                            .isPresent()))) {
       boolean swapped = named ? leftEnds : predicate == Instruction.Predicate.UGT;
       pair(swapped ? right : left, swapped ? left : right);
     }
@@ -185,7 +186,7 @@ public final class LinkerTables {
     return Reachable.fromAll(
             List.of(variable),
             name ->
-                Stream.ofNullable(module.globals().get(name))
+                Optional.ofNullable(module.globals().get(name)).stream()
                     .flatMap(it -> it.initialiser().stream())
                     .flatMap(it -> it.relocations().stream())
                     .flatMap(it -> Operands.variablesIn(it.target())))

@@ -48,6 +48,8 @@ public final class AccessHooks {
   }
 
   /**
+   * Returns the flags with those that a compiler needs.
+   *
    * @param compiler its name, or a command that runs it
    */
   public static List<String> forCompiler(String compiler, List<String> flags) {

@@ -40,6 +40,8 @@ public final class TestTables {
   private final List<Map.Entry<Row, List<Row>>> inOrder = new ArrayList<>();
 
   /**
+   * One test.
+   *
    * @param body its statements, with {@link #cell}s
    * @param whole gives the test's text for its statements
    * @param inTable gives its text for the use of a macro; empty if it must stand alone
@@ -87,6 +89,8 @@ public final class TestTables {
   }
 
   /**
+   * Returns the tables and the single tests, in order.
+   *
    * @param parts gets the text of each test
    */
   public List<String> texts(Map<String, String> parts) {

@@ -71,11 +71,8 @@ public final class ChangeChecks {
     if (!touched(offset, type.sizeBytes()) || byBitFields(type, offset, actual)) {
       return;
     }
-    if (type instanceof CType.Record union
-        && union.union()
-        && comparisons.writtenMember(union, offset, written).orElse(null)
-            instanceof CType.Field field
-        && !field.name().isEmpty()) {
+    if (type instanceof CType.Record union && hasWrittenMember(union, offset)) {
+      CType.Field field = comparisons.writtenMember(union, offset, written).orElseThrow();
       BitSet rest = touched.get((int) offset, (int) (offset + union.sizeBytes()));
       rest.andNot(Watches.valueBytes(field.type()));
       if (!rest.isEmpty()) {

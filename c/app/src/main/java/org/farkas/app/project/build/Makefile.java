@@ -55,15 +55,17 @@ public final class Makefile {
       -include $(wildcard obj/*.d)
       """;
 
-  private static final String ACCESSES =
-      """
-      # Redirects accesses, for tests that list volatile reads or check the order of writes.
-      ifneq ($(findstring clang,$(shell $(CC) --version)),)
-      ACCESSES =%s
-      else
-      ACCESSES =%s
-      endif
-      """;
+  private static String accesses() {
+    return """
+    # Redirects accesses, for tests that list volatile reads or check the order of writes.
+    ifneq ($(findstring clang,$(shell $(CC) --version)),)
+    ACCESSES =%s
+    else
+    ACCESSES =%s
+    endif
+    """
+        .formatted(words(AccessHooks.FOR_CLANG), words(AccessHooks.FOR_GCC));
+  }
 
   private Makefile() {}
 
@@ -117,7 +119,7 @@ public final class Makefile {
     StringBuilder out = new StringBuilder(HEAD);
     out.append(compiler(suites, false)).append(compiler(suites, true));
     if (suites.stream().anyMatch(it -> AccessHooks.areIn(it.flags()))) {
-      out.append(ACCESSES.formatted(words(AccessHooks.FOR_CLANG), words(AccessHooks.FOR_GCC)));
+      out.append(accesses());
     }
     out.append(boards ? BoardMakefile.SWITCH : "").append(unityLines);
     out.append(suites.stream().anyMatch(Makefile::isOfCpp) ? FILL : "").append("PROGRAMS =");

@@ -34,6 +34,8 @@ public record Causes(Module module) {
           .collect(Collectors.toSet());
 
   /**
+   * Returns the first finding of each cause.
+   *
    * @param findings the likeliest first
    */
   public List<Finding> first(List<Finding> findings) {
