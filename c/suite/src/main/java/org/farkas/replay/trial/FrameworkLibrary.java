@@ -143,7 +143,8 @@ public record FrameworkLibrary(
       command.addAll(widthFlags);
       command.addAll(compileFlags);
       command.addAll(List.of("-o", work.resolve("probe").toString(), file.toString()));
-      command.addAll(linkFlags);
+      // The header of doctest does not link without its main function, which is slow to compile.
+command.addAll(framework instanceof CatchStyle ? List.of("-E") : linkFlags);
       return SuiteCompiler.run(command, folder, work).succeeded();
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(work, e);
