@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param branches branches that the suites take according to llvm-cov or JaCoCo, of all branches
  * @param mutants killed mutants, of all seeded ones
  * @param coveredMutants killed mutants, of those on lines that the suites execute
- * @param sanitized files whose suite passes under ASan and UBSan , of all files; none for Java
+ * @param sanitized files whose suite passes under ASan and UBSan, of all files; none for Java
  * @param findings the number of top-ranked findings
  * @param testLines non-blank lines of the suites, per non-blank line of the measured files
  * @param seconds the wall time of {@code farkas generate}

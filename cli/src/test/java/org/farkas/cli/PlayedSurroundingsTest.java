@@ -69,6 +69,51 @@ int8_t transmit(struct uart *uart, uint8_t byte) {
 
   @InTier(Tier.ALL)
   @ParameterizedTest
+  @CsvSource({"plain", "googletest"})
+  void soDoesThatOfACppDriver(String framework) throws Exception {
+    String source =
+        """
+        #include <cstdint>
+        struct Registers { volatile uint32_t status, data, control; };
+        extern int pending;
+        void service();
+        class Uart {
+         public:
+          explicit Uart(Registers *registers) : r_(registers) { r_->control = 4; }
+          void send(uint8_t byte) {
+            r_->control = 1; r_->data = byte;
+            while (!(r_->status & 0x80)) {}
+            while (r_->status & 0x80) {}
+          }
+         private:
+          Registers *r_;
+        };
+        int drain() { pending = 0; service(); return pending > 2 ? 1 : 0; }
+        int mapped(const char *p) { return p == reinterpret_cast<char *>(-1) ? 0 : 1; }
+        """;
+    write("driver.cpp", source);
+
+    assertThat(deliver("--framework=" + framework).at("/files/0/gaps")).isEmpty();
+    String suite = text("test_driver.cpp");
+    assertThat(suite)
+        .contains(
+            ".reads_give(registers.status, ",
+            ".wrote(registers.control, 1u)",
+            "service_stub.runs(0, ")
+        .doesNotContain(".wrote(registers.control, 4u)");
+    assertPasses("CXX=clang++-19", SANITIZERS + " -O2");
+    write("driver.cpp", "// A comment.\n" + source);
+    assertThat(deliver().at("/files/0/gaps")).isEmpty();
+    assertThat(text("test_driver.cpp")).isEqualTo(suite);
+    write(
+        "driver.cpp",
+        source.replace("r_->control = 1; r_->data = byte;", "r_->data = byte; r_->control = 1;"));
+    assertThat(passes()).isFalse();
+    assertThat(log).contains("goes to another register");
+  }
+
+  @InTier(Tier.ALL)
+  @ParameterizedTest
   @CsvSource({
     "cortex-m3, -mcpu=cortex-m3 -mthumb",
     "riscv32, -march=rv32imac -mabi=ilp32",

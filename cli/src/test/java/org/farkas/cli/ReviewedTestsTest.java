@@ -115,6 +115,38 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
     assertPasses("CC=clang-19", SANITIZERS);
   }
 
+  @Test
+  void testsAskGettersAndAreNamedAfterTheirCause() throws Exception {
+    write(
+        "unit.c",
+        """
+        #include <stdlib.h>
+        struct counter { int total; };
+        struct area { unsigned size; };
+        int flash_write(unsigned offset, int value);
+        struct counter *counter_new(void) { return calloc(1, sizeof(struct counter)); }
+        void counter_add(struct counter *c, unsigned char n) { c->total += n; }
+        int counter_total(const struct counter *c) { return c->total; }
+        int seal(const struct area *area) {
+          if (!area) return -2;
+          int rc = flash_write(area->size - 16, 1);
+          if (rc < 0) return -3;
+          flash_write(area->size - 8, 2);
+          return 0;
+        }
+        """);
+    deliver();
+
+    assertThat(text("test_unit.c"))
+        .contains(
+            "expect_int(counter_total(c), 3);",
+            "when_area_is_NULL",
+            "when_flash_write_fails",
+            "farkas_returns(flash_write, -1);",
+            "expect_nth_call(flash_write, 2, farkas_with(offset, 248)")
+        .doesNotContain("c->total", "0xffff");
+  }
+
   @InTier(Tier.ALL)
   @Test
   void anAssertionOfTheStandardLibraryIsAFindingWithItsLine() throws IOException {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class MacroAsides {
-  private static final Pattern FIRST_WORD = Pattern.compile("(?!(?:if|while|for)\\b)\\w+");
+  private static final Pattern FIRST_WORD = Pattern.compile("(?!(?:if|while|for|return)\\b)\\w+");
 
   private final DecisionModel source;
   private final Map<String, Set<SourceSpan>> byFunction = new HashMap<>();

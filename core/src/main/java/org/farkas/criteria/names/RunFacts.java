@@ -43,13 +43,16 @@ final class RunFacts {
   private enum Weight {
     TAKEN,
     NOT_TAKEN,
+    /** A call succeeds or a pointer is set, as in most runs. */
+    USUAL,
     /** The run also evaluates the decision in another way. */
     AT_TIMES_NOT_TAKEN,
     /** A loop runs, or ends after it has run. */
     LOOP
   }
 
-  private record Branch(String function, SourceSpan where, Weight weight, Fact fact) {}
+  private record Branch(
+      String function, SourceSpan where, Weight weight, Fact fact, boolean relayed) {}
 
   RunFacts(Ledger ledger, int test, TestedCall call, MacroAsides asides) {
     this.asides = asides;
@@ -85,13 +88,28 @@ final class RunFacts {
 
   /**
    * Why the unit ends as it does: its last branch. If that is not taken, as on the path through a
-   * list of guards, the last taken branch precedes it.
+   * list of guards, the last taken branch precedes it. A unit that only passes on the result of a
+   * callee has the cause of that.
    */
   List<String> cause() {
     List<Branch> own = branches.stream().filter(it -> it.function().equals(function)).toList();
+    boolean passesOn =
+        own.isEmpty()
+            ? call.setUp().isEmpty()
+            : own.getLast().relayed() && own.getLast().weight() != Weight.USUAL;
+    Optional<List<String>> ofCallee =
+        last(
+            branches.stream()
+                .filter(it -> passesOn && !it.relayed() && !it.function().equals(function))
+                .toList(),
+            Set.of(Weight.TAKEN));
+    if (ofCallee.isPresent()) {
+      return ofCallee.get();
+    }
     List<String> last =
         last(own, Set.of(Weight.TAKEN, Weight.NOT_TAKEN))
             .or(() -> last(own, Set.of(Weight.AT_TIMES_NOT_TAKEN)))
+            .or(() -> last(own, Set.of(Weight.USUAL)))
             .or(() -> own.stream().findFirst().map(first -> first.fact().conditions()))
             .orElse(List.of());
     List<String> taken = last(own, Set.of(Weight.TAKEN)).orElse(List.of());
@@ -111,7 +129,8 @@ final class RunFacts {
     Stream<Fact> ofBranches =
         branches.reversed().stream()
             .sorted(
-                Comparator.comparing((Branch branch) -> !branch.function().equals(function))
+                Comparator.comparing(Branch::relayed)
+                    .thenComparing(branch -> !branch.function().equals(function))
                     .thenComparing(Branch::weight))
             .map(Branch::fact);
     return Stream.concat(ofBranches, details.stream()).distinct().toList();
@@ -130,14 +149,23 @@ final class RunFacts {
     }
     boolean looping = LOOPS.contains(decision.kind()) && (row.outcome() || !always);
     Weight notTaken = always ? Weight.NOT_TAKEN : Weight.AT_TIMES_NOT_TAKEN;
+    boolean usual =
+        deciding.stream()
+            .allMatch(
+                it -> it.endsWith(TestedCall.SUCCEEDS) || it.matches("\\w+ != (NULL|nullptr)"));
+    boolean taken = row.outcome() || deciding.getLast().endsWith(TestedCall.FAILS);
     branches.add(
         new Branch(
             decision.function(),
             decision.where(),
-            looping ? Weight.LOOP : row.outcome() ? Weight.TAKEN : notTaken,
+            looping ? Weight.LOOP : usual ? Weight.USUAL : taken ? Weight.TAKEN : notTaken,
             new Fact(
                 Wording.length(deciding) <= MAX_LENGTH ? deciding : List.of(deciding.getLast()),
-                always)));
+                always),
+            decision.conditions().stream()
+                .map(source.conditions()::get)
+                .map(call.wording())
+                .allMatch(TestedCall.Words::relayed)));
   }
 
   /** The conditions at some positions that a row evaluates, each as it holds. */
@@ -148,7 +176,7 @@ final class RunFacts {
       Condition condition = source.conditions().get(ids.get(position));
       ConditionValue value = row.values().get(position);
       if (value.evaluated() && condition.constant().isEmpty() && !condition.message()) {
-        String text = call.wording().apply(condition);
+        String text = call.wording().apply(condition).text();
         texts.add(value == ConditionValue.TRUE ? text : Wording.negation(text));
       }
     }
@@ -169,7 +197,8 @@ final class RunFacts {
         choice.function(),
         label.where(),
         Weight.TAKEN,
-        new Fact(List.of(choice.text() + text), always));
+        new Fact(List.of(choice.text() + text), always),
+        false);
   }
 
   /** Observations do not order switches among decisions, so their lines do. Returns the index. */

@@ -59,7 +59,10 @@ public final class TestNames {
   private PlannedTest described(PlannedTest test, Set<Integer> suite) {
     TestedCall call = calls.apply(test.test());
     List<String> cause = cause(test.test(), call);
-    String behaviour = call.behaviour().isEmpty() && cause.isEmpty() ? "runs" : call.behaviour();
+    String behaviour =
+        cause.isEmpty()
+            ? (call.behaviour() + " " + call.setUp()).strip().replaceFirst("^$", "runs")
+            : call.behaviour();
     String when = cause.isEmpty() ? "" : "when " + String.join(" and ", cause);
     String words = Wording.identifier(behaviour, cause);
     String title = (call.shownName() + " " + behaviour).strip() + " " + when;
@@ -101,7 +104,7 @@ public final class TestNames {
   /** The difference, and as much of the end of the common cause as fits. */
   private static List<String> shortened(List<String> difference, List<String> cause) {
     List<String> all = Wording.joined(difference, cause);
-    return cause.isEmpty() || Wording.length(all) <= MAX_CAUSE_LENGTH
+    return cause.isEmpty() || (all.size() <= 2 && Wording.length(all) <= MAX_CAUSE_LENGTH)
         ? all
         : shortened(difference, cause.subList(1, cause.size()));
   }

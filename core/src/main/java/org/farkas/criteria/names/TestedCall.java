@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param shownName the unit's name for readers
  * @param behaviour what the unit does, such as {@code returns -EINVAL}; may be empty
  * @param inputs the inputs as conditions, such as {@code len == 3}
+ * @param setUp such as {@code after push}, for a name without a cause; empty if no calls precede it
  * @param wording gives the text by which a name refers to a condition
  */
 @NullMarked
@@ -20,8 +21,22 @@ public record TestedCall(
     String shownName,
     String behaviour,
     List<String> inputs,
-    Function<Condition, String> wording) {
+    String setUp,
+    Function<Condition, Words> wording) {
+
+  /** Ends the words for a call that reports no error. */
+  public static final String SUCCEEDS = " succeeds";
+
+  public static final String FAILS = " fails";
+
+  /**
+   * A condition in a name.
+   *
+   * @param relayed whether it only tests the result of a callee whose own conditions say more
+   */
+  public record Words(String text, boolean relayed) {}
+
   public TestedCall(String function, String shownName, String behaviour, List<String> inputs) {
-    this(function, shownName, behaviour, inputs, Condition::text);
+    this(function, shownName, behaviour, inputs, "", it -> new Words(it.text(), false));
   }
 }

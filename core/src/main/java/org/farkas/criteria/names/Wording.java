@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Wording {
   private static final int MAX_OPERAND_LENGTH = 28;
-  private static final int MAX_BEHAVIOUR_LENGTH = 44;
+  private static final int MAX_BEHAVIOUR_LENGTH = 60;
   private static final int MAX_REMEMBERED = 10_000;
 
   private static final Pattern TOKEN =
@@ -38,6 +38,15 @@ final class Wording {
   private static final Pattern OWNER =
       Pattern.compile(
           "\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:::|(?:->|\\.)(?=[A-Za-z_]\\w*+(?!\\()))");
+
+  /** The dot before a member that says little without the member that holds it. */
+  private static final Pattern VAGUE =
+      Pattern.compile(
+          "(?<=[>.]\\w{1,30})\\.(?=(first|second|last|value|val|type|len|size|data|mask|bits|\\w)\\b(?!\\())");
+
+  /** Three or more arguments, none of which is a literal text. */
+  private static final Pattern ARGUMENTS =
+      Pattern.compile("(?<=\\w)\\([^()\"',]*(,[^()\"',]*){2,}\\)");
 
   /** Scopes, and the minus before an error code. */
   private static final Pattern NOISE = Pattern.compile("\\w+::|-(?=E[A-Z\\d]+\\b|\\w*ERR)");
@@ -104,6 +113,12 @@ final class Wording {
   }
 
   private static String negated(String condition) {
+    if (condition.endsWith(TestedCall.FAILS)) {
+      return condition.replace(TestedCall.FAILS, TestedCall.SUCCEEDS);
+    }
+    if (condition.endsWith(TestedCall.SUCCEEDS)) {
+      return condition.replace(TestedCall.SUCCEEDS, TestedCall.FAILS);
+    }
     return comparison(condition)
         .map(
             operator ->
@@ -170,7 +185,12 @@ final class Wording {
   }
 
   private static String plain(String text) {
-    return OWNER.matcher(CAST.matcher(text).replaceAll("")).replaceAll("");
+    return OWNER
+        .matcher(
+            VAGUE
+                .matcher(ARGUMENTS.matcher(CAST.matcher(text).replaceAll("")).replaceAll("()"))
+                .replaceAll("_"))
+        .replaceAll("");
   }
 
   /** The comparison that is the outermost operator of a text. */

@@ -15,6 +15,7 @@ import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.frameworks.CatchStyle;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
@@ -91,12 +92,19 @@ public final class CppDelivery {
     this.gcc = program.toolchain().gcc().map(Path::toString);
     this.form = form;
     this.bodies = new CppBodies(program, form.allCalls(), recordings);
-    this.trial = new CppTrial(program.toolchain(), order.folder(), order.cppBuild(program), builds);
+
     this.tests =
         new TestStates(
             order.tests().stream()
                 .map(test -> test.finding().isEmpty() ? TestStates.observing(test, observer) : test)
                 .toList());
+    SuiteBuild build = order.cppBuild(program);
+    this.trial =
+        new CppTrial(
+            program.toolchain(),
+            order.folder(),
+            tests.matching(AccessHooks::areNeededBy).isEmpty() ? build : build.withAccessHooks(),
+            builds);
   }
 
   /** The tests that cannot be written, or in which the recording finds undefined behaviour. */
@@ -306,7 +314,7 @@ public final class CppDelivery {
             order.folder().relativize(source()).toString(),
             bodies.macros),
         new CppSuite.Build(
-            flags(),
+            AccessHooks.forCompiler(compiler(), flags()),
             linkFlags(incomplete),
             List.copyOf(quiet),
             renamed,

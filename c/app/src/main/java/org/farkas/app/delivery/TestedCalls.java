@@ -29,14 +29,17 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparation;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.source.tree.Expression.NotNull;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
@@ -81,7 +84,34 @@ public final class TestedCalls {
   private TestedCall call() {
     String behaviour = test.clean() ? behaviour() : "fails";
     return new TestedCall(
-        unit.name(), unit.qualifiedName(), behaviour, facts.inputs(), ConditionWords.of(source));
+        unit.name(),
+        unit.qualifiedName(),
+        behaviour,
+        facts.inputs(),
+        setUp(),
+        ConditionWords.of(source)::wordsFor);
+  }
+
+  private String setUp() {
+    return unit.cpp()
+        .flatMap(CppFunction::entry)
+        .flatMap(this::lastPreparation)
+        .or(
+            () ->
+                Preparation.named(test.inputs().layout().function(), source).stream()
+                    .flatMap(it -> it.steps().reversed().stream())
+                    .flatMap(it -> PreparedInputs.callOf(test.inputs(), it).stream())
+                    .findFirst()
+                    .map(it -> "after " + it.function().name()))
+        .orElse("");
+  }
+
+  /** A code for success says less than what the call has done. */
+  private String withEffect(String result) {
+    return result.matches("returns (0|" + ConditionWords.OK + ")")
+            && !test.inputs().kind().isPrepared()
+        ? result + change().map(" and "::concat).orElse("")
+        : result;
   }
 
   private String behaviour() {
@@ -94,6 +124,7 @@ public final class TestedCalls {
           test.run()
               .returned()
               .flatMap(this::result)
+              .map(this::withEffect)
               .or(this::change)
               .or(this::commandCalled)
               .or(this::effectOnObject)
@@ -176,6 +207,13 @@ public final class TestedCalls {
       for (ScalarCell cell : before.equals(after) ? List.<ScalarCell>of() : ScalarCell.of(object)) {
         if (after.sizeBytes() == before.sizeBytes()
             && cell.get(before) != cell.get(after)
+            && Effect.in(test.inputs())
+                .noneMatch(
+                    it ->
+                        (long) it.offset() * Byte.SIZE == cell.bitOffset()
+                            && it.object(test.inputs().layout())
+                                .filter(played -> played.id() == object.id())
+                                .isPresent())
             && !skipped.ofObject(object.id()).touches(cell.bitOffset() / Byte.SIZE, 1)) {
           String name =
               facts
@@ -220,8 +258,10 @@ public final class TestedCalls {
     if (entry.unit().form() == CppCall.Form.VALUE) {
       return Optional.of(unit.qualifiedName().contains("~") ? "destroys" : "constructs");
     }
-    if (entry.effects().returnsValue()) {
+    boolean chains = !entry.effects().reference().isEmpty() && !entry.effects().written().isEmpty();
+    if (entry.effects().returnsValue() && !chains) {
       return firstNumber(entry.result(), returned, "returns %s %s")
+          .map(it -> it.equals("returns size 0") ? "returns empty" : it)
           .or(() -> pointer(entry.result(), returned))
           .or(() -> Optional.of("returns a result"));
     }
@@ -236,8 +276,17 @@ public final class TestedCalls {
             .toList();
     return firstNumber(views, returned, "leaves %s at %s")
         .or(() -> stubCalled(entry))
-        .or(() -> lastPreparation(entry))
-        .or(() -> changedArgument(entry, returned));
+        .or(
+            () ->
+                entry.effects().written().stream()
+                    .filter(
+                        _ ->
+                            source.decisions().stream()
+                                .noneMatch(it -> it.function().equals(unit.name())))
+                    .sorted()
+                    .findFirst()
+                    .map("updates "::concat))
+        .or(() -> changedArgument(entry, returned).filter(_ -> !entry.unit().hasReceiver()));
   }
 
   private Optional<String> pointer(List<CppEntry.View> views, ObjectValue returned) {

@@ -16,10 +16,11 @@ final class TestListing {
   /** How the frameworks, plain C++ suites and JUnit list a test. */
   private static final Pattern TEST =
       Pattern.compile(
-          "(?m)^(?:TEST(?:_F|_C_WRAPPER)?\\(\\s*\\w+,\\s*|TEST_CASE\\(\"|START_TEST\\(|\\h*RUN_TEST\\(|\\h*failed"
-              + " \\+= farkas_run\\([+\\w]+, \""
-              + "|\\h*\\{\"(?:[^\"\\\\]|\\\\.)*+\",\\s*(?=test_\\w+,\\s*farkas_)|\\h*@Test\\b(?s:.*?)\\bvoid"
-              + " )([\\w$]+)");
+          "(?m)^(?:TEST(?:_F|_C_WRAPPER)?\\(\\s*\\w+,\\s*|TEST_CASE\\(\""
+              + "|START_TEST\\(|\\h*RUN_TEST\\("
+              + "|\\h*failed \\+= farkas_run\\([+\\w]+, \""
+              + "|\\h*\\{\"(?:[^\"\\\\]|\\\\.)*+\",\\s*(?=test_\\w+,\\s*farkas_)"
+              + "|\\h*@Test\\b(?s:.*?)\\bvoid )([\\w$]+)");
 
   private TestListing() {}
 

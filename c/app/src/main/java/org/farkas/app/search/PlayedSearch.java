@@ -13,8 +13,6 @@ import org.farkas.model.RunEnd;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.Language;
-import org.farkas.source.SourceModel;
 import org.farkas.testcase.Played;
 import org.jspecify.annotations.NullMarked;
 
@@ -41,9 +39,7 @@ public final class PlayedSearch {
     GenerateOptions options = first.options();
     boolean waits = earlier.candidates().stream().anyMatch(it -> it.inputs().stop().timer());
 
-    if ((!waits && ledger.undecided().isEmpty())
-        || !applies(options, engine.source())
-        || whole.exhausted()) {
+    if ((!waits && ledger.undecided().isEmpty()) || !applies(options) || whole.exhausted()) {
       return earlier;
     }
     Played played = engine.playable(first.function(), options);
@@ -95,16 +91,15 @@ public final class PlayedSearch {
     return ReplacementSearch.appended(earlier, more, ledger);
   }
 
-  private static boolean applies(GenerateOptions options, SourceModel source) {
+  private static boolean applies(GenerateOptions options) {
     return options.strategy().name().equals(Strategies.DEFAULT)
         && !Strategies.isReview(options.strategy())
-        && mayPlay(options, source);
+        && mayPlay(options);
   }
 
-  static boolean mayPlay(GenerateOptions options, SourceModel source) {
+  static boolean mayPlay(GenerateOptions options) {
     return options.paths().isEmpty()
         && !options.countPaths()
-        && options.format().filter(TestComp.class::isInstance).isEmpty()
-        && source.language().has(Language.Trait.VOLATILE_READS);
+        && options.format().filter(TestComp.class::isInstance).isEmpty();
   }
 }

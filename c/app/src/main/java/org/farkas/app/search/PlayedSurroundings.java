@@ -21,6 +21,7 @@ import org.farkas.model.NamedAssumption;
 import org.farkas.model.NamedAssumption.Name;
 import org.farkas.search.UnitCode;
 import org.farkas.source.CType;
+import org.farkas.source.CppStub;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -40,13 +41,25 @@ record PlayedSurroundings(UnitCode unit, GenerateOptions options) {
 
   Played find() {
     SourceModel source = unit.source();
+    Set<String> cppFiles =
+        source.functions().stream()
+            .filter(it -> it.cpp().isPresent())
+            .map(it -> it.where().file())
+            .collect(Collectors.toSet());
     List<Function> code =
         unit.functions().stream()
-            .filter(it -> source.definesItself(it) || source.otherFunctions().contains(it))
             .flatMap(it -> Stream.ofNullable(unit.module().functions().get(it)))
+            .filter(
+                it ->
+                    source.definesItself(it.name())
+                        || source.otherFunctions().contains(it.name())
+                        || cppFiles.contains(it.where().file()))
             .toList();
     return new Played(
-        code.stream()
+        (cppFiles.isEmpty()
+                ? code.stream()
+                : unit.functions().stream()
+                    .flatMap(it -> Stream.ofNullable(unit.module().functions().get(it))))
             .flatMap(Function::instructions)
             .flatMap(
                 it ->
@@ -73,6 +86,20 @@ record PlayedSurroundings(UnitCode unit, GenerateOptions options) {
 
   private boolean mayAct(FunctionInfo callee) {
     String name = callee.name();
+    if (unit.function().cpp().isPresent()) {
+      return name.startsWith(CppStub.PREFIX)
+          && !CppStub.makesChoice(name)
+          && !isAssumed(Name.LOCAL_EFFECTS, name.substring(CppStub.PREFIX.length()))
+          && unit.source().variables().stream()
+              .anyMatch(
+                  it ->
+                      !it.fileLocal()
+                          && !it.constant()
+                          && !it.foreignConstant()
+                          && !it.fromSystemHeader()
+                          && it.type().isNumber()
+                          && unit.variables().contains(it.irName()));
+    }
     if (Played.isWeak(name, unit.source())) {
       return !isAssumed(Name.NOT_OVERRIDDEN, name)
           && !name.equals(EntryKind.of(unit.function().name()).unit());

@@ -207,7 +207,7 @@ public final class UnitSearches {
     }
     // A sweep has no provers, so its tests may already end their waiting loops.
     Played waiting =
-        Strategies.isSweep(options.strategy()) && PlayedSearch.mayPlay(options, unit.source())
+        Strategies.isSweep(options.strategy()) && PlayedSearch.mayPlay(options)
             ? new PlayedSurroundings(direct.code(), options).find().onlyReads()
             : Played.NONE;
     StrategyResult found =

@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.base.SourceSpan;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.observe.Accesses;
-import org.farkas.source.Language;
+import org.farkas.ir.Function;
 import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,16 +22,24 @@ final class AccessObserver {
   private static final int MAX_SPANS = 64;
 
   private final Execution x;
+
+  /** Where a C++ unit is defined. */
+  private final Optional<SourceSpan> unit;
+
   private final Map<MemoryObject, Set<Accesses.Span>> read = new HashMap<>();
   private final Map<MemoryObject, Set<Accesses.Span>> written = new HashMap<>();
   private final Set<String> functions = new HashSet<>();
   private final List<Accesses.Write> registers = new ArrayList<>();
   private final Set<Integer> overaligned = new HashSet<>();
-  private boolean listable;
+  private final Set<List<Object>> volatileSpans = new HashSet<>();
+  private boolean listable = true;
 
-  AccessObserver(Execution x) {
+  /** The depth of the stack in the body of a C++ unit. */
+  private int unitDepth = Integer.MAX_VALUE;
+
+  AccessObserver(Execution x, Optional<SourceSpan> unit) {
     this.x = x;
-    this.listable = x.program.source().language().has(Language.Trait.VOLATILE_READS);
+    this.unit = unit;
   }
 
   void accessed(MemoryObject object, long offset, long size, boolean write) {
@@ -47,10 +57,28 @@ final class AccessObserver {
         .ifPresent(it -> overaligned.add(it.id()));
   }
 
+  /** A function is about to be entered. Of C++, the writes in the last call of the unit count. */
+  void entering(Function function) {
+    if (unit.isPresent() && x.state.depth() < unitDepth) {
+      boolean own =
+          function.where().line() == unit.get().line()
+              && function.where().file().equals(unit.get().file());
+      unitDepth = own ? x.state.depth() + 1 : Integer.MAX_VALUE;
+      if (own) {
+        registers.clear();
+      }
+    }
+  }
+
   /** A volatile store has been made. */
-  void stored(MemoryObject object, long offset, Op.Store op) {
+  void stored(MemoryObject object, long offset, Op.Store op, boolean inSetUp) {
     InputObject input = object.input().orElse(null);
+    if (input != null) {
+      volatileSpans.add(List.of(input.id(), new Accesses.Span(offset, op.width() / Byte.SIZE)));
+    }
     if (listable
+        && !inSetUp
+        && (unit.isEmpty() || x.state.depth() >= unitDepth)
         && input != null
         && (input.origin() instanceof InputObject.Fixed
             || (input.origin() instanceof InputObject.Pointee
@@ -75,11 +103,8 @@ final class AccessObserver {
             .filter(
                 each ->
                     listable
-                        && registers.stream()
-                            .filter(it -> it.object() == each.object())
-                            .map(Accesses.Write::span)
-                            .collect(Collectors.toSet())
-                            .equals(writes.get(each.object())))
+                        && writes.getOrDefault(each.object(), Set.of()).stream()
+                            .allMatch(span -> volatileSpans.contains(List.of(each.object(), span))))
             .toList();
     int error =
         x.program

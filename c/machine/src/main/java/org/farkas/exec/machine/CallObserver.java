@@ -10,9 +10,12 @@ import java.util.Optional;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.exec.observe.PrintFormat;
+import org.farkas.ir.Function;
 import org.farkas.ir.Type;
 import org.farkas.source.CType;
 import org.farkas.source.EntryKind;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
 
@@ -33,16 +36,23 @@ final class CallObserver {
   private final boolean keepsStart;
   private Optional<State> start = Optional.empty();
 
-  CallObserver(Execution x, boolean keepsStart) {
+  CallObserver(Execution x, InputVector inputs, boolean keepsStart) {
     this.keepsStart = keepsStart;
     this.x = x;
-    this.accesses = new AccessObserver(x);
+    this.accesses =
+        new AccessObserver(
+            x,
+            x.program
+                .function(inputs.layout().function())
+                .filter(it -> it.cpp().isPresent())
+                .map(FunctionInfo::where));
   }
 
-  void entering(String function) {
+  void entering(Function function) {
+    accesses.entering(function);
     if (keepsStart && x.frame == x.state.frame(0)) {
       EntryKind entry = EntryKind.of(x.frame.code.function().name());
-      if (entry.isPrepared() && entry.unit().equals(function)) {
+      if (entry.isPrepared() && entry.unit().equals(function.name())) {
         start = Optional.of(x.state.copy());
       }
     }

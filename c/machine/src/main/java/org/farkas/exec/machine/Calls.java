@@ -72,7 +72,7 @@ final class Calls {
                           op));
         }
         if (x.state.inputState().observed().isPresent()) {
-          x.state.inputState().observed().get().entering(defined.name());
+          x.state.inputState().observed().get().entering(defined.code().function());
         }
         if (defined.name().equals(SAVES_PLACE)) {
           x.state.setPlaceSaved();

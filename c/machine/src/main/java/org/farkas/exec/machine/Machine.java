@@ -354,7 +354,7 @@ public final class Machine {
 
   /** The first calls of functions without source in a run on given inputs, in their order. */
   public List<ObservedCall> calls(InputVector inputs, long maxInstructions) {
-    CallObserver observer = new CallObserver(execution, false);
+    CallObserver observer = new CallObserver(execution, inputs, false);
     end(inputs, maxInstructions, Optional.of(observer));
     return observer.calls();
   }
@@ -373,7 +373,7 @@ public final class Machine {
       Supplier<Optional<Observation.End>> end) {}
 
   Watched watch(InputVector inputs, long maxInstructions, boolean forSuite) {
-    CallObserver observer = new CallObserver(execution, forSuite);
+    CallObserver observer = new CallObserver(execution, inputs, forSuite);
     Ended run = end(inputs, maxInstructions, Optional.of(observer));
     return new Watched(
         () -> concreteRun(run.state(), run.end(), run.vouchedWords()),
@@ -387,8 +387,10 @@ public final class Machine {
                             observer.printed(),
                             () ->
                                 forSuite
-                                    ? new Destructions(execution, interpreter, run.state()).all()
-                                    : List.of()))
+                                    ? new HandleCalls(
+                                            execution, interpreter, run.state(), observer.start())
+                                        .all()
+                                    : Observation.Handles.NONE))
                 : Optional.empty());
   }
 

@@ -118,8 +118,7 @@ final class MemoryOperations {
       x.state
           .inputState()
           .observed()
-          .filter(it -> !it.inSetUp())
-          .ifPresent(it -> it.accesses.stored(object, x.bits(address), op));
+          .ifPresent(it -> it.accesses.stored(object, x.bits(address), op, it.inSetUp()));
     }
   }
 

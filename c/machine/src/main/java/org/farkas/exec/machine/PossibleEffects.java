@@ -11,6 +11,7 @@ import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Term;
 import org.farkas.source.CType;
+import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.Effect;
@@ -46,7 +47,9 @@ record PossibleEffects(Execution x) {
     List<CType> types = function.type().parameters();
     Optional<Effect> callback = Optional.empty();
     for (int i = 0;
-        function.passedAsWritten() && i < Math.min(types.size(), op.arguments().length);
+        !stub.startsWith(CppStub.PREFIX)
+            && function.passedAsWritten()
+            && i < Math.min(types.size(), op.arguments().length);
         i++) {
       ValueSlot argument = new ValueSlot();
       argument.set(x.bits(op.arguments()[i]), x.reference(op.arguments()[i]));

@@ -115,8 +115,7 @@ final class Snapshots {
   }
 
   /** The state of a run that has returned, with all that its pointers point to. */
-  Observation.End end(
-      Optional<String> printed, Supplier<List<Observation.Destruction>> destructions) {
+  Observation.End end(Optional<String> printed, Supplier<Observation.Handles> handles) {
     observed.addAll(state.inputState().objects());
     maxObserved = observed.size() + MAX_OBSERVED_BLOCKS;
     Type result = state.frame(0).code.function().result();
@@ -148,7 +147,7 @@ final class Snapshots {
         state.memory().heapObjects(),
         printed,
         state.inputState().observed().orElseThrow().accesses.atEnd(state),
-        destructions.get());
+        handles.get());
   }
 
   private Map<Integer, ObservedCall.Contents> earlier(State start, Set<Integer> ids) {

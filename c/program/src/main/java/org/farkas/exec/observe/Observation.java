@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
 import org.farkas.testcase.PointerTarget;
@@ -39,7 +42,24 @@ public record Observation(List<ObservedCall> calls, Optional<End> end) {
       int liveBlocks,
       Optional<String> printed,
       Accesses accesses,
-      List<Destruction> destructions) {}
+      Handles handles) {}
+
+  /** The calls that a test makes after its own, on the structures that it has constructed. */
+  public record Handles(List<Answer> answers, List<Destruction> destructions) {
+    public static final Handles NONE = new Handles(List.of(), List.of());
+  }
+
+  /**
+   * What a public getter returns.
+   *
+   * @param object as in {@link Destruction}
+   * @param member the member that has this value, if the getter names no other
+   */
+  public record Answer(
+      FunctionInfo getter,
+      Optional<Integer> object,
+      ObjectValue value,
+      Optional<CType.Field> member) {}
 
   /**
    * A call with which a test ends, after its checks.

@@ -1,9 +1,12 @@
 package org.farkas.search.confirm;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.farkas.exec.machine.PathEnd;
@@ -23,6 +26,7 @@ import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
@@ -36,6 +40,7 @@ public final class NativeShrinker {
   private static final int MOST_DISTINCT = 12;
 
   private static final int MOST_ELEMENTS = 4;
+  private static final List<String> WORDS = List.of("alpha", "beta", "gamma", "delta");
 
   private final UnitTask task;
   private final NativeCheck check;
@@ -78,7 +83,33 @@ public final class NativeShrinker {
     List<DistinctNumbers.Group> groups = new ArrayList<>();
     zeros(inputs)
         .forEach(zero -> groups.add(new DistinctNumbers.Group(List.of(zero), groups.size())));
-    return DistinctNumbers.of(inputs, groups, new PlainValues(task.options()), holds);
+    return DistinctNumbers.of(
+        withWords(inputs, holds), groups, new PlainValues(task.options()), holds);
+  }
+
+  /** Gives each empty string a word of its own. */
+  private InputVector withWords(InputVector inputs, Predicate<InputVector> holds) {
+    EntryParameters parameters = new EntryParameters(task.source(), inputs);
+    Iterator<String> words = WORDS.iterator();
+    InputVector best = inputs;
+    for (InputObject text : inputs.layout().objects()) {
+      if (words.hasNext()
+          && text.terminated()
+          && text.guessedCount()
+          && text.elementType().isChar()
+          && parameters.isArgument(text)
+          && inputs.values().get(text.id()).byteAt(0) == 0) {
+        byte[] bytes = (words.next() + "\0").getBytes(StandardCharsets.US_ASCII);
+        best =
+            Optional.of(
+                    best.with(
+                        text.withCount(bytes.length, List.of()),
+                        new ObjectValue(bytes, new TreeMap<>())))
+                .filter(holds)
+                .orElse(best);
+      }
+    }
+    return best;
   }
 
   private InputVector shortest(InputVector inputs, Predicate<InputVector> holds, int trials) {

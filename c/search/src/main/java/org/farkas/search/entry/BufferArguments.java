@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record BufferArguments(int pointer, int length) {
-  private static final int MAX_GROWN = 512;
+  public static final int MAX_GROWN = 512;
 
   /**
    * The pairs of one call.

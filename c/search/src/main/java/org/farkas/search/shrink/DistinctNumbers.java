@@ -1,6 +1,7 @@
 package org.farkas.search.shrink;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import org.farkas.base.reduce.Reducer;
 import org.farkas.testcase.InputObject;
@@ -80,6 +81,9 @@ public final class DistinctNumbers {
     if (cell.cell().valueBits() == Byte.SIZE
         && best.object(cell.object()).origin() instanceof InputObject.StubOutput) {
       return cell.encode(HIGH_BITS + NUMBERS[index % NUMBERS.length]);
+    }
+    if (cell.cell().path().toLowerCase(Locale.ROOT).contains("align")) {
+      return cell.encode(Long.BYTES);
     }
     double value = NUMBERS[index % NUMBERS.length] + 40L * (index / NUMBERS.length);
     value = cell.real(best) < 0 ? -value : value;

@@ -9,6 +9,7 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.farkas.exec.library.LengthNames;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -32,6 +33,11 @@ public record InputCell(int object, ScalarCell cell) {
     return cell.type() instanceof CType.Int integer
         && integer.kind() == CType.IntKind.CHAR
         && integer.spelling().matches("(const |volatile )*char");
+  }
+
+  /** Whether its name is that of a length or size. */
+  public boolean length() {
+    return LengthNames.isLength(cell.path().replaceAll(".*[.>]", ""));
   }
 
   public List<Long> enumerators() {

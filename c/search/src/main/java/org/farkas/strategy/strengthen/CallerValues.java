@@ -1,6 +1,7 @@
 package org.farkas.strategy.strengthen;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.farkas.search.Corpus;
 import org.farkas.search.entry.BufferArguments;
 import org.farkas.search.shrink.InputCell;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
@@ -21,6 +23,7 @@ import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +34,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CallerValues {
   private static final int MAX_TRIALS = 8;
+  private static final int MEMBERS_OF_BUFFER = 3;
 
   private CallerValues() {}
 
@@ -46,7 +50,37 @@ final class CallerValues {
         best = pair.agreeing(best).stream().filter(holds).findFirst().orElse(best);
       }
     }
+    for (InputPointer pointer : InputPointer.of(inputs).toList()) {
+      best = asLongAsSaid(best, pointer).filter(holds).orElse(best);
+    }
     return best;
+  }
+
+  /** The inputs with a longer buffer, if a member between its pointer and the next says so. */
+  private static Optional<InputVector> asLongAsSaid(InputVector inputs, InputPointer pointer) {
+    if (!(pointer.in(inputs) instanceof PointerTarget.Into(int id, long _))
+        || !UsedInputs.isResizable(inputs.object(id))) {
+      return Optional.empty();
+    }
+    InputObject owner = inputs.object(pointer.object());
+    long start = pointer.slot().offsetBytes();
+    long end =
+        owner.slots().stream()
+            .mapToLong(PointerSlot::offsetBytes)
+            .filter(it -> it > start)
+            .min()
+            .orElse(owner.sizeBytes());
+    return InputCell.of(owner)
+        .filter(
+            it ->
+                it.cell().bitOffset() > start * Byte.SIZE
+                    && it.cell().bitOffset() < end * Byte.SIZE)
+        .limit(MEMBERS_OF_BUFFER)
+        .filter(it -> it.cell().bitWidth() <= Long.SIZE && it.length())
+        .map(it -> it.integer(inputs))
+        .filter(it -> it > inputs.object(id).count() && it <= BufferArguments.MAX_GROWN)
+        .max(Comparator.naturalOrder())
+        .map(it -> inputs.resized(id, it));
   }
 
   /** The input object that is an argument of a function. */

@@ -19,6 +19,7 @@ import org.farkas.source.CType;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
@@ -45,6 +46,7 @@ final class DistinctValues {
   private final Entry entry;
   private final Predicate<InputVector> holds;
   private final Set<Object> done = new HashSet<>();
+  private final Set<String> markedArrays = new HashSet<>();
   private final Set<Double> taken = new HashSet<>();
   private final Map<Integer, Integer> perObject = new HashMap<>();
   private InputVector best;
@@ -70,6 +72,7 @@ final class DistinctValues {
     search.giveObjects();
     search.giveCopiedPointers();
     for (int round = 0; round < ROUNDS && search.round(); round++) {}
+    search.avoidWrapping();
     if (!search.changed) {
       return inputs;
     }
@@ -80,12 +83,15 @@ final class DistinctValues {
         .orElse(search.best);
   }
 
-  /** A parameter that is NULL without need points to a number, which the test can check. */
+  /** A parameter that is NULL without need points to an object, which the test can check. */
   private void giveObjects() {
     for (InputObject object : best.layout().objects()) {
       if (object.origin() instanceof InputObject.Parameter
           && object.elementType() instanceof CType.Pointer pointer
-          && UsedInputs.isNumber(pointer.pointee())) {
+          && (UsedInputs.isNumber(pointer.pointee())
+              || (pointer.pointee() instanceof CType.Record
+                  && entry.task.function().cpp().isEmpty()
+                  && !best.kind().isPrepared()))) {
 
         for (PointerSlot slot : object.slots()) {
           InputPointer parameter = new InputPointer(object.id(), slot);
@@ -133,7 +139,10 @@ final class DistinctValues {
     SequencedMap<Object, List<InputCell>> fresh = new LinkedHashMap<>();
     for (InputCell cell : used.cells(test.get().original)) {
       Object key = key(cell, planned, test.get());
-      if (!done.contains(key) && !choices.steers(cell) && !isInWrittenStructure(cell, planned)) {
+      if (!done.contains(key)
+          && !choices.steers(cell)
+          && !isInWrittenStructure(cell, planned)
+          && needsValue(cell, test.get())) {
         fresh.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);
       }
     }
@@ -182,6 +191,50 @@ final class DistinctValues {
     InputObject object = inputs.object(cell.object());
     return object.origin() instanceof InputObject.StubOutput
         && object.elementType() instanceof CType.Record;
+  }
+
+  /** What the code only overwrites needs a value to show that write; in an array, one does. */
+  private boolean needsValue(InputCell cell, Baseline test) {
+    if (!UsedInputs.isOverwritten(cell, test)) {
+      return true;
+    }
+    ObjectValue after = test.result().after().get(cell.object()).value();
+    // A single character in the midst of a text member is hard to read.
+    return !(cell.character()
+            && test.inputs.object(cell.object()).elementType() instanceof CType.Record)
+        && after.sizeBytes() == test.inputs.values().get(cell.object()).sizeBytes()
+        && cell.cell().get(after) == cell.bits(test.inputs)
+        && markedArrays.add(cell.cell().path().replaceAll("\\[\\d+]", ""));
+  }
+
+  /** A size from which the code subtracts becomes so large that the difference is positive. */
+  private void avoidWrapping() {
+    Optional<Baseline> start = judge.baseline(best);
+    long wraps = start.map(DistinctValues::wrapped).orElse(0L);
+    for (InputCell cell :
+        wraps == 0 ? List.<InputCell>of() : used.cells(start.orElseThrow().original)) {
+      if (wraps > 0 && cell.in(best) && cell.length() && !entry.task.budget().exhausted()) {
+        InputVector larger =
+            cell.with(best, cell.encode(cell.cell().bitWidth() > Byte.SIZE ? 256 : 64));
+        long left = judge.baseline(larger).map(DistinctValues::wrapped).orElse(wraps);
+        wraps = left < wraps && attempt(larger) ? left : wraps;
+      }
+    }
+  }
+
+  /** How many results and arguments of stubs lie just below zero, or below a power of two. */
+  private static long wrapped(Baseline test) {
+    return Stream.concat(
+            test.result().returned().stream().map(it -> it.value()),
+            test.calls().stream()
+                .flatMap(it -> it.values().values().stream())
+                .map(ObservedCall.Contents::value))
+        .filter(
+            it ->
+                it.sizeBytes() >= Integer.BYTES
+                    && it.sizeBytes() <= Long.BYTES
+                    && it.bits(Byte.SIZE, 24) == 0xff_ffff)
+        .count();
   }
 
   private boolean isDull(InputCell cell, InputVector inputs) {

@@ -34,7 +34,7 @@ final class SetUpReduction {
   private final Suite suite;
   private final Suite.Test test;
   private final Budget budget;
-  private final InputVector inputs;
+  private InputVector inputs;
 
   SetUpReduction(Judge judge, Suite suite, Suite.Test test, Budget budget) {
     this.judge = judge;
@@ -45,7 +45,23 @@ final class SetUpReduction {
   }
 
   void run() {
-    List<UnaryOperator<InputVector>> idle = removable(parts(), this::isAlike);
+    List<UnaryOperator<InputVector>> afterFree =
+        inputs.stubCalls().stream()
+            .filter(
+                it -> it.result().isEmpty() && it.function().matches("(?i).*(free|destroy|delete)"))
+            .flatMap(it -> Stream.ofNullable(it.outputs().get(0)))
+            .<UnaryOperator<InputVector>>map(id -> it -> withoutOutput(it, id))
+            .toList();
+    if (!afterFree.isEmpty()) {
+      replace(afterFree);
+    }
+    reduce(parts());
+    reduce(flags());
+  }
+
+  /** Kills take many runs to check, so each part is checked for them only if all together fail. */
+  private void reduce(List<UnaryOperator<InputVector>> parts) {
+    List<UnaryOperator<InputVector>> idle = removable(parts, this::isAlike);
     if (!idle.isEmpty() && !replace(idle)) {
       List<UnaryOperator<InputVector>> fewer =
           removable(idle, each -> isAlike(each) && suite.keeps(test, each));
@@ -56,7 +72,35 @@ final class SetUpReduction {
   }
 
   private boolean replace(List<UnaryOperator<InputVector>> removed) {
-    return suite.replace(test, UnplannedObjects.removed(without(removed)));
+    boolean replaced = suite.replace(test, UnplannedObjects.removed(without(removed)));
+    inputs = test.baseline.inputs;
+    return replaced;
+  }
+
+  /** Each makes 1 or -1 of a number, in case that the code uses it only as a flag or error code. */
+  private List<UnaryOperator<InputVector>> flags() {
+    return IntStream.range(0, inputs.objectCount())
+        .mapToObj(inputs::object)
+        .filter(this::hasLines)
+        .flatMap(InputCell::of)
+        .filter(
+            it ->
+                it.cell().bitWidth() <= Long.SIZE
+                    && it.cell().type() instanceof CType.Int
+                    && Math.abs(it.integer(inputs)) > 1)
+        .filter(it -> !it.cell().path().endsWith("]") && !it.length())
+        .<UnaryOperator<InputVector>>map(
+            cell -> it -> cell.with(it, cell.encode(Long.signum(cell.integer(inputs)))))
+        .toList();
+  }
+
+  private boolean hasLines(InputObject object) {
+    return !inputs.values().get(object.id()).equals(ObjectValue.zero(object.sizeBytes()))
+        && switch (object.origin()) {
+          case InputObject.Global _, InputObject.Fixed _, InputObject.StubResult _ -> true;
+          case InputObject.Pointee _ -> object.elementType() instanceof CType.Record;
+          default -> false;
+        };
   }
 
   /** Each removes one part. */
@@ -76,18 +120,21 @@ final class SetUpReduction {
     }
     for (int id = 0; id < inputs.objectCount(); id++) {
       InputObject object = inputs.object(id);
-      boolean hasLines =
-          object.origin() instanceof InputObject.Global
-              || object.origin() instanceof InputObject.Fixed
-              || (object.elementType() instanceof CType.Record
-                  && (object.origin() instanceof InputObject.Pointee
-                      || object.origin() instanceof InputObject.StubResult));
-      if (hasLines && !inputs.values().get(id).equals(ObjectValue.zero(object.sizeBytes()))) {
+      if (object.origin() instanceof InputObject.StubOutput
+          && object.slots().isEmpty()
+          && !inputs.values().get(id).equals(ObjectValue.zero(object.sizeBytes()))) {
+        parts.add(it -> it.withValue(object.id(), ObjectValue.zero(object.sizeBytes())));
+      }
+      if (hasLines(object)) {
         InputCell.of(object)
             .filter(it -> it.cell().bitWidth() <= Long.SIZE && it.bits(inputs) != 0)
             .forEach(cell -> parts.add(it -> cell.with(it, 0)));
         object.slots().stream()
             .filter(slot -> slot.choices().contains(new PointerTarget.Null()))
+            .filter(
+                _ ->
+                    !object.elementType().isScalar()
+                        || !(object.origin() instanceof InputObject.StubResult))
             .map(slot -> new InputPointer(object.id(), slot))
             .filter(
                 it ->

@@ -12,11 +12,29 @@ import org.jspecify.annotations.NullMarked;
 public record StrengtheningTime(long millis, int triesPerMutant) {
   private static final long LEAST_MILLIS = 250;
   private static final long MOST_MILLIS = 3_000;
+  private static final long MILLIS_PER_TEST = 50;
+  private static final long LEAST_MILLIS_PER_TEST = 15;
   private static final int SEARCH_DIVISOR = 3;
   private static final int TRIES = 120;
 
   /** If mutants are the targets, they get the time of a search. */
   private static final int TRIES_FOR_TARGETS = 3_000;
+
+  /**
+   * The same for so many tests, within a limit. Distinct values in all functions kill more mutants
+   * than a search in a few.
+   */
+  public StrengtheningTime forTests(int tests, boolean fixedBudget, long mostMillis) {
+    long wanted =
+        millis
+            + (fixedBudget
+                ? 0
+                : Math.clamp(MILLIS_PER_TEST * tests - LEAST_MILLIS, 0, MOST_MILLIS));
+    long least = mostMillis <= 0 ? 0 : LEAST_MILLIS_PER_TEST * tests;
+    return new StrengtheningTime(
+        Math.min(wanted, Math.max(least, mostMillis)),
+        mostMillis < least && triesPerMutant == TRIES ? 0 : triesPerMutant);
+  }
 
   /**
    * The work after a search.

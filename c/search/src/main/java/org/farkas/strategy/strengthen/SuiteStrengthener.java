@@ -41,7 +41,7 @@ public final class SuiteStrengthener {
   private static final long STORED_MILLIS = 5_000;
 
   /** Short plans matter as much as kills, so they get counted work of their own. */
-  private static final long REDUCTION_MILLIS = 300;
+  private static final long REDUCTION_MILLIS_PER_TEST = 20;
 
   private static final int MAX_OTHERS = 40;
 
@@ -51,7 +51,7 @@ public final class SuiteStrengthener {
    * @param suite numbers of the chosen tests; the others are only starting points
    * @param fixed numbers of those whose inputs must stay, because the user has them already
    * @param settled mutants that need no search, because the tests of other units kill them
-   * @param triesPerMutant after which a mutant is given up
+   * @param triesPerMutant after which a mutant is given up; with 0, tests only get other values
    */
   public record Request(
       Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
@@ -100,6 +100,14 @@ public final class SuiteStrengthener {
     measureStored(request);
     List<Suite.Test> own = suite.tests().stream().filter(it -> !isStored(it, request)).toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
+    if (request.triesPerMutant() > 0) {
+      kill(own, others, request);
+    }
+    reduceSetUp(request.triesPerMutant() > 0 ? REDUCTION_MILLIS_PER_TEST : 1);
+    return result(found);
+  }
+
+  private void kill(List<Suite.Test> own, Map<InputVector, Entry> others, Request request) {
     own.forEach(test -> suite.measure(test, task.budget()::exhausted));
     Map<Suite.Test, Judge.Baseline> before = new HashMap<>();
     suite.tests().forEach(test -> before.put(test, test.baseline));
@@ -116,8 +124,6 @@ public final class SuiteStrengthener {
       }
     }
     suite.dropSuperfluous();
-    reduceSetUp();
-    return result(found);
   }
 
   /** Fills the suite, and returns the inputs of some tests that were not chosen. */
@@ -187,10 +193,10 @@ public final class SuiteStrengthener {
                     own.function().name(), _ -> new Entry(own.with(task.budget()))));
   }
 
-  private void reduceSetUp() {
+  private void reduceSetUp(long millisPerTest) {
     for (Suite.Test test : suite.tests()) {
       if (!test.fixed) {
-        Budget counted = task.budget().ofWork(Math.max(1, REDUCTION_MILLIS / suite.tests().size()));
+        Budget counted = task.budget().ofWork(millisPerTest);
         judge.spendFrom(counted);
         new SetUpReduction(judge, suite, test, counted).run();
         InputVector whole =

@@ -203,7 +203,14 @@ final class UsedInputs {
     return result;
   }
 
-  private static boolean isResizable(InputObject object) {
+  /** Whether a run writes a number in memory before it reads it. */
+  static boolean isOverwritten(InputCell cell, Baseline test) {
+    return cell.object() < test.inputs.objectCount()
+        && !isPassed(test.inputs.object(cell.object()))
+        && !overlaps(test.original.readFirst().get(cell.object()), cell.cell());
+  }
+
+  static boolean isResizable(InputObject object) {
     return varies(object)
         && object.origin() instanceof InputObject.Pointee
         && object.guessedCount()

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
@@ -26,6 +27,7 @@ import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.ChangeChecks;
 import org.farkas.emit.values.Comparisons;
+import org.farkas.emit.values.FlexibleArrays;
 import org.farkas.emit.values.Place;
 import org.farkas.emit.values.PointeeChecks;
 import org.farkas.emit.values.Watches;
@@ -36,6 +38,7 @@ import org.farkas.plan.Check;
 import org.farkas.plan.ObservedValue;
 import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
+import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,6 +48,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class StateChecks {
+  /** Of a larger object that cannot be watched, a test checks only the changed parts. */
+  private static final int MAX_WHOLE_BYTES = 256;
+
   private final EmissionRequest request;
   private final EmissionTest test;
   private final TestObjects objects;
@@ -74,7 +80,7 @@ final class StateChecks {
     this.plan = plan;
     this.states = new HashMap<>(plan.states());
     writes().forEach(it -> states.remove(it.object()));
-    states.keySet().removeIf(id -> request.ofModule() && isAside(id));
+    states.keySet().removeIf(id -> request.ofModule() && (isAside(id) || isNeverWritten(id)));
     this.changes =
         test.skipped()
             .observed()
@@ -98,14 +104,49 @@ final class StateChecks {
                 .map(CallChanges::objects)
                 .or(() -> test.skipped().observed().map(Observation.End::objects))
                 .orElse(Map.of()),
-            request.includePath());
+            request.includePath(),
+            answers().stream().flatMap(it -> it.member().stream()).collect(Collectors.toSet()));
+  }
+
+  private List<Observation.Answer> answers() {
+    return test.skipped()
+        .observed()
+        .filter(_ -> request.ofModule())
+        .map(it -> it.handles().answers())
+        .orElse(List.of());
+  }
+
+  /** Checks what the module's own getters say of the objects that it has allocated. */
+  void observers(String result) {
+    for (Observation.Answer each : answers()) {
+      new Comparisons(
+              addresses,
+              names,
+              out,
+              each.value(),
+              SkippedBytes.NONE.ofReturned(),
+              objects.spellings().ofResult(each.getter()),
+              PointeeChecks.NONE)
+          .value(
+              each.getter().type().result(),
+              "%s(%s)".formatted(each.getter().name(), handle(each.object(), result)));
+    }
+  }
+
+  private String handle(Optional<Integer> object, String result) {
+    return object
+        .map(objects.places()::get)
+        .map(it -> it.element() instanceof CType.Pointer ? it.elementAt(0) : it.addressOf(0))
+        .orElse(result);
   }
 
   /** The statements before the call that watch the objects that the test has set. */
   List<String> watch(Watches watches) {
     List<String> statements = new ArrayList<>();
     for (int id = 0; request.ofModule() && id < test.inputs().objectCount(); id++) {
-      boolean set = !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable);
+      boolean set =
+          changes.isPresent()
+              || !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable);
       Place place = objects.places().get(id);
       if (place != null && set && !freed(id) && !isHandle(id) && states.containsKey(id)) {
         Optional<String> statement = watches.statement(place);
@@ -169,13 +210,9 @@ final class StateChecks {
     Optional<Integer> left =
         plan.checks(Check.LiveBlocks.class).findFirst().map(Check.LiveBlocks::most);
     for (Observation.Destruction each :
-        test.skipped().observed().map(Observation.End::destructions).orElse(List.of())) {
-      String argument =
-          each.object()
-              .map(objects.places()::get)
-              .map(it -> it.element() instanceof CType.Pointer ? it.elementAt(0) : it.addressOf(0))
-              .orElse(result);
-      out.line("%s(%s);".formatted(each.function(), argument));
+        test.skipped().observed().map(it -> it.handles().destructions()).orElse(List.of())) {
+
+      out.line("%s(%s);".formatted(each.function(), handle(each.object(), result)));
       left = left.map(_ -> each.liveBlocks());
     }
     if (left.isPresent() && ReplacedFunctions.of(request).tracksBlocks()) {
@@ -204,6 +241,19 @@ final class StateChecks {
                     OwnNames.mark("expect_int(errno, %s);")
                         .formatted(
                             TestTables.cell("expected_errno", ErrorNames.of(it.expected())))));
+  }
+
+  /** A variable that no test of the function writes to. */
+  private boolean isNeverWritten(int id) {
+    Optional<String> name = test.inputs().object(id).variable();
+    return name.isPresent()
+        && test.inputs().stubCalls().stream().allMatch(it -> Effect.named(it.function()).isEmpty())
+        && request.testsOfSameUnit(test).stream()
+            .allMatch(
+                each ->
+                    each.skipped().observed().isPresent()
+                        && each.accesses().written().keySet().stream()
+                            .noneMatch(it -> each.inputs().object(it).variable().equals(name)));
   }
 
   /** An unchanged object that the function only reads, or that lies unused behind other objects. */
@@ -246,7 +296,13 @@ final class StateChecks {
       return;
     }
     Comparisons comparisons = comparisons(out, after, place.spelling());
-    if (watched.contains(id)) {
+    boolean tooLarge =
+        request.ofModule()
+            && after.value().sizeBytes() > MAX_WHOLE_BYTES
+            && !FlexibleArrays.in(place.element())
+            && (changes.isPresent()
+                || !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable));
+    if (watched.contains(id) || tooLarge) {
       ChangeChecks.write(
           place,
           changes

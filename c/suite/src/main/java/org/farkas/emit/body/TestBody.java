@@ -246,6 +246,7 @@ public final class TestBody {
       state.output();
       compare(calls, plan, state);
       out.lines(effects.checks(writes));
+      state.observers(calls.lastResult());
       state.write(stubs);
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));

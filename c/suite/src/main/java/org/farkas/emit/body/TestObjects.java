@@ -220,7 +220,7 @@ final class TestObjects {
     if (named) {
       String name =
           names.fresh(
-              Names.fromPath(PreparedInputs.label(inputs, object.name()))
+              Names.fromPath(PreparedInputs.label(inputs, object.name()).replace("[0].", "."))
                   .replaceFirst("^argument_\\d+_of_(\\w+)_target$", "from_$1"));
       boolean incomplete = object.elementType() instanceof CType.Record r && !r.complete();
       boolean stream = isStream(object);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.farkas.emit.cpp.values.CheckStatements;
+import org.farkas.emit.cpp.values.CppEffects;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppRecording;
 import org.farkas.emit.cpp.values.CppValues;
@@ -56,6 +57,7 @@ final class CppScenario {
   final RecordedObjects state;
   final TestPlan plan;
   final InputChanges changes;
+  final CppEffects played;
   final Expression call;
   final List<CppCheck> resultViews;
   final boolean constructs;
@@ -100,7 +102,8 @@ final class CppScenario {
     resultViews = returns ? views.of(entry.result(), new Name(CppObjects.RESULT)) : List.of();
 
     plan = context.planner().plan(test.inputs(), new NativeOutcome(test, true));
-    changes = new InputChanges(plan, objects);
+    played = new CppEffects(plan, objects, values);
+    changes = new InputChanges(plan, objects, played);
     plans = new CppPlans(test, objects, context.stubs(), context.variables());
     state =
         new RecordedObjects(
@@ -208,6 +211,7 @@ final class CppScenario {
   /** The statements that prepare a stub. */
   List<Statement> plan(CppStub stub, boolean withArguments) {
     List<Statement> lines = new ArrayList<>(plans.plan(stub));
+    lines.addAll(played.of(stub, plans.name(stub)));
     lines.addAll(
         withArguments ? Statement.lines(checkedStubs.checks().apply(stub).reads()) : List.of());
     return lines;

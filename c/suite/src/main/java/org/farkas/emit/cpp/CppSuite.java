@@ -17,9 +17,12 @@ import org.farkas.base.Resources;
 import org.farkas.emit.cpp.values.CatchChecks;
 import org.farkas.emit.cpp.values.PrivateAccess;
 import org.farkas.emit.cpp.values.TableCells;
+import org.farkas.emit.request.AccessHooks;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.source.CppDoubles;
@@ -294,13 +297,18 @@ public record CppSuite(
             .collect(Collectors.joining());
   }
 
-  private static String helpersOf(String bodies) {
+  private String helpersOf(String bodies) {
     Set<String> words = WordsOfText.of(bodies);
     return HELPERS.entrySet().stream()
-        .filter(each -> words.contains(each.getKey()))
-        .map(each -> "\n" + resource(each.getValue()))
-        .sorted()
-        .collect(Collectors.joining());
+            .filter(each -> words.contains(each.getKey()))
+            .map(each -> "\n" + resource(each.getValue()))
+            .sorted()
+            .collect(Collectors.joining())
+        + (AccessHooks.areIn(build.flags())
+            ? "\n"
+                + resource("accesses.cpp")
+                    .replace("${hooks}", OwnNames.resolve(Helper.ACCESSES.text(), Set.of()))
+            : "");
   }
 
   private static String resource(String name) {

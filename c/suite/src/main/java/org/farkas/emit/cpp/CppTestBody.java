@@ -55,7 +55,10 @@ public final class CppTestBody {
             test.inputs(),
             source,
             context.values(),
-            entry.effects().observers().withInitialisers());
+            entry.effects().observers().withInitialisers(),
+            id ->
+                test.skipped().observed().isPresent()
+                    && test.accesses().of(id).findAny().isEmpty());
 
     this.openEnd = source.compilerChoices().openEnds().contains(function.name());
     this.scenario =

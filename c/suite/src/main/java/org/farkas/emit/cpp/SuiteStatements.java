@@ -84,6 +84,7 @@ record SuiteStatements(CppScenario test) {
     boolean compares =
         !result.isEmpty()
             || !after.isEmpty()
+            || !test.played.tracing().isEmpty()
             || test.calls.ended()
             || !test.checkedStubs.commands().isEmpty();
     if (!compares && state.isEmpty()) {
@@ -109,6 +110,7 @@ record SuiteStatements(CppScenario test) {
     boolean separates = stubs.keySet().stream().anyMatch(test.checkedStubs::isCalledBefore);
     List<Statement> beforeUnit = new ArrayList<>(mocks.beforeUnit);
     beforeUnit.addAll(separates ? List.of(CppScenario.END_OF_SET_UP) : List.of());
+    beforeUnit.addAll(test.played.tracing());
     List<Statement> scope = test.setUp(beforeUnit, this::checked);
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
     test.plan
@@ -119,6 +121,7 @@ record SuiteStatements(CppScenario test) {
                 new Check(
                     "EXPECT_EQ", Expression.texts(List.of("errno", ErrorNames.of(it.expected())))))
         .forEach(scope::add);
+    (test.destroys ? after : scope).addAll(test.played.checks());
     scope.addAll(mocks.afterUnit);
     (test.checksCallsLast() ? after : scope).addAll(ofCalls);
     scope.addAll(CheckStatements.of(state));
@@ -147,6 +150,7 @@ record SuiteStatements(CppScenario test) {
             ? List.of()
             : List.of(CppScenario.STUBS));
     lines.addAll(plans);
+    lines.addAll(test.played.reads());
     // The destructors have run when the run's values are taken.
     lines.addAll(after.isEmpty() || alone ? scope : List.of(new Block(scope)));
     lines.addAll(after);

@@ -2,8 +2,11 @@ package org.farkas.emit.stubs;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
@@ -22,9 +25,11 @@ import org.farkas.emit.values.ValueChecks;
 import org.farkas.plan.Check;
 import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
+import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
 import org.farkas.testcase.Played;
+import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +67,7 @@ public record CallChecks(
       }
       plan.checks(Check.Query.class)
           .filter(each -> each.stub().equals(stub.irName()))
+          .filter(each -> !isGetter(stub, each.calls()))
           .forEach(each -> query(stub, each.calls()));
       Check.Command command =
           plan.checks(Check.Command.class)
@@ -80,8 +86,23 @@ public record CallChecks(
                   && request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
         out.line(OwnNames.mark("expect_int(%s, %d);").formatted(stub.calls(), command.count()));
         for (int i = 0; i < command.first().size(); i++) {
-          arguments(
-              stub, command.first().get(i), i, "%s[%d].".formatted(stub.arguments(), i), null);
+          if (request.ofModule() && command.count() > 1 && fitsOneLine(stub)) {
+            List<String> conditions = new ArrayList<>();
+            arguments(
+                stub,
+                i == 0
+                    ? command.first().get(i)
+                    : withoutHandle(stub, command.first().get(i), command.first().getFirst()),
+                i,
+                "",
+                conditions);
+            expect(
+                OwnNames.mark("expect_nth_call(%s, %d, ").formatted(stub.stem(), i + 1),
+                conditions);
+          } else {
+            arguments(
+                stub, command.first().get(i), i, "%s[%d].".formatted(stub.arguments(), i), null);
+          }
         }
       }
     }
@@ -111,19 +132,65 @@ public record CallChecks(
     for (ObservedCall call : calls) {
       List<String> conditions = new ArrayList<>();
       arguments(stub, call, written.size(), "", conditions);
-      if (!conditions.isEmpty() && written.add(conditions)) {
-        String head = OwnNames.mark("expect_call(") + stub.stem() + ", ";
-        StringBuilder line = new StringBuilder(head).append(conditions.getFirst());
-        for (String each : conditions.subList(1, conditions.size())) {
-          if (out.indent() + line.length() + each.length() + " && );".length() > CodeText.WIDTH) {
-            out.line(line.toString());
-            line = new StringBuilder(" ".repeat(2 * CodeText.INDENT - 1));
-          }
-          line.append(" && ").append(each);
-        }
-        out.line(line + ");");
+      if (written.add(conditions)) {
+        expect(OwnNames.mark("expect_call(") + stub.stem() + ", ", conditions);
       }
     }
+  }
+
+  private void expect(String head, List<String> conditions) {
+    if (conditions.isEmpty()) {
+      return;
+    }
+    StringBuilder line = new StringBuilder(head).append(conditions.getFirst());
+    for (String each : conditions.subList(1, conditions.size())) {
+      if (out.indent() + line.length() + each.length() + " && );".length() > CodeText.WIDTH) {
+        out.line(line.toString());
+        line = new StringBuilder(" ".repeat(2 * CodeText.INDENT - 1));
+      }
+      line.append(" && ").append(each);
+    }
+    out.line(line + ");");
+  }
+
+  /** Whether conditions can say all about the arguments of a stub, and save lines. */
+  private static boolean fitsOneLine(Stub stub) {
+    return stub.type().parameters().size() > 1
+        && stub.type().parameters().stream()
+            .allMatch(it -> it.isInteger() || it instanceof CType.Pointer)
+        && stub.pointees().entrySet().stream()
+            .allMatch(
+                it ->
+                    it.getValue().kind() != KeptPointee.Kind.VALUE
+                        || new StubRecord(stub).pointee(it.getKey()).isInteger());
+  }
+
+  /** A call without its first argument, if that is the same handle as in the first call. */
+  private static ObservedCall withoutHandle(Stub stub, ObservedCall call, ObservedCall first) {
+    Map<Integer, Contents> values = new HashMap<>(call.values());
+    if (stub.type().parameters().getFirst() instanceof CType.Pointer
+        && !stub.pointees().containsKey(0)
+        && Objects.equals(values.get(0), first.values().get(0))) {
+      values.remove(0);
+    }
+    return new ObservedCall(call.function(), values, call.pointees(), call.setUp());
+  }
+
+  /** Whether the code only asks a stub about one of its own arguments, as with a getter. */
+  private boolean isGetter(Stub stub, List<ObservedCall> calls) {
+    return request.ofModule()
+        && stub.type().parameters().size() == 1
+        && calls.size() < test.calls().size()
+        && calls.stream()
+            .allMatch(
+                call ->
+                    call.values().get(0) instanceof Contents argument
+                        && argument.value().targetAt(0)
+                            instanceof PointerTarget.Into(int id, long offset)
+                        && offset == 0
+                        && id < test.inputs().objectCount()
+                        && test.inputs().object(id).elementType() instanceof CType.Record
+                        && test.inputs().object(id).origin().equals(new InputObject.Pointee(0, 0)));
   }
 
   /**

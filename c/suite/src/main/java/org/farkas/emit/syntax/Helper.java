@@ -18,7 +18,12 @@ public enum Helper {
   STANDARD_INPUT("farkas_input.c", "farkas_standard_input("),
   ENVIRONMENT("farkas_environment.c", "farkas_environment("),
   SET("farkas_set.c", "farkas_set(", "farkas_clear("),
-  WATCH("farkas_watch.c", "farkas_watch(", "farkas_watch_padded("),
+  WATCH(
+      "farkas_watch.c",
+      "farkas_watch(",
+      "farkas_watch_padded(",
+      "farkas_changed",
+      "farkas_ignore("),
   BITS("farkas_bits.c", "farkas_changed_bits("),
   EFFECTS("farkas_effects.c", "farkas_play("),
   ACCESSES("farkas_accesses.c", "farkas_end_accesses("),
@@ -49,7 +54,8 @@ public enum Helper {
   EXPECT_TEXT("expect_text.c", "expect_text("),
   EXPECT_OBJECT("expect_object.c", "expect_object("),
   EXPECT_NEAR("expect_near.c", "expect_near("),
-  EXPECT_CALL("expect_call.c", "expect_call("),
+  EXPECT_CALL("expect_call.c", "expect_call(", "expect_nth_call("),
+  EXPECT_NTH_CALL("expect_nth_call.c", "expect_nth_call("),
   EXPECT_DOUBLES("expect_doubles.c", "expect_doubles(");
 
   private final String resource;

@@ -195,7 +195,10 @@ public final class Comparisons implements ValueChecks {
         if (record.union()) {
           union(record, offset, actual);
         } else {
-          record.fields().forEach(field -> member(record, field, offset, actual));
+          record.fields().stream()
+              .filter(
+                  field -> !(pointees.shown.contains(field) && actual.text().matches("\\*\\w+")))
+              .forEach(field -> member(record, field, offset, actual));
         }
       }
       case CType.Opaque opaque ->

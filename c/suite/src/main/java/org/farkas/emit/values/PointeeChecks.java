@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.CharacterText;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PointeeChecks {
   /** Follows no pointer. */
-  public static final PointeeChecks NONE = new PointeeChecks(Map.of(), "");
+  public static final PointeeChecks NONE = new PointeeChecks(Map.of(), "", Set.of());
 
   /** A test follows no further pointer to a structure once it has checked so many members. */
   private static final int MAX_MEMBERS = 40;
@@ -37,6 +38,10 @@ public final class PointeeChecks {
 
   private final Map<Integer, Contents> objects;
   private final String sourcePath;
+
+  /** The members that the test checks through getters. */
+  final Set<CType.Field> shown;
+
   private final Map<PointerTarget, String> followed = new HashMap<>();
   private long members;
 
@@ -45,7 +50,8 @@ public final class PointeeChecks {
    *
    * @param objects by id, the observed contents after the run
    */
-  public PointeeChecks(Map<Integer, Contents> objects, String sourcePath) {
+  public PointeeChecks(Map<Integer, Contents> objects, String sourcePath, Set<CType.Field> shown) {
+    this.shown = shown;
     this.objects = objects;
     this.sourcePath = sourcePath;
   }
@@ -77,6 +83,12 @@ public final class PointeeChecks {
     }
     if (followed.containsKey(target)) {
       out.line(OwnNames.mark("expect_pointer(%s, %s);").formatted(checked, followed.get(target)));
+      return true;
+    }
+    if (type.pointee() instanceof CType.Record record
+        && !shown.isEmpty()
+        && shown.containsAll(record.fields())
+        && checked.matches("\\w+")) {
       return true;
     }
     int from = (int) offset;

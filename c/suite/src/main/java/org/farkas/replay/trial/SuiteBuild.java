@@ -89,11 +89,14 @@ public record SuiteBuild(
   }
 
   public SuiteBuild withAccessHooks() {
+    boolean ofCpp = ownParts().stream().allMatch(Part::cpp);
     return new SuiteBuild(
         program,
         needsClang,
-        AccessHooks.added(flags),
-        parts,
+        ofCpp ? flags : AccessHooks.added(flags),
+        parts.stream()
+            .map(it -> ofCpp ? new Part(it.source(), AccessHooks.added(it.flags())) : it)
+            .toList(),
         libraries,
         pkgConfig,
         needsUnity,

@@ -83,7 +83,8 @@ template <typename Result = farkas_nothing> class farkas_stub {
     const std::string bytes(reinterpret_cast<const char *>(&value), sizeof value);
     state().effects.push_back({call, argument, bytes, 0, nullptr});
   }
-  void throws(std::size_t call, void (*thrower)()) { state().effects.push_back({call, 0, "", 0, thrower}); }
+  void runs(std::size_t call, void (*action)()) { state().effects.push_back({call, 0, "", 0, action}); }
+  void throws(std::size_t call, void (*thrower)()) { runs(call, thrower); }
   /* Each call records so many of the elements that an argument points to. */
   void reads(std::size_t argument, std::initializer_list<std::size_t> sizes) {
     std::size_t call = 0;
@@ -109,7 +110,7 @@ template <typename Result = farkas_nothing> class farkas_stub {
     own.log.push_back(given);
     for (const effect &each : own.effects) {
       if (each.call != number) continue;
-      if (each.thrower) each.thrower();
+      if (each.action) { each.action(); continue; }
       const farkas_argument &target = given[each.argument];
       if (!target.address) continue;
       if (each.elements) own.log.back()[each.argument] = target.read(target.address, each.elements);
@@ -119,7 +120,7 @@ template <typename Result = farkas_nothing> class farkas_stub {
   }
 
  private:
-  struct effect { std::size_t call, argument; std::string bytes; std::size_t elements; void (*thrower)(); };
+  struct effect { std::size_t call, argument; std::string bytes; std::size_t elements; void (*action)(); };
   struct plan { std::vector<Result> results; std::vector<effect> effects; farkas_calls log; std::size_t made; unsigned phase; };
   plan &state() {
     if (!state_) farkas_running->resets.push_back({this, forget}), state_ = new plan();

@@ -51,7 +51,8 @@ static struct farkas_written {
     unsigned char *at, *start;
     unsigned char size, bytes[8];
 } farkas_writes[24], *volatile farkas_pending;
-static volatile unsigned farkas_write_count, farkas_checked_writes;
+static volatile unsigned farkas_write_count;
+static unsigned farkas_checked_writes;
 
 static FARKAS_UNHOOKED void farkas_access(const volatile void *address, int writes)
 {
@@ -69,7 +70,11 @@ static FARKAS_UNHOOKED void farkas_access(const volatile void *address, int writ
             for (i = 0; i < hooked->size; i++, hooked->left--) {
                 ((volatile unsigned char *)hooked->start)[i] = *hooked->values++;
             }
-        } else if (offset < hooked->size && writes && !hooked->values && farkas_write_count++ < 24) {
+        } else if (offset < hooked->size && writes && !hooked->values) {
+            farkas_write_count = farkas_write_count + 1;
+            if (farkas_write_count > 24) {
+                continue;
+            }
             i = offset - offset % 8;
             farkas_pending = &farkas_writes[farkas_write_count - 1];
             farkas_pending->at = hooked->start + offset;
@@ -142,6 +147,7 @@ static __attribute__((unused)) void farkas_expect_no_more_writes(void)
     FARKAS_HOOKS(sanitizer_cov_load##bytes, sanitizer_cov_store##bytes)
 FARKAS_SIZE(1) FARKAS_SIZE(2) FARKAS_SIZE(4) FARKAS_SIZE(8) FARKAS_SIZE(16) FARKAS_SIZE(_range)
 FARKAS_HOOK(void, tsan_init, (void)) {}
+FARKAS_HOOK(void, tsan_vptr_update, (void)) {}
 FARKAS_HOOK(void, tsan_func_entry, (void)) {}
 FARKAS_HOOK(void, tsan_func_exit, (void)) {}
 FARKAS_HOOK(void, tsan_atomic_thread_fence, (void)) {}
@@ -162,7 +168,7 @@ FARKAS_HOOK(void *, tsan_memmove, (void *to, void *from, __SIZE_TYPE__ size)) { 
         return old; \
     }
 #define FARKAS_EXCHANGE(type, name) \
-    FARKAS_HOOK(_Bool, name, (volatile type *at, type *expected, type value)) \
+    FARKAS_HOOK(unsigned char, name, (volatile type *at, type *expected, type value)) \
     { \
         farkas_access(at, 0); \
         return *at == *expected ? (farkas_access(at, 1), *at = value, 1) : (*expected = *at, 0); \

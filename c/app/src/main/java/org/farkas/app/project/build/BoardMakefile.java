@@ -98,7 +98,7 @@ final class BoardMakefile {
               .formatted(
                   object,
                   PATH,
-                  Makefile.flags(suite.flagsOf(part), false),
+                  Makefile.flags(suite.flagsOf(part), false, false),
                   Makefile.word(part.source())));
     }
     out.append(

@@ -81,13 +81,17 @@ public final class CMakeLists {
       if (AccessHooks.areIn(suite.flagsOf(part))) {
         out.append(
             """
-            if(CMAKE_C_COMPILER_ID MATCHES Clang) # redirects volatile accesses
+            if(CMAKE_%4$s_COMPILER_ID MATCHES Clang) # redirects volatile accesses
             target_compile_options(%1$s PRIVATE %2$s)
             else()
             target_compile_options(%1$s PRIVATE %3$s)
             endif()
             """
-                .formatted(library, options(AccessHooks.FOR_CLANG), options(AccessHooks.FOR_GCC)));
+                .formatted(
+                    library,
+                    options(AccessHooks.FOR_CLANG),
+                    options(AccessHooks.FOR_GCC),
+                    part.cpp() ? "CXX" : "C"));
       }
       if (suite.needsUnity()) {
         out.append("target_include_directories(%s PRIVATE \"${UNITY}\")\n".formatted(library));

@@ -55,24 +55,28 @@ public final class Makefile {
       -include $(wildcard obj/*.d)
       """;
 
-  private static String accesses() {
+  private static String accesses(boolean cpp) {
     return """
     # Redirects accesses, for tests that list volatile reads or check the order of writes.
-    ifneq ($(findstring clang,$(shell $(CC) --version)),)
-    ACCESSES =%s
-    else
-    ACCESSES =%s
+    ifneq ($(findstring clang,$(shell $(%3$s) --version)),)
+    %4$s =%1$s
+        else
+        %4$s =%2$s
     endif
     """
-        .formatted(words(AccessHooks.FOR_CLANG), words(AccessHooks.FOR_GCC));
+        .formatted(
+            words(AccessHooks.FOR_CLANG),
+            words(AccessHooks.FOR_GCC),
+            cpp ? "CXX" : "CC",
+            cpp ? "CXX_ACCESSES" : "ACCESSES");
   }
 
   private Makefile() {}
 
-  static String flags(List<String> flags, boolean clang) {
+  static String flags(List<String> flags, boolean clang, boolean cpp) {
     return clang || !AccessHooks.areIn(flags)
         ? words(AccessHooks.forCompiler("clang", flags))
-        : words(AccessHooks.common(flags)) + " $(ACCESSES)";
+        : words(AccessHooks.common(flags)) + (cpp ? " $(CXX_ACCESSES)" : " $(ACCESSES)");
   }
 
   /** The rule that checks the copies; empty text if the suites have none. */
@@ -118,9 +122,12 @@ public final class Makefile {
     boolean boards = suites.stream().anyMatch(BoardMakefile::runsOnBoards);
     StringBuilder out = new StringBuilder(HEAD);
     out.append(compiler(suites, false)).append(compiler(suites, true));
-    if (suites.stream().anyMatch(it -> AccessHooks.areIn(it.flags()))) {
-      out.append(accesses());
-    }
+    suites.stream()
+        .flatMap(suite -> suite.parts().stream().filter(it -> AccessHooks.areIn(suite.flagsOf(it))))
+        .map(SuiteBuild.Part::cpp)
+        .distinct()
+        .sorted()
+        .forEach(cpp -> out.append(accesses(cpp)));
     out.append(boards ? BoardMakefile.SWITCH : "").append(unityLines);
     out.append(suites.stream().anyMatch(Makefile::isOfCpp) ? FILL : "").append("PROGRAMS =");
     suites.forEach(suite -> out.append(' ').append(suite.program()));
@@ -178,7 +185,7 @@ public final class Makefile {
               .formatted(
                   object,
                   (part.cpp() ? cpp : compiler) + (isOfCpp(suite) ? " $(FILL)" : ""),
-                  flags(suite.flagsOf(part), suite.needsClang()),
+                  flags(suite.flagsOf(part), suite.needsClang(), part.cpp()),
                   headers,
                   // The last -O counts, so the user's comes after the suite's -O0.
                   " $(filter -O%," + (part.cpp() ? "$(CFLAGS) $(CXXFLAGS))" : "$(CFLAGS))"),

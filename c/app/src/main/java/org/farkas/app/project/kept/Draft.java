@@ -79,7 +79,7 @@ record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
     SuiteText merged = SuiteMerge.of(new SuiteText(texts), fresh.text, request);
     return new Draft(
         merged,
-        (merged.texts().values().stream().anyMatch(it -> it.contains("farkas_end_accesses("))
+        (merged.pieces().anyMatch(it -> it.tokens().texts().anyMatch("farkas_end_accesses"::equals))
                 ? fresh.build.withAccessHooks()
                 : fresh.build)
             .withLibrariesOf(build),

@@ -103,7 +103,7 @@ final class FunctionStrengthening {
     }
     return run(
         result,
-        new StrengtheningTime(Math.min(wanted.millis(), mostMillis), wanted.triesPerMutant()));
+        wanted.forTests(result.tests().size(), module.options.hasFixedBudget(name), mostMillis));
   }
 
   private FunctionResult run(FunctionResult before, StrengtheningTime limits) {

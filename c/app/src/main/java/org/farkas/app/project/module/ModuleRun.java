@@ -46,9 +46,6 @@ import org.jspecify.annotations.NullMarked;
 public final class ModuleRun {
   private static final long REPLACEMENT_MILLIS = 2_000;
 
-  /** Less is spent on setting up, so it is better to strengthen fewer functions. */
-  private static final long LEAST_MILLIS_PER_TEST = 15;
-
   /** The parts of the time for polishing. */
   private static final double SEQUENCES_PART = 0.28;
 
@@ -308,13 +305,7 @@ public final class ModuleRun {
   /** Functions share the time by their numbers of tests. */
   private void strengthen(List<FunctionSearch> due) {
 
-    time.polish(
-        STRENGTHENING_PART,
-        due,
-        ModuleRun::tests,
-        (each, millis) ->
-            each.strengthen(
-                millis <= 0 ? 0 : Math.max(millis, LEAST_MILLIS_PER_TEST * tests(each))));
+    time.polish(STRENGTHENING_PART, due, ModuleRun::tests, FunctionSearch::strengthen);
   }
 
   /** Only the functions with new tests look for others. */

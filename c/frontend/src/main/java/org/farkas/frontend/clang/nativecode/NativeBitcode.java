@@ -106,12 +106,14 @@ public record NativeBitcode(Purpose purpose, Language language) {
       }
       NativeChecks checks = new NativeChecks(file);
       checks.remove(name -> !keeps(name));
+      Consumer<LLVMValueRef> playing =
+          function -> Llvm.instructions(function).forEach(hooks::letTestsPlay);
       Consumer<LLVMValueRef> instrumentation =
           switch (purpose) {
             case TRACES ->
                 records()
-                    ? new SanitizerChecks(hooks, checks)::addForRecordings
-                    : function -> Llvm.instructions(function).forEach(hooks::letTestsPlay);
+                    ? playing.andThen(new SanitizerChecks(hooks, checks)::addForRecordings)
+                    : playing;
             case SEARCHES -> new OperandRecording(hooks, checks, tested)::addTo;
             case SANITIZERS -> new SanitizerChecks(hooks, checks)::addTo;
           };

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.values.InputSpellings;
@@ -21,6 +22,7 @@ import org.farkas.source.CType;
 import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppStub;
+import org.farkas.source.FixedMemory;
 import org.farkas.source.SourceModel;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.source.tree.Expression;
@@ -63,7 +65,11 @@ public final class CppObjects {
   private boolean complete = true;
 
   public CppObjects(
-      InputVector inputs, SourceModel source, CppValues values, Set<String> withInitialisers) {
+      InputVector inputs,
+      SourceModel source,
+      CppValues values,
+      Set<String> withInitialisers,
+      IntPredicate unused) {
     this.values = values;
     this.withInitialisers = withInitialisers;
     this.inputs = inputs;
@@ -72,7 +78,8 @@ public final class CppObjects {
       if (each.origin() instanceof InputObject.Fixed(long address)) {
         registers(each, address);
       } else if (each.origin() instanceof InputObject.Global global
-          && !ConsoleInput.owns(global.irName())) {
+          && !ConsoleInput.owns(global.irName())
+          && !(each.elementType() instanceof CType.Pointer && unused.test(each.id()))) {
         variable(each);
       }
     }
@@ -345,6 +352,13 @@ public final class CppObjects {
 
   private Optional<Expression> pointer(CppValues.Leaf leaf, ObjectValue value) {
     PointerTarget target = target(leaf, value);
+    if (target instanceof PointerTarget.Raw(long number)
+        && Math.abs(number) < FixedMemory.LOWEST_ADDRESS) {
+      return Optional.of(
+          new Text(
+              "reinterpret_cast<%s>(%d)"
+                  .formatted(CppValues.declaration(leaf.type(), ""), number)));
+    }
     if (!(target instanceof PointerTarget.Into into)) {
       return target instanceof PointerTarget.Null ? Optional.of(NULL) : Optional.empty();
     }

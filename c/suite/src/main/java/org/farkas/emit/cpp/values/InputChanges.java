@@ -35,12 +35,12 @@ public final class InputChanges {
   private final List<Part> parts = new ArrayList<>();
   private final Map<Expression, Recorder.Output> pointers = new LinkedHashMap<>();
 
-  public InputChanges(TestPlan plan, CppObjects objects) {
+  public InputChanges(TestPlan plan, CppObjects objects, CppEffects effects) {
     this.objects = objects;
     Map<Integer, ObservedValue> states = plan.states();
     for (InputObject object : objects.declared()) {
       ObservedValue after = states.get(object.id());
-      if (after != null) {
+      if (after != null && effects.writes().stream().noneMatch(it -> it.object() == object.id())) {
         for (List<CppValues.Leaf> leaves : CppInitialisers.arrays(objects.leaves(object))) {
           add(
               object.id(),
