@@ -58,7 +58,7 @@ int scaled(unsigned short baud) { return baud / 16; }
             ".fast = 1",
             "farkas_changed_bits(f, on), 1)",
             "expect_int(errno, EINVAL)",
-            "when_probe_lt_0",
+            "when_probe_fails",
             "farkas_returns(probe, ",
             "scaled(9600)");
     assertThat(suite.substring(suite.indexOf("void test_box_take")).split("\n}", -1)[0])

@@ -199,6 +199,18 @@ abstract class FarkasMojo extends AbstractMojo {
     putIfSet(request, prefix + "classes", module.getBuild().getOutputDirectory());
     putIfSet(request, prefix + "tests", module.getBuild().getTestSourceDirectory());
     putIfSet(request, prefix + "surefire", surefire.orElse(null));
+    putIfSet(
+        request,
+        prefix + "encoding",
+        module.getProperties().getProperty("project.build.sourceEncoding"));
+    putIfSet(request, prefix + "arg-line", module.getProperties().getProperty("argLine"));
+    putIfSet(
+        request,
+        prefix + "surefire-xml",
+        Optional.ofNullable(module.getPlugin(SUREFIRE))
+            .map(Plugin::getConfiguration)
+            .map(Object::toString)
+            .orElse(null));
     put(request, prefix + "class-path", module.getTestClasspathElements());
     put(request, prefix + "sources", module.getCompileSourceRoots());
     put(

@@ -18,7 +18,8 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.SearchTime;
+import org.farkas.job.queue.ProjectQueue;
+import org.farkas.job.queue.QueuedFile;
 import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.suite.Suite;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.NullMarked;
 final class ClassRun {
   static final String STATE_FILE = ModuleReport.FILE_NAME;
 
-  private static final long MIN_SEARCH_MILLIS = 500;
+  private static final long MIN_SEARCH_MILLIS = 300;
 
   /** A few long methods need as much time as many short ones. */
   private static final int TARGETS_PER_METHOD = 2;
@@ -103,7 +104,7 @@ final class ClassRun {
   }
 
   /** A stored suite stays as it is. The next run that generates writes its result again. */
-  Project.Done measure(OpenClass subject, SearchTime time) {
+  Project.Done measure(OpenClass subject, QueuedFile time) {
     ClassSubject measured = new ClassSubject(code, subject, options, user, Optional.empty());
     ModuleReport module = measured.summary(write(measured, time, 0));
     store(new State(stored().map(State::fingerprint).orElse(""), "", module));
@@ -133,15 +134,16 @@ final class ClassRun {
    *
    * @param sameCode whether an earlier run has searched for that
    */
-  Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, SearchTime time) {
+  Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, QueuedFile time) {
     ClassFiles files = committed();
     KeptClass kept = new KeptClass(subject.catalog(), subject.trial(), files, project, user::note);
     int byTargets = subject.goals().targets().cardinality() / TARGETS_PER_METHOD;
-    long taken = time.take(entry.methods(), Math.max(entry.methods(), byTargets));
     long share =
         project.totalMillis().isPresent()
-            ? ClassSubject.searchMillis(options, taken, subject.deliveryMillis())
-            : taken;
+            ? ClassSubject.searchMillis(options, time.shareMillis())
+            : ProjectQueue.MILLIS_PER_FUNCTION
+                * Math.max(entry.methods(), byTargets)
+                * (project.deterministic() ? 1 : project.cores());
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }
@@ -157,7 +159,8 @@ final class ClassRun {
                     kept,
                     own.sources().isEmpty() ? files : own.withCopyOf(files),
                     sameCode,
-                    project.policy().checks())));
+                    project.policy().checks(),
+                    project.totalMillis().isPresent())));
     if (!kept.changes().isEmpty() && !own.sources().equals(files.sources())) {
       user.note("the tests named <Class>Test below are installed as <Class>FarkasTest");
     }
@@ -194,7 +197,7 @@ final class ClassRun {
         .anyMatch(file -> !RecordJson.tree(file).has("checked"));
   }
 
-  private Report write(ClassSubject subject, SearchTime time, long searchMillis) {
+  private Report write(ClassSubject subject, QueuedFile time, long searchMillis) {
     try (UnitPipeline.Passage alone = new UnitPipeline(1).enter()) {
       return subject.folder().run(alone, time.whole(), searchMillis).report();
     } finally {

@@ -98,8 +98,10 @@ final class ClassSubject implements Subject, JobOptions {
    *
    * @param files what its folder is to hold if the run writes no suite
    * @param searched whether an earlier run has searched for what they miss
+   * @param hurries whether the class shares a total budget
    */
-  record Committed(KeptClass tests, ClassFiles files, boolean searched, boolean checks) {}
+  record Committed(
+      KeptClass tests, ClassFiles files, boolean searched, boolean checks, boolean hurries) {}
 
   ClassSubject(
       JavaCode code,
@@ -173,7 +175,10 @@ final class ClassSubject implements Subject, JobOptions {
       SuiteBuilder builder =
           new SuiteBuilder(subject.catalog(), goals, launcher, options.assertsAllCalls())
               .adding(additions);
-      long millis = Math.max(MIN_SHRINK_MILLIS, work.budgetMillis() / SHRINK_SHARE);
+      long millis =
+          Math.max(
+              least(MIN_SHRINK_MILLIS, 2 * work.budgetMillis()),
+              work.budgetMillis() / SHRINK_SHARE);
       Suite suite =
           builder.build(
               archive,
@@ -199,6 +204,11 @@ final class ClassSubject implements Subject, JobOptions {
           search.fitness().obstacles()::explain,
           notes);
     }
+  }
+
+  /** The least time of a step after the search, which a total budget may lower. */
+  private long least(long usual, long inHurry) {
+    return committed.filter(Committed::hurries).isPresent() ? Math.min(usual, inHurry) : usual;
   }
 
   private boolean checks() {
@@ -273,7 +283,12 @@ final class ClassSubject implements Subject, JobOptions {
     Work work = unit.allowed(work());
     boolean targets = subject.mutants().isPresent();
     long millis =
-        (long) (STRENGTHENING_SHARE * (searchMillis + subject.deliveryMillis()))
+        (long)
+                (STRENGTHENING_SHARE
+                    * (searchMillis
+                        + least(
+                            subject.deliveryMillis(),
+                            Math.max(0, work.budgetMillis() - searchMillis))))
             + (targets ? work.budgetMillis() / 2 : 0);
     return Optional.of(
             new Strengthening(
@@ -285,10 +300,10 @@ final class ClassSubject implements Subject, JobOptions {
   }
 
   /** The budget of a search, so that it ends in a given time together with the later steps. */
-  static long searchMillis(JavaOptions options, long millis, long deliveryMillis) {
+  static long searchMillis(JavaOptions options, long millis) {
     double strengthening = options.work().strengthen() ? STRENGTHENING_SHARE : 0;
     double mutants = JavaOptions.hasMutants(options.criterion()) ? 1 : 0;
-    return (long) ((millis - (1 + strengthening) * deliveryMillis) / (1 + strengthening + mutants));
+    return (long) (millis / (1 + strengthening + mutants));
   }
 
   private UnitOutcome outcome(
@@ -335,7 +350,9 @@ final class ClassSubject implements Subject, JobOptions {
         work()
             .withBudget(
                 Math.max(
-                    checks() ? CHECK_PROOF_MILLIS : MIN_PROOF_MILLIS,
+                    checks()
+                        ? CHECK_PROOF_MILLIS
+                        : least(MIN_PROOF_MILLIS, unit.allowed(work()).budgetMillis() / 4),
                     unit.allowed(work()).budgetMillis() / PROOF_SHARE));
     List<OutputFile> files = new ArrayList<>();
     if (!checks() || !committed.orElseThrow().files().files().isEmpty()) {

@@ -20,6 +20,7 @@ import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.jvm.run.TestSettings;
 import org.farkas.report.ModuleReport;
 import org.jspecify.annotations.NullMarked;
 
@@ -41,6 +42,7 @@ public record ClassTask(
     int methods,
     JUnit framework,
     int jdkRelease,
+    TestSettings settings,
     String fingerprint,
     boolean sameCode) {
 
@@ -56,6 +58,7 @@ public record ClassTask(
             entry.methods(),
             entry.platform().junit(),
             entry.platform().jdk().release(),
+            entry.platform().settings(),
             fingerprint,
             sameCode);
     Set<Path> sent = new TreeSet<>(classPath);
@@ -66,7 +69,7 @@ public record ClassTask(
     return new Parcel(
         task,
         entry.name(),
-        entry.methods(),
+        entry.weight(),
         sent,
         Set.of(),
         List.of(),
@@ -93,10 +96,10 @@ public record ClassTask(
             new ClassPath(classPath.stream().map(place::of).toList()),
             Path.of(source),
             methods,
-            new TestPlatform(framework, Jdk.find(jdkRelease)));
+            new TestPlatform(framework, Jdk.find(jdkRelease), settings));
     try (JavaCode code = new JavaCode(input, entry)) {
       ClassRun run = new ClassRun(code, entry, options, project, place.user());
-      return run.run(run.open(), fingerprint, sameCode, place.time(project)).report().orElseThrow();
+      return run.run(run.open(), fingerprint, sameCode, place.file(project)).report().orElseThrow();
     }
   }
 }

@@ -2,9 +2,11 @@ package org.farkas.app.jvm;
 
 import static org.farkas.job.options.Values.bad;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.install.JUnitSetup;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
@@ -26,6 +29,7 @@ import org.farkas.job.project.SuitePolicy;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.suite.Javac;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
@@ -41,6 +45,7 @@ final class Installation {
   private final Map<TestFolder.Effect, Integer> counts = new EnumMap<>(TestFolder.Effect.class);
   private final Set<Path> folders = new LinkedHashSet<>();
   private final List<String> remarks = new ArrayList<>();
+  private final Set<String> done = new HashSet<>();
   private final boolean acceptsSome;
   private boolean findings;
 
@@ -86,10 +91,22 @@ final class Installation {
     }
   }
 
-  /** Installs the suites that have passed in a run. An interrupted run installs none. */
+  /** Installs one suite at once, so that an interrupted run does not lose it. */
+  synchronized void finished(JavaCode.Entry entry, ModuleReport report) {
+    BuiltModule module = code.moduleOf(entry).orElseThrow();
+    if (report.changes().isEmpty() && !withoutJunit.containsKey(module)) {
+      try {
+        install(new TestFolder(module), entry);
+      } catch (DiagnosticException e) {
+        DebugLog.failure("the installation is tried again after the run", e);
+      }
+    }
+  }
+
+  /** Installs the other suites that have passed in a run, unless that was interrupted. */
   JavaJob.Result after(ProjectJob.Outcome outcome, UserInterface user) {
     if (outcome.report().interrupted()) {
-      return new JavaJob.Result(outcome, "", outcome.status());
+      return new JavaJob.Result(outcome, done.isEmpty() ? "" : summary(), outcome.status());
     }
     ExitStatus status = outcome.status();
     for (BuiltModule module : build.modules()) {
@@ -118,7 +135,9 @@ final class Installation {
         remarks.add(
             "%s: not installed, because its behaviour has changed; use --accept"
                 .formatted(entry.name()));
-      } else if (report.failures().stream().noneMatch(each -> isAbout(each, entry))) {
+      } else if (!done.contains(entry.name())
+          && Files.exists(options.out().resolve(entry.name()))
+          && report.failures().stream().noneMatch(each -> isAbout(each, entry))) {
         install(folder, entry);
       }
     }
@@ -142,6 +161,7 @@ final class Installation {
                 "%s: not installed, because it needs a library that tests have only at run time: %s"
                     .formatted(entry.name(), each.message())),
         () -> put(folder, entry.name(), suite, "its class has no tests now"));
+    done.add(entry.name());
   }
 
   /** The trial has compiled the suite against the run-time class path, which may have more. */

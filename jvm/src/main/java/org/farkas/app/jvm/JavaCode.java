@@ -25,6 +25,7 @@ import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.jvm.run.WarmTools;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
 
@@ -51,6 +52,8 @@ final class JavaCode implements AutoCloseable {
     JavaBuild build(ModuleFolder module, Path scratch);
   }
 
+  final WarmTools tools = new WarmTools();
+
   private final JavaInput input;
 
   private final ScratchFolder scratch = ScratchFolder.create();
@@ -71,7 +74,13 @@ final class JavaCode implements AutoCloseable {
   record Entry(String name, ClassPath classPath, Path source, int methods, TestPlatform platform) {
     /** The platform with the framework that the user has chosen. */
     TestPlatform platform(Optional<JUnit> framework) {
-      return new TestPlatform(framework.orElse(platform.junit()), platform.jdk());
+      return new TestPlatform(
+          framework.orElse(platform.junit()), platform.jdk(), platform.settings());
+    }
+
+    /** Its claim to a total budget; 1 if it has no branches. */
+    long weight() {
+      return 1 + 4 * ClassUnit.branches(classPath, name);
     }
   }
 
@@ -367,12 +376,14 @@ final class JavaCode implements AutoCloseable {
                       .javaHome()
                       .flatMap(Jdk::at)
                       .filter(each -> each.release() >= release)
-                      .orElseGet(() -> Jdk.find(release)));
+                      .orElseGet(() -> Jdk.find(release)),
+                  module.settings());
         });
   }
 
   @Override
   public void close() {
+    tools.close();
     classPaths.forEach(ClassPath::close);
     scratch.close();
   }

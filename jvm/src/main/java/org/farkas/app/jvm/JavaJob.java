@@ -77,7 +77,12 @@ public final class JavaJob {
               : Optional.empty();
       ProjectJob.Outcome outcome =
           input.isProject()
-              ? classes.run(whole)
+              ? classes.run(
+                  whole,
+                  (entry, report) ->
+                      installation
+                          .filter(_ -> !whole.cancelled())
+                          .ifPresent(it -> it.finished(entry, report)))
               : UnitProject.run(units(code, classes.chosen, options, user), project, user, whole);
       if (input.isProject()) {
         new CommittedFolder(options.out())

@@ -1,9 +1,12 @@
 package org.farkas.app.jvm;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.existing.ClassGap;
@@ -28,6 +31,7 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
+import org.farkas.job.queue.Rank;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Untested;
@@ -36,6 +40,9 @@ import org.jspecify.annotations.NullMarked;
 /** The classes of a Maven or Gradle project, a folder or a jar, as a project run. */
 @NullMarked
 final class JavaProject implements Project {
+
+  /** What it takes to read a class and to try its suite in warm JVMs. */
+  private static final long FIXED_MILLIS = 800;
 
   private final JavaCode code;
   private final FileFilter filter;
@@ -50,6 +57,7 @@ final class JavaProject implements Project {
   private ExitStatus proofs = ExitStatus.DECIDED;
 
   private final ClassFingerprint fingerprints = new ClassFingerprint();
+  private BiConsumer<JavaCode.Entry, ModuleReport> finished = (_, _) -> {};
   private Optional<ProjectTests> tests = Optional.empty();
 
   JavaProject(
@@ -66,20 +74,15 @@ final class JavaProject implements Project {
     this.chosen = choose();
   }
 
-  ProjectJob.Outcome run(Budget whole) {
+  /** Runs all classes, and tells of each one as soon as its suite is written. */
+  ProjectJob.Outcome run(Budget whole, BiConsumer<JavaCode.Entry, ModuleReport> listener) {
+    finished = listener;
     ConflictMarkers.requireNone(options.out());
     if (project.writesSuites()) {
       new OrphanedSuites(code, options).follow(chosen, user::note);
     }
     tests = project.existing().map(_ -> measure(whole));
-    long least =
-        chosen.stream().mapToLong(each -> each.platform().deliveryMillis(each.classPath())).sum()
-            / project.cores();
-    if (project.totalMillis().orElse(least) < least && !project.onlyMeasures()) {
-      user.note(
-          "--total-budget may be exceeded: compiling and trying the suites alone may take %d s"
-              .formatted(least / 1000));
-    }
+
     ProjectJob.Outcome outcome = new ProjectJob(this, project, user, whole).run();
     return new ProjectJob.Outcome(outcome.report(), outcome.status().and(proofs));
   }
@@ -141,6 +144,11 @@ final class JavaProject implements Project {
                     it.methods(),
                     it.platform()))
         .<Source>map(Module::new)
+        // Small classes leave their time to large ones. Those without branches get what is left.
+        .sorted(
+            project.totalMillis().isEmpty()
+                ? (_, _) -> 0
+                : Comparator.comparing(Source::mayWait).thenComparingLong(Source::weight))
         .toList();
   }
 
@@ -198,9 +206,11 @@ final class JavaProject implements Project {
   private final class Module implements Source {
     private final JavaCode.Entry entry;
     private final ClassRun run;
+    private final long weight;
 
     Module(JavaCode.Entry entry) {
       this.entry = entry;
+      this.weight = entry.weight();
       this.run = new ClassRun(code, entry, options, project, user);
     }
 
@@ -211,7 +221,18 @@ final class JavaProject implements Project {
 
     @Override
     public long weight() {
-      return entry.methods();
+      return weight;
+    }
+
+    @Override
+    public long compileMillis() {
+      return weight > 1 ? FIXED_MILLIS : 0;
+    }
+
+    /** Committed tests always run. */
+    @Override
+    public boolean mayWait() {
+      return weight == 1 && !Files.exists(options.out().resolve(entry.name()));
     }
 
     @Override
@@ -220,7 +241,7 @@ final class JavaProject implements Project {
       Path folder = options.out().resolve(entry.name());
       measured.ifPresent(each -> proofs = proofs.and(RefutedProofs.report(each, folder, user)));
       if (project.onlyMeasures()) {
-        return (time, _) -> time.onCore(() -> run.measure(measured.orElseThrow(), time));
+        return (_, file) -> file.call(Rank.SWEEP, () -> run.measure(measured.orElseThrow(), file));
       }
       TestPlatform platform = entry.platform(options.framework());
       String settings =
@@ -237,6 +258,7 @@ final class JavaProject implements Project {
                       platform.junit(),
                       platform.jdk().release())
                   .toString()
+              + (platform.settings().properties().isEmpty() ? "" : platform.settings().properties())
               + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
       String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();
@@ -262,8 +284,12 @@ final class JavaProject implements Project {
       return new Portable() {
         @Override
         public Done run(SearchTime time, QueuedFile file) {
-          return time.onCore(
-              () -> run.run(subject.orElseGet(run::open), fingerprint, sameCode, time));
+          Done done =
+              file.call(
+                  Rank.SWEEP,
+                  () -> run.run(subject.orElseGet(run::open), fingerprint, sameCode, file));
+          done.report().ifPresent(it -> finished.accept(entry, it));
+          return done;
         }
 
         @Override

@@ -13,6 +13,7 @@ import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Launcher;
+import org.farkas.jvm.run.WarmTools;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.suite.JunitTrial;
@@ -35,7 +36,11 @@ record OpenClass(
     Optional<ClassMutants> mutants,
     Optional<ClassGap> gap) {
   static OpenClass of(JavaCode code, JavaCode.Entry entry, JavaOptions options) {
-    return of(code, entry, options.criterion(), options.framework(), options.allowUncontained());
+    OpenClass open =
+        of(code, entry, options.criterion(), options.framework(), options.allowUncontained());
+    // Identity hash codes depend on what a JVM has run before.
+    open.launcher.use(options.work().deterministic() ? WarmTools.NONE : code.tools);
+    return open;
   }
 
   static OpenClass of(

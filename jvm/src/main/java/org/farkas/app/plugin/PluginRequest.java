@@ -24,6 +24,7 @@ import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
+import org.farkas.jvm.run.TestSettings;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -76,7 +77,11 @@ record PluginRequest(Properties properties) {
             .toList(),
         paths(prefix + "tests").getFirst(),
         first("jdk").map(Path::of),
-        first(prefix + "surefire").map(MavenProject::runsJunitPlatform).orElse(true));
+        first(prefix + "surefire").map(MavenProject::runsJunitPlatform).orElse(true),
+        new TestSettings(
+            MavenProject.testProperties(
+                first(prefix + "arg-line").orElse(""), first(prefix + "surefire-xml").orElse("")),
+            first(prefix + "encoding").orElse("")));
   }
 
   private List<Path> paths(String key) {

@@ -54,27 +54,54 @@ public final class ChildMain {
     readable.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
     Optional<String> patch = Optional.ofNullable(System.getProperty(PATCH_PROPERTY));
     patch.ifPresent(readable::add);
-    Wire.send(out, new Messages.Ready(Container.enter(readable, System.getProperty("user.dir"))));
+    Messages.Ready ready =
+        new Messages.Ready(Container.enter(readable, System.getProperty("user.dir")));
+    Wire.send(out, ready);
 
     System.setIn(InputStream.nullInputStream());
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-    patch.ifPresent(_ -> AmbientReads.activate(setup.clockShiftMillis(), SubjectLoader::isOwn));
-    Distances.prepare(setup);
-    Faults.prepare(setup);
+    SubjectLoader.open(setup);
     if (!setup.tests().isEmpty()) {
       SubjectLoader.loadTestLibraries(setup);
     }
-    SubjectLoader loader = new SubjectLoader(setup);
-    Thread.currentThread().setContextClassLoader(loader);
-    Invoker invoker = new Invoker(loader, setup.topClass());
     Watchdog watchdog = new Watchdog(message -> sendLast(out, message));
     Thread.ofPlatform().daemon().start(watchdog);
+    CleanJvm clean = new CleanJvm();
+    while (true) {
+      if (patch.isPresent()) {
+        AmbientReads.activate(setup.clockShiftMillis(), SubjectLoader::isOwn);
+      }
+      try (SubjectLoader loader = new SubjectLoader(setup)) {
+        setup = serve(setup, loader, watchdog, in, out);
+      }
+      if (!clean.restore()) {
+        Runtime.getRuntime().halt(THREADS_EXIT_CODE);
+      }
+      Wire.send(out, ready);
+    }
+  }
+
+  /** Answers the requests for one setup, and returns the next one. */
+  private static Messages.Setup serve(
+      Messages.Setup setup,
+      SubjectLoader loader,
+      Watchdog watchdog,
+      DataInputStream in,
+      DataOutputStream out)
+      throws IOException {
+    Distances.prepare(setup);
+    Faults.prepare(setup);
+    Thread.currentThread().setContextClassLoader(loader);
+    Invoker invoker = new Invoker(loader, setup.topClass());
     VariedRuns varied =
         new VariedRuns(
             loader, watchdog, (request, classes) -> run(request, setup, classes, invoker));
     while (true) {
       Object message = Wire.receive(in);
+      if (message instanceof Messages.Setup next) {
+        return next;
+      }
       if (message instanceof Messages.Wanted wanted) {
         Distances.want(wanted.edges());
         continue;

@@ -18,6 +18,10 @@ public final class Probes {
     return ARRAYS.computeIfAbsent(className, _ -> new boolean[count]);
   }
 
+  static void forget() {
+    ARRAYS.clear();
+  }
+
   /** The probes that were hit since the last call. */
   static BitSet take(Map<String, Integer> offsets) {
     BitSet hit = new BitSet();

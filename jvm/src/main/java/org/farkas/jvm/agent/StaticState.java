@@ -66,6 +66,15 @@ public final class StaticState {
     loader = subject;
   }
 
+  static synchronized void forget() {
+    loader = null;
+    runningInitialisers = 0;
+    ROOTS.clear();
+    ENUM_CONSTANTS.clear();
+    USED.clear();
+    UNDO.clear();
+  }
+
   /** Called after each read and before each write of a static field, named {@code class#field}. */
   public static void access(String name) {
     Root root = ROOTS.get(name);

@@ -13,9 +13,12 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.farkas.jvm.agent.ambient.AmbientReads;
 import org.farkas.jvm.agent.fakes.InlineMocks;
 import org.jspecify.annotations.NullMarked;
@@ -31,9 +34,14 @@ final class SubjectLoader extends URLClassLoader {
 
   private static final AtomicInteger LOADED = new AtomicInteger();
 
-  /** By name, the classes with guards. All loaders of a JVM have the same setup. */
+  /** By name, the classes of the current setup with guards. */
+  private static final Map<String, byte[]> GIVEN = new ConcurrentHashMap<>();
+
+  /** The same for the class path, which stays the same in a JVM. */
   private static final Map<String, byte[]> GUARDED = new ConcurrentHashMap<>();
 
+  private static final Map<String, Optional<URL>> FILES = new ConcurrentHashMap<>();
+  private static @Nullable URLClassLoader jars;
   private static ClassLoader parent = getPlatformClassLoader();
 
   private final Messages.Setup setup;
@@ -86,6 +94,10 @@ final class SubjectLoader extends URLClassLoader {
     return LOADED.get();
   }
 
+  static void forget() {
+    GIVEN.clear();
+  }
+
   static void countLoadedClass() {
     LOADED.incrementAndGet();
   }
@@ -105,7 +117,7 @@ final class SubjectLoader extends URLClassLoader {
     }
     byte[] given = setup.classes().getOrDefault(name, setup.tests().get(name));
     if (given != null) {
-      return guarded(name, given, true);
+      return guarded(name, () -> given, true, GIVEN);
     }
     URL file = fileOf(name);
     if (file == null) {
@@ -115,22 +127,23 @@ final class SubjectLoader extends URLClassLoader {
     URL top = fileOf(setup.topClass());
     boolean own = jar.isEmpty() || (top != null && jar.equals(jarOf(top)));
     return own || libraries == null
-        ? guarded(name, read(name, file), own)
+        ? guarded(name, () -> read(file), own, GUARDED)
         : libraries.loadClass(name);
   }
 
-  private Class<?> guarded(String name, byte[] bytes, boolean own) {
+  private Class<?> guarded(
+      String name, Supplier<byte[]> bytes, boolean own, Map<String, byte[]> known) {
     if (own) {
       ownClasses.add(name);
     }
     boolean decisions = own && AmbientReads.isActive() && !setup.tests().containsKey(name);
     return define(
         name,
-        GUARDED.computeIfAbsent(
-            name,
+        known.computeIfAbsent(
+            name + " " + own,
             _ ->
                 GuardInstrumenter.instrument(
-                    opensFinals ? InlineMocks.opened(bytes) : bytes, own, decisions)));
+                    opensFinals ? InlineMocks.opened(bytes.get()) : bytes.get(), own, decisions)));
   }
 
   /** Whether a class is the project's: from a class folder, or the jar of the class under test. */
@@ -140,7 +153,26 @@ final class SubjectLoader extends URLClassLoader {
   }
 
   private @Nullable URL fileOf(String name) {
-    return findResource(name.replace('.', '/') + ".class");
+    return FILES
+        .computeIfAbsent(
+            name, _ -> Optional.ofNullable(findResource(name.replace('.', '/') + ".class")))
+        .orElse(null);
+  }
+
+  /** Opening all jars again for each loader would take longer than loading its classes. */
+  @Override
+  public @Nullable URL findResource(String name) {
+    return Objects.requireNonNull(jars).findResource(name);
+  }
+
+  @Override
+  public Enumeration<URL> findResources(String name) throws IOException {
+    return Objects.requireNonNull(jars).findResources(name);
+  }
+
+  /** Called once, before the first loader is made. */
+  static void open(Messages.Setup setup) throws MalformedURLException {
+    jars = new URLClassLoader(urls(setup.classPath()), null);
   }
 
   /** Empty for a file in a folder. */
@@ -153,11 +185,11 @@ final class SubjectLoader extends URLClassLoader {
     return defineClass(name, bytes, 0, bytes.length, domain);
   }
 
-  private static byte[] read(String name, URL file) throws ClassNotFoundException {
+  private static byte[] read(URL file) {
     try (InputStream in = file.openStream()) {
       return in.readAllBytes();
     } catch (IOException e) {
-      throw new ClassNotFoundException(name, e);
+      throw new LinkageError("cannot read " + file, e);
     }
   }
 }

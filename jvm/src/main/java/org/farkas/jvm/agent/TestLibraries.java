@@ -24,6 +24,7 @@ public final class TestLibraries extends URLClassLoader {
           "junit.",
           "org.opentest4j.",
           "org.hamcrest.",
+          "org.assertj.",
           "org.mockito.",
           "net.bytebuddy.",
           "org.objenesis.");
@@ -39,7 +40,12 @@ public final class TestLibraries extends URLClassLoader {
   /** A library that is itself under test is left to the subject's loader. */
   TestLibraries(URL[] classPath, String topClass) {
     super(classPath, ClassLoader.getPlatformClassLoader());
-    this.packages = PACKAGES.stream().filter(each -> !topClass.startsWith(each)).toList();
+    this.packages = packagesFor(topClass);
+  }
+
+  /** The packages of the libraries that the tests of a class get. */
+  public static List<String> packagesFor(String topClass) {
+    return PACKAGES.stream().filter(each -> !topClass.startsWith(each)).toList();
   }
 
   /** Called by the JVM if the tests use Mockito. */

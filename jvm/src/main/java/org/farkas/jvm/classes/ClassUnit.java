@@ -36,7 +36,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /** A top-level class with its nested, local and anonymous classes: the unit that gets one suite. */
 @NullMarked
@@ -92,14 +94,33 @@ public final class ClassUnit {
    * constructors.
    */
   public static long methodsWithCode(ClassPath classPath, String name) {
-    return classPath.classesIn(classPath.entryOf(name).orElseThrow()).stream()
-        .filter(each -> each.equals(name) || each.startsWith(name + "$"))
-        .flatMap(each -> classPath.read(each).methods.stream())
+    return methodsOf(classPath, name)
         .filter(
             each ->
                 Stream.of(each.instructions.toArray()).filter(node -> node.getOpcode() >= 0).count()
                     > (each.name.equals("<init>") ? 3 : 0))
         .count();
+  }
+
+  /** About how many branches a class has, without analysing it. */
+  public static long branches(ClassPath classPath, String name) {
+    return methodsOf(classPath, name)
+        .flatMap(it -> Stream.of(it.instructions.toArray()))
+        .mapToLong(
+            each ->
+                switch (each) {
+                  case JumpInsnNode it -> it.getOpcode() == Opcodes.GOTO ? 0 : 2;
+                  case TableSwitchInsnNode it -> it.labels.size();
+                  case LookupSwitchInsnNode it -> it.labels.size();
+                  default -> 0;
+                })
+        .sum();
+  }
+
+  private static Stream<MethodNode> methodsOf(ClassPath classPath, String name) {
+    return classPath.classesIn(classPath.entryOf(name).orElseThrow()).stream()
+        .filter(each -> each.equals(name) || each.startsWith(name + "$"))
+        .flatMap(each -> classPath.read(each).methods.stream());
   }
 
   private void analyse(String name, ClassNode node) {

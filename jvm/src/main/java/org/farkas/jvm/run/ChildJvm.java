@@ -1,5 +1,6 @@
 package org.farkas.jvm.run;
 
+import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -40,17 +41,29 @@ public final class ChildJvm implements AutoCloseable {
   private BitSet wanted = new BitSet();
   private @Nullable Result initialisation;
 
-  private final class Connection {
-    final Process process = launcher.start(environment, setup.tests());
-    final DataInputStream in = new DataInputStream(process.getInputStream());
-    final DataOutputStream out = new DataOutputStream(process.getOutputStream());
+  private static final class Connection implements Closeable {
+    final Process process;
+    final DataInputStream in;
+    final DataOutputStream out;
+
+    /** Whether it has served another setup. */
+    boolean used;
+
     volatile long askedNanos = System.nanoTime();
     volatile boolean waiting;
     boolean prepared;
     @Nullable Result halted;
 
-    Connection() {
+    Connection(Process process) {
+      this.process = process;
+      this.in = new DataInputStream(process.getInputStream());
+      this.out = new DataOutputStream(process.getOutputStream());
       Thread.ofVirtual().start(this::watch);
+    }
+
+    @Override
+    public void close() {
+      process.destroyForcibly().onExit().join();
     }
 
     private void watch() {
@@ -87,7 +100,11 @@ public final class ChildJvm implements AutoCloseable {
     this.launcher = launcher;
     this.environment = environment;
     this.setup = setup;
-    this.connection = new Connection();
+    this.connection =
+        launcher
+            .tools()
+            .take(launcher.kind(environment, setup.tests()), Connection.class)
+            .orElseGet(() -> new Connection(launcher.start(environment, setup.tests())));
   }
 
   /** The run of the static initialiser of the class under test. */
@@ -162,10 +179,16 @@ public final class ChildJvm implements AutoCloseable {
     }
   }
 
-  /** Replaces the process, so that no state of earlier runs is left. */
+  /** Loads all classes again, so that no state of earlier runs is left. */
+  public void reload() {
+    connection.used |= connection.prepared;
+    connection.prepared = false;
+  }
+
+  /** Replaces the process. */
   public void restart() {
-    close();
-    connection = new Connection();
+    connection.close();
+    connection = new Connection(launcher.start(environment, setup.tests()));
   }
 
   private void prepare() {
@@ -175,6 +198,11 @@ public final class ChildJvm implements AutoCloseable {
     try {
       launcher.check(connection.ask(setup, Messages.Ready.class));
     } catch (IOException _) {
+      if (connection.used) {
+        restart();
+        prepare();
+        return;
+      }
       throw DiagnosticException.resources(
           "tool-killed",
           "a JVM for the code under test ended with code %d before it was ready"
@@ -214,6 +242,11 @@ public final class ChildJvm implements AutoCloseable {
 
   @Override
   public void close() {
-    connection.process.destroyForcibly().onExit().join();
+    if (connection.waiting) {
+      connection.close();
+    } else {
+      reload();
+      launcher.tools().keep(launcher.kind(environment, setup.tests()), connection);
+    }
   }
 }

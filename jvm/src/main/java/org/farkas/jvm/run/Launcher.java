@@ -14,7 +14,6 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.OwnSession;
 import org.farkas.jvm.agent.ChildMain;
@@ -57,6 +56,7 @@ public final class Launcher {
   private final boolean exceptions;
   private final boolean allowUncontained;
   private final TestPlatform platform;
+  private WarmTools tools = WarmTools.NONE;
   private volatile List<String> missingProtection = List.of();
 
   /** For code without a build of its own. */
@@ -78,11 +78,38 @@ public final class Launcher {
     this.allowUncontained = allowUncontained;
   }
 
+  /** Lets it reuse the JVMs of other classes, and leave its own to them. */
+  public void use(WarmTools shared) {
+    tools = shared;
+  }
+
+  public WarmTools tools() {
+    return tools;
+  }
+
+  /** Equal for the JVMs that can take each other's place. */
+  List<Object> kind(Environment environment, Map<String, byte[]> tests) {
+    return List.of(
+        environment,
+        unit.classPath().entries(),
+        platform,
+        libraries(tests),
+        TestLibraries.packagesFor(unit.name()));
+  }
+
+  private static List<Path> libraries(Map<String, byte[]> tests) {
+    return tests.isEmpty()
+        ? List.of()
+        : JUnit.needsEngine(text(tests))
+            ? ToolJars.engine()
+            : ToolJars.of(JUnit.usedIn(text(tests)));
+  }
+
   public TestPlatform platform() {
     return platform;
   }
 
-  /** A JVM that runs candidates. It dies with the thread that uses it. */
+  /** A JVM that runs candidates. */
   public ChildJvm forCandidates(Environment environment) {
     return forTests(environment, Map.of());
   }
@@ -168,14 +195,8 @@ public final class Launcher {
       if (usesMockito(tests)) {
         options.addAll(List.of("-javaagent:" + agentJar(), NEWER_CLASS_FILES));
       }
-      List<Path> libraries =
-          tests.isEmpty()
-              ? List.of()
-              : JUnit.needsEngine(text(tests))
-                  ? ToolJars.engine()
-                  : ToolJars.of(JUnit.usedIn(text(tests)));
-      return ChildProcess.start(
-          command(options, libraries, ChildMain.class, List.of(), folder)
+      return WarmTools.start(
+          command(options, libraries(tests), ChildMain.class, List.of(), folder)
               .redirectError(ProcessBuilder.Redirect.DISCARD));
     } catch (IOException e) {
       throw DiagnosticException.resources(
@@ -186,8 +207,9 @@ public final class Launcher {
   }
 
   /** Those that every JDK since Java 8 takes. */
-  static List<String> options(Environment environment, Path folder) {
+  List<String> options(Environment environment, Path folder) {
     return Stream.of(
+            platform.settings().options(),
             OPTIONS,
             environment.options(),
             List.of("-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder))
@@ -220,8 +242,8 @@ public final class Launcher {
     return paths.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
-  private static boolean usesMockito(Map<String, byte[]> tests) {
-    return text(tests).contains("org/mockito/");
+  private boolean usesMockito(Map<String, byte[]> tests) {
+    return !tests.isEmpty() && unit.classPath().hasMockito();
   }
 
   private static String text(Map<String, byte[]> classes) {

@@ -1,7 +1,8 @@
 package org.farkas.jvm.run;
 
-import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,12 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Probes;
+import org.farkas.jvm.agent.TestLibraries;
 import org.farkas.jvm.agent.container.ContainedCommand;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.jspecify.annotations.NullMarked;
@@ -76,10 +78,9 @@ public final class ProjectJvm {
   public List<Run> runAll(List<Messages.RunTest> tests) {
     List<Run> runs = new ArrayList<>();
     try {
-      Path folder = Files.createTempDirectory(launcher.scratch(), "classes");
-      writeClasses(folder);
+
       while (runs.size() < tests.size()) {
-        runs.addAll(runSome(folder, tests.subList(runs.size(), tests.size())));
+        runs.addAll(runSome(tests.subList(runs.size(), tests.size())));
         if (runs.size() < tests.size()) {
           Failure lost =
               new Failure(
@@ -106,11 +107,10 @@ public final class ProjectJvm {
               new ClassReader(bytes).accept(new ClassRemapper(writer, hooks), 0);
               classes.put(name, writer.toByteArray());
             });
-    try (InputStream in = PortableRunner.class.getResourceAsStream("/" + runner + ".class")) {
-      byte[] bytes = Objects.requireNonNull(in).readAllBytes();
-      bytes[7] = Opcodes.V1_8; // the major version
-      classes.put(runner, bytes);
-    }
+    write(classes, folder);
+  }
+
+  private static void write(Map<String, byte[]> classes, Path folder) throws IOException {
     for (Map.Entry<String, byte[]> each : classes.entrySet()) {
       Path file = folder.resolve(each.getKey().replace('.', '/') + ".class");
       Files.createDirectories(file.getParent());
@@ -118,12 +118,89 @@ public final class ProjectJvm {
     }
   }
 
-  private List<Run> runSome(Path classes, List<Messages.RunTest> tests) throws IOException {
-    Path list =
-        Files.write(
-            classes.resolve("tests.txt"),
-            tests.stream().flatMap(each -> Stream.of(each.className(), each.method())).toList());
-    Path output = Files.createTempFile(launcher.scratch(), "results", "");
+  /** A JVM that waits for suites. It can read the folder for their classes. */
+  private record Server(Process process, Path classes, Path errors) implements Closeable {
+    @Override
+    public void close() {
+      process.destroyForcibly().onExit().join();
+    }
+  }
+
+  /** Runs tests up to the first that ends the JVM. */
+  private List<Run> runSome(List<Messages.RunTest> tests) throws IOException {
+    List<Object> kind = launcher.kind(Environment.SEARCH, setup.tests());
+    Optional<Server> warm = launcher.tools().take(kind, Server.class);
+    Server server = warm.isPresent() ? warm.get() : start();
+    Path folder = Files.createTempDirectory(server.classes(), "suite");
+    writeClasses(folder);
+    List<Run> runs = new ArrayList<>();
+    boolean started = false;
+    CompletableFuture<Boolean> timer = timer(server);
+    try {
+      DataOutputStream out = new DataOutputStream(server.process().getOutputStream());
+      out.writeUTF(folder.toString());
+      out.writeInt(tests.size());
+      for (Messages.RunTest each : tests) {
+        out.writeUTF(each.className());
+        out.writeUTF(each.method());
+      }
+      out.flush();
+      DataInputStream in = new DataInputStream(server.process().getInputStream());
+      started = in.readInt() == PortableRunner.MARK;
+      while (started && runs.size() < tests.size() && in.readInt() == PortableRunner.MARK) {
+        runs.add(readRun(in));
+        timer.complete(false);
+        timer = timer(server);
+      }
+    } catch (IOException | IllegalArgumentException _) {
+      // the output ends with the JVM
+    }
+    timer.complete(false);
+    if (runs.size() == tests.size()) {
+      launcher.tools().keep(kind, server);
+      return runs;
+    }
+    server.close();
+    if (warm.isPresent()) {
+      return runSome(tests);
+    }
+    if (!started) {
+      throw notStarted(
+          Files.readAllLines(server.errors(), StandardCharsets.ISO_8859_1).stream()
+              .findFirst()
+              .orElse("it ended with code " + server.process().exitValue()));
+    }
+    return runs;
+  }
+
+  /** Ends the JVM unless it is completed in time. */
+  private static CompletableFuture<Boolean> timer(Server server) {
+    CompletableFuture<Boolean> late =
+        new CompletableFuture<Boolean>()
+            .completeOnTimeout(true, MAX_SILENCE_SECONDS, TimeUnit.SECONDS);
+    var _ =
+        late.thenAccept(
+            it -> {
+              if (it) {
+                server.process().destroyForcibly();
+              }
+            });
+    return late;
+  }
+
+  private Server start() throws IOException {
+    Path classes = Files.createTempDirectory(launcher.scratch(), "classes");
+    String runner = Type.getInternalName(PortableRunner.class);
+    try (InputStream in = PortableRunner.class.getResourceAsStream("/" + runner + ".class")) {
+      byte[] bytes = Objects.requireNonNull(in).readAllBytes();
+      bytes[7] = Opcodes.V1_8; // the major version
+      write(Map.of(runner, bytes), classes);
+    }
+    String shared =
+        "(%s|%s).*"
+            .formatted(
+                PortableRunner.class.getName(),
+                String.join("|", TestLibraries.packagesFor(setup.topClass())));
     Path errors = Files.createTempFile(launcher.scratch(), "errors", "");
     Path folder = Files.createTempDirectory(launcher.scratch(), "jvm");
     List<Path> classPath =
@@ -138,43 +215,23 @@ public final class ProjectJvm {
                     home.resolve("bin/java").toString(),
                     "-XX:+DisplayVMOutputToStderr",
                     "-ea"),
-                Launcher.options(Environment.SEARCH, folder),
+                launcher.options(Environment.SEARCH, folder),
                 options,
                 List.of("-cp", Launcher.joined(classPath.stream()), PortableRunner.class.getName()),
-                List.of(list.toString()))
+                List.of(shared))
             .flatMap(List::stream)
             .toList();
     ProcessBuilder command =
         Launcher.command(
             Stream.concat(
-                    Launcher.options(Environment.SEARCH, folder).stream(),
+                    launcher.options(Environment.SEARCH, folder).stream(),
                     Launcher.OWN_JDK_OPTIONS.stream())
                 .toList(),
             List.of(),
             ContainedCommand.class,
             arguments,
             folder);
-    Process process =
-        ChildProcess.start(command.redirectOutput(output.toFile()).redirectError(errors.toFile()));
-    try {
-      long size = -1;
-      while (size < Files.size(output)) {
-        size = Files.size(output);
-        size = process.waitFor(MAX_SILENCE_SECONDS, TimeUnit.SECONDS) ? Long.MAX_VALUE : size;
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    } finally {
-      process.destroyForcibly().onExit().join();
-    }
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(output)));
-    if (in.available() < Integer.BYTES || in.readInt() != PortableRunner.MARK) {
-      throw notStarted(
-          Files.readAllLines(errors, StandardCharsets.ISO_8859_1).stream()
-              .findFirst()
-              .orElse("it ended with code " + process.exitValue()));
-    }
-    return read(in, tests.size());
+    return new Server(WarmTools.start(command.redirectError(errors.toFile())), classes, errors);
   }
 
   /** Debian links a JDK's settings to {@code /etc}, and conda keeps its libraries beside it. */
@@ -190,18 +247,6 @@ public final class ProjectJvm {
       throw e.getCause();
     }
     return paths;
-  }
-
-  private List<Run> read(DataInputStream in, int tests) {
-    List<Run> runs = new ArrayList<>();
-    try {
-      while (runs.size() < tests && in.readInt() == PortableRunner.MARK) {
-        runs.add(readRun(in));
-      }
-    } catch (IOException | IllegalArgumentException _) {
-      // the output ends with the JVM
-    }
-    return runs;
   }
 
   private Run readRun(DataInputStream in) throws IOException {

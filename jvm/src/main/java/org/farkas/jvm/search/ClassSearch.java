@@ -252,7 +252,7 @@ public final class ClassSearch {
 
   /** Withdraws what the archive covers only because of the state that other candidates left. */
   private void recheck() {
-    jvm.restart();
+    jvm.reload();
     Map<Integer, Evaluation<Candidate>> before = new TreeMap<>(archive.tests());
     before.values().removeIf(each -> each.test().sequence().size() == 0);
     List<Sequence> tests =

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -23,6 +24,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import org.farkas.base.DiagnosticException;
+import org.farkas.jvm.run.WarmTools;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,16 @@ public final class Javac {
    */
   public static Output compile(
       Map<String, String> sources, List<Path> classPath, List<Path> sourceRoots, int release) {
+    return compile(sources, classPath, sourceRoots, release, WarmTools.NONE);
+  }
+
+  /** The same with the jars that an earlier call has opened. */
+  static Output compile(
+      Map<String, String> sources,
+      List<Path> classPath,
+      List<Path> sourceRoots,
+      int release,
+      WarmTools tools) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw DiagnosticException.resources(
@@ -52,10 +64,16 @@ public final class Javac {
     }
     DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
     Map<String, byte[]> classes = new TreeMap<>();
-    try (StandardJavaFileManager files =
-        compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
-      files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
-      files.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourceRoots);
+    List<Object> key = List.of(classPath, sourceRoots, release);
+    Optional<StandardJavaFileManager> warm = tools.take(key, StandardJavaFileManager.class);
+    StandardJavaFileManager files =
+        warm.orElseGet(
+            () -> compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8));
+    try {
+      if (warm.isEmpty()) {
+        files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
+        files.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourceRoots);
+      }
       List<String> options =
           List.of(
               "--release",
@@ -73,6 +91,8 @@ public final class Javac {
           .call();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } finally {
+      tools.keep(key, files);
     }
     return new Output(
         classes,

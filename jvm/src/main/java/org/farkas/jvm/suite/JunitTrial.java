@@ -26,9 +26,10 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Compiles a suite at the subject's release and runs it under JaCoCo's probes in two fresh JVMs,
- * with opposite orders and different time zones, locales and clocks. The second one varies what a
- * test reads of these. If the project has another JDK, the suite runs on that too.
+ * Compiles a suite at the subject's release and runs it under JaCoCo's probes with freshly loaded
+ * classes in two JVMs, with opposite orders and different time zones, locales and clocks. The
+ * second one varies what a test reads of these. If the project has another JDK, the suite runs on
+ * that too.
  */
 @NullMarked
 public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
@@ -201,7 +202,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     if (!junit.isOn(unit.classPath())) {
       classPath.addAll(junit == JUnit.JUNIT4 ? ToolJars.of(junit) : ToolJars.engine());
     }
-    return Javac.compile(sources, classPath, List.of(), unit.release());
+    return Javac.compile(sources, classPath, List.of(), unit.release(), launcher.tools());
   }
 
   private BitSet covered(List<Messages.Result> results) {

@@ -8,7 +8,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,12 +34,6 @@ public record TaskPlace(Path mirror, TaskOrder order, UserInterface user) {
   }
 
   /** The module's time. A total budget in real time is divided here, since tasks share no clock. */
-  public SearchTime time(ProjectOptions options) {
-    return divided(
-        options, (own, total) -> new SearchTime(own, Budget.ofMillis(Long.MAX_VALUE), total));
-  }
-
-  /** The same for a module that is searched in a queue. */
   public QueuedFile file(ProjectOptions options) {
     return divided(
         options,

@@ -118,6 +118,12 @@ public final class QueuedFile {
         : Integer.MAX_VALUE;
   }
 
+  /** Its part of a total budget, for a file that is searched once and on one processor. */
+  public long shareMillis() {
+    queue.allow(this, 0);
+    return Math.min(queue.searchShare(this), spareMillis());
+  }
+
   /** The processor time that its sweeps may plan with. */
   long sweepMillis() {
     return queue.isLimited()

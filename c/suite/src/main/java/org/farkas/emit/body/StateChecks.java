@@ -243,10 +243,10 @@ final class StateChecks {
                             TestTables.cell("expected_errno", ErrorNames.of(it.expected())))));
   }
 
-  /** A variable that no test of the function writes to. */
+  /** A variable that keeps its initial value in all tests of the function. */
   private boolean isNeverWritten(int id) {
     Optional<String> name = test.inputs().object(id).variable();
-    return name.isPresent()
+    return test.inputs().object(id).origin() instanceof InputObject.InitialVariable
         && test.inputs().stubCalls().stream().allMatch(it -> Effect.named(it.function()).isEmpty())
         && request.testsOfSameUnit(test).stream()
             .allMatch(

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.jvm.run.TestSettings;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,7 +27,8 @@ public record BuiltModule(
     List<Path> sources,
     Path testFolder,
     Optional<Path> javaHome,
-    boolean junitPlatform) {
+    boolean junitPlatform,
+    TestSettings settings) {
   /** Builds also name folders that they have not created, and files that hold no classes. */
   public BuiltModule {
     classFolders = usable(classFolders);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Executables;
@@ -21,6 +22,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.jvm.run.TestSettings;
 import org.jspecify.annotations.NullMarked;
 
 /** Has Gradle compile a project, and describe it with the init script {@code describe.gradle}. */
@@ -150,7 +152,13 @@ final class GradleProject {
         paths.apply("sources").stream().map(folder::named).toList(),
         folder.named(Path.of(project.path("testFolder").asText())),
         Optional.of(Path.of(project.path("javaHome").asText())),
-        project.path("junitPlatform").asBoolean());
+        project.path("junitPlatform").asBoolean(),
+        new TestSettings(
+            project
+                .path("properties")
+                .propertyStream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().asText())),
+            project.path("encoding").asText()));
   }
 
   private static Stream<String> texts(JsonNode project, String member) {

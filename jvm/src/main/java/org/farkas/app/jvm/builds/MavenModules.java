@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
+import org.farkas.jvm.run.TestSettings;
 import org.jspecify.annotations.NullMarked;
 
 /** The modules of a project that Maven has built, in the folders that Maven names. */
@@ -85,9 +86,49 @@ final class MavenModules {
               jdk,
               pom.all("build/plugins/plugin")
                   .filter(each -> each.text("artifactId").equals("maven-surefire-plugin"))
-                  .allMatch(each -> MavenProject.runsJunitPlatform(each.text("version")))),
+                  .allMatch(each -> MavenProject.runsJunitPlatform(each.text("version"))),
+              settings(pom)),
           MavenModules::merged);
     }
+  }
+
+  static Map<String, String> properties(String argLine, Stream<Pom> configurations) {
+    Map<String, String> properties = TestSettings.propertiesIn(argLine);
+    for (Pom each : configurations.toList()) {
+      properties.putAll(TestSettings.propertiesIn(each.text("argLine")));
+      properties.putAll(
+          TestSettings.propertiesIn(
+              each.text("properties/configurationParameters")
+                  .replaceAll("(?m)^\\s*(\\S+?)\\s*=\\s*", "-D$1=")));
+      each.all("systemProperties/property")
+          .forEach(it -> properties.put(it.text("name"), it.text("value")));
+      each.all("systemPropertyVariables")
+          .flatMap(it -> it.children().stream())
+          .forEach(it -> properties.put(it.name(), it.text()));
+    }
+    return properties;
+  }
+
+  private static TestSettings settings(Pom pom) {
+    return new TestSettings(
+        properties(pom.text("properties/argLine"), configurations(pom, "maven-surefire-plugin")),
+        configurations(pom, "maven-compiler-plugin")
+            .flatMap(it -> it.all("encoding"))
+            .map(Pom::text)
+            .findFirst()
+            .orElse(pom.text("properties/project.build.sourceEncoding")));
+  }
+
+  private static Stream<Pom> configurations(Pom pom, String plugin) {
+    return pom.all("build/plugins/plugin")
+        .filter(it -> it.text("artifactId").equals(plugin))
+        .flatMap(
+            it ->
+                Stream.concat(
+                    Stream.of(it),
+                    it.all("executions/execution")
+                        .filter(run -> run.text("id").startsWith("default-test"))))
+        .flatMap(it -> it.all("configuration"));
   }
 
   private static BuiltModule merged(BuiltModule first, BuiltModule second) {
@@ -99,7 +140,8 @@ final class MavenModules {
         Stream.concat(first.sources().stream(), second.sources().stream()).distinct().toList(),
         first.testFolder(),
         first.javaHome(),
-        first.junitPlatform());
+        first.junitPlatform(),
+        first.settings());
   }
 
   /** Only the compiler's list of its inputs shows the source folders that plug-ins add. */

@@ -19,20 +19,27 @@ import org.jspecify.annotations.NullMarked;
 record Pom(String name, String text, List<Pom> children) {
   /** The projects of a file; none if it cannot be read. */
   static List<Pom> read(Path file) {
+    try {
+      Pom document = parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+      return Stream.concat(document.all("project"), document.all("projects/project")).toList();
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
+  /** A document; an empty one if the text is no XML. */
+  static Pom parse(String xml) {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     // Maven accepts the entities of HTML, which are common in the names of developers.
     factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
     try {
-      String xml = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      Pom document =
-          element(
-              "",
-              factory.createXMLStreamReader(
-                  new StringReader(xml.substring(Math.max(0, xml.indexOf('<'))))));
-      return Stream.concat(document.all("project"), document.all("projects/project")).toList();
-    } catch (IOException | XMLStreamException _) {
-      return List.of();
+      return element(
+          "",
+          factory.createXMLStreamReader(
+              new StringReader(xml.substring(Math.max(0, xml.indexOf('<'))))));
+    } catch (XMLStreamException _) {
+      return new Pom("", "", List.of());
     }
   }
 

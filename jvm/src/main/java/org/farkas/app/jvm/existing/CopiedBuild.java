@@ -89,7 +89,8 @@ final class CopiedBuild {
         built.sources().stream().map(this::original).toList(),
         original(built.testFolder()),
         built.javaHome(),
-        built.junitPlatform());
+        built.junitPlatform(),
+        built.settings());
   }
 
   private Path original(Path file) {

@@ -85,6 +85,7 @@ public final class AmbientReads extends JdkHook {
     HOOK.isOwn = own;
     HOOK.clockShiftMillis = clockShiftMillis;
     HOOK.active = true;
+    HOOK.readByInitialisers.clear();
     install(HOOK);
   }
 

@@ -1,9 +1,11 @@
 package org.farkas.jvm.agent.container;
 
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,11 +13,17 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,16 +33,49 @@ import org.jspecify.annotations.Nullable;
  * Java 8. So it may use no newer API, no string concatenation, no lambda and no nested class.
  */
 @NullMarked
-public final class PortableRunner {
+public final class PortableRunner extends URLClassLoader {
   /** Starts the output, and each result in it. */
   public static final int MARK = 0xFA12CA5E;
 
   /** A text of this length may have been cut. */
   public static final int MAX_TEXT_LENGTH = 10_000;
 
+  /** With more, a suite has left threads behind, and the JVM takes no other. */
+  private static final int MAX_THREADS = 4;
+
   private static final Map<String, boolean[]> PROBES = new TreeMap<>();
 
-  private PortableRunner() {}
+  private final String shared;
+
+  /**
+   * A loader for one suite.
+   *
+   * @param shared matches the classes that all suites share
+   */
+  private PortableRunner(URL[] classPath, String shared) {
+    super(classPath);
+    this.shared = shared;
+  }
+
+  @Override
+  protected synchronized Class<?> loadClass(String name, boolean resolve)
+      throws ClassNotFoundException {
+    Class<?> known = findLoadedClass(name);
+    if (known != null || name.matches(shared)) {
+      return known != null ? known : getParent().loadClass(name);
+    }
+    try {
+      return getParent().getParent().loadClass(name);
+    } catch (ClassNotFoundException e) {
+      return findClass(name);
+    }
+  }
+
+  /** Its parent has the same class path. */
+  @Override
+  public Enumeration<URL> findResources(String name) {
+    return Collections.emptyEnumeration();
+  }
 
   /** In the place of {@code Probes.of}. */
   public static synchronized boolean[] of(String className, int count) {
@@ -46,28 +87,62 @@ public final class PortableRunner {
     return probes;
   }
 
-  /** The argument is a file with the class and the method of each test, in a line each. */
+  /**
+   * Reads suites from its input: the folder of their classes, the number of tests, and the class
+   * and the method of each.
+   *
+   * @param arguments a pattern for the classes of the test libraries
+   */
   public static void main(String[] arguments) throws IOException {
-    List<String> lines = Files.readAllLines(new File(arguments[0]).toPath());
+    DataInputStream in = new DataInputStream(new FileInputStream(FileDescriptor.in));
     DataOutputStream out = new DataOutputStream(new FileOutputStream(FileDescriptor.out));
     System.setIn(new ByteArrayInputStream(new byte[0]));
     System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.err)));
+    Properties properties = (Properties) System.getProperties().clone();
+    Locale locale = Locale.getDefault();
+    TimeZone zone = TimeZone.getDefault();
+    try {
+      while (Thread.activeCount() <= MAX_THREADS) {
+        List<URL> urls = new ArrayList<>();
+        urls.add(new File(in.readUTF()).toURI().toURL());
+        for (String each :
+            properties.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+          urls.add(new File(each).toURI().toURL());
+        }
+        try (PortableRunner loader = new PortableRunner(urls.toArray(new URL[0]), arguments[0])) {
+          loader.runSuite(in, out);
+        }
+        PROBES.clear();
+        System.setProperties((Properties) properties.clone());
+        Locale.setDefault(locale);
+        TimeZone.setDefault(zone);
+      }
+    } finally {
+      Runtime.getRuntime().halt(0);
+    }
+  }
+
+  private void runSuite(DataInputStream in, DataOutputStream out) throws IOException {
+    String[] names = new String[2 * in.readInt()];
+    for (int i = 0; i < names.length; i++) {
+      names[i] = in.readUTF();
+    }
+    Thread.currentThread().setContextClassLoader(this);
     out.writeInt(MARK);
-    for (int i = 0; i < lines.size(); i += 2) {
-      Throwable failure = run(lines.get(i), lines.get(i + 1));
+    for (int i = 0; i < names.length; i += 2) {
+      Throwable failure = run(names[i], names[i + 1]);
       out.writeInt(MARK);
       out.writeBoolean(failure != null);
       if (failure != null) {
-        writeFailure(out, failure, lines.get(i));
+        writeFailure(out, failure, names[i]);
       }
       writeProbes(out);
     }
-    Runtime.getRuntime().halt(0);
   }
 
-  private static @Nullable Throwable run(String className, String method) {
+  private @Nullable Throwable run(String className, String method) {
     try {
-      invoke(Class.forName(className), method);
+      invoke(Class.forName(className, true, this), method);
       return null;
     } catch (InvocationTargetException e) {
       return e.getCause();

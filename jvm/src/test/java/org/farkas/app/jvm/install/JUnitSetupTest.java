@@ -12,6 +12,7 @@ import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.run.JUnit;
+import org.farkas.jvm.run.TestSettings;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +50,16 @@ class JUnitSetupTest {
     }
     List<Path> path = List.of(folder);
     BuiltModule module =
-        new BuiltModule("m", path, path, path, List.of(), folder, Optional.empty(), platform);
+        new BuiltModule(
+            "m",
+            path,
+            path,
+            path,
+            List.of(),
+            folder,
+            Optional.empty(),
+            platform,
+            TestSettings.DEFAULT);
 
     try (ClassPath classPath = new ClassPath(path)) {
       JUnitSetup setup = new JUnitSetup(tool, module, classPath);

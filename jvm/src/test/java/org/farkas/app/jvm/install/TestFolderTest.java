@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.install.TestFolder.Effect;
 import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.jvm.run.TestSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +49,15 @@ class TestFolderTest {
     tests =
         new TestFolder(
             new BuiltModule(
-                "m", classes, compiled, compiled, List.of(), root, Optional.empty(), true));
+                "m",
+                classes,
+                compiled,
+                compiled,
+                List.of(),
+                root,
+                Optional.empty(),
+                true,
+                TestSettings.DEFAULT));
     file = root.resolve("p/TaxFarkasTest.java");
     assertThat(put(SUITE)).isEqualTo(Effect.ADDED);
   }

@@ -1,0 +1,55 @@
+package org.farkas.jvm.agent;
+
+import java.io.PrintStream;
+import java.util.Locale;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The state of a JVM before any code of the subject has run. Static initialisers may change it. */
+@NullMarked
+final class CleanJvm {
+  /** Threads of the JDK and of Mockito, which run no code of the subject by themselves. */
+  private static final Pattern HARMLESS =
+      Pattern.compile("ForkJoinPool\\.commonPool.*|weak-ref-cleaner.*");
+
+  private final Properties properties = (Properties) System.getProperties().clone();
+  private final Locale locale = Locale.getDefault();
+  private final TimeZone zone = TimeZone.getDefault();
+  private final PrintStream out = System.out;
+  private final Set<Thread> threads = threads();
+
+  /** Prepares the JVM for another class; false if threads or memory of the last one are left. */
+  boolean restore() {
+    Probes.forget();
+    StaticState.forget();
+    SubjectLoader.forget();
+    MutantSwitch.activate(Messages.Mutated.ORIGINAL);
+    System.setProperties((Properties) properties.clone());
+    Locale.setDefault(locale);
+    TimeZone.setDefault(zone);
+    System.setOut(out);
+    System.setErr(out);
+    Thread.setDefaultUncaughtExceptionHandler(null);
+    if (isCrowded()) {
+      System.gc();
+    }
+    return !isCrowded()
+        && threads().stream()
+            .allMatch(it -> threads.contains(it) || HARMLESS.matcher(it.getName()).matches());
+  }
+
+  private static boolean isCrowded() {
+    Runtime runtime = Runtime.getRuntime();
+    return runtime.totalMemory() - runtime.freeMemory() > runtime.maxMemory() / 2;
+  }
+
+  private static Set<Thread> threads() {
+    Thread[] all = new Thread[2 * Thread.activeCount()];
+    return Stream.of(all).limit(Thread.enumerate(all)).collect(Collectors.toSet());
+  }
+}

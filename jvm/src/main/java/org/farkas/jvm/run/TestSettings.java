@@ -1,0 +1,87 @@
+package org.farkas.jvm.run;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.farkas.base.DebugLog;
+import org.farkas.jvm.classes.ClassPath;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How a build compiles and runs its tests.
+ *
+ * @param properties the system properties of its test task
+ * @param encoding of its sources; empty if it depends on the machine
+ */
+@NullMarked
+public record TestSettings(Map<String, String> properties, String encoding) {
+  /** Without a build, sources are UTF-8, as they are for javac. */
+  public static final TestSettings DEFAULT = new TestSettings(Map.of(), "UTF-8");
+
+  /** Trials vary the properties of the JVM, and no secret may end up in an assertion. */
+  private static final Pattern LEFT_OUT =
+      Pattern.compile(
+          "(?i)(javax?|jdk|sun|com\\.sun|user|file|farkas)\\..*|.*(password|secret|token|credential|key$).*");
+
+  private static final Pattern OPTION =
+      Pattern.compile("(?<!\\S)-D([^\\s=]+)(?:=(?:\"([^\"]*)\"|(\\S*)))?");
+
+  public TestSettings {
+    properties = new TreeMap<>(properties);
+    properties
+        .entrySet()
+        .removeIf(
+            it ->
+                LEFT_OUT.matcher(it.getKey()).matches()
+                    || it.getValue().matches("(?s).*[$@]\\{.*"));
+  }
+
+  /** The properties that the options of a JVM set. */
+  public static Map<String, String> propertiesIn(String options) {
+    Map<String, String> found = new TreeMap<>();
+    OPTION
+        .matcher(options)
+        .results()
+        .forEach(
+            it ->
+                found.put(
+                    it.group(1), Objects.toString(it.group(2), Objects.toString(it.group(3), ""))));
+    return found;
+  }
+
+  List<String> options() {
+    return properties.entrySet().stream()
+        .map(it -> "-D" + it.getKey() + "=" + it.getValue())
+        .toList();
+  }
+
+  public boolean isUtf8() {
+    return encoding.matches("(?i)utf-?8");
+  }
+
+  /** Whether JUnit would run all tests of a class on one instance. */
+  public boolean sharesTestInstances(ClassPath classPath) {
+    Properties all = new Properties();
+    for (Path entry : classPath.entries().reversed()) {
+      Path file = entry.resolve("junit-platform.properties");
+      if (Files.isRegularFile(file)) {
+        try (InputStream in = Files.newInputStream(file)) {
+          all.load(in);
+        } catch (IOException | IllegalArgumentException e) {
+          DebugLog.failure("cannot read " + file, e);
+        }
+      }
+    }
+    all.putAll(properties);
+    return all.getProperty("junit.jupiter.testinstance.lifecycle.default", "")
+        .strip()
+        .equalsIgnoreCase("per_class");
+  }
+}
