@@ -41,6 +41,7 @@ final class JavaCommand {
     RunConfiguration forTasks = new RunConfiguration(settings, Settings.NONE, Optional.empty());
     Optional<Supplier<Cluster>> cluster =
         input.isProject() ? SparkArguments.cluster(forTasks, console) : Optional.empty();
+    console.listAllFindings(settings.get(Options.ALL_FINDINGS));
     JavaJob.Result result =
         JavaJob.generate(input, configuration, cluster, console, session.budget());
     if (input.isProject()) {

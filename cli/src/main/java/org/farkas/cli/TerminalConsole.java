@@ -32,6 +32,7 @@ final class TerminalConsole implements UserInterface {
   private final Set<Optional<StackTraceElement>> bugs = new HashSet<>();
   private boolean anySummary;
   private boolean nested;
+  private boolean allFindings;
   private Optional<String> exitCause = Optional.empty();
 
   TerminalConsole(PrintWriter out, PrintWriter err, Style style, List<String> arguments) {
@@ -48,6 +49,10 @@ final class TerminalConsole implements UserInterface {
         new TerminalConsole(new PrintWriter(Writer.nullWriter()), err, Style.PLAIN, arguments);
     quiet.nested = true;
     return quiet;
+  }
+
+  void listAllFindings(boolean all) {
+    allFindings = all;
   }
 
   Style style() {
@@ -76,7 +81,7 @@ final class TerminalConsole implements UserInterface {
       out.println();
     }
     anySummary = true;
-    out.print(Summary.of(report, style));
+    out.print(Summary.of(report, style, allFindings));
     if (!written.isEmpty()) {
       out.println();
       written.forEach(file -> out.println("  " + file));

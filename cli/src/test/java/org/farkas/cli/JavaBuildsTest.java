@@ -107,8 +107,36 @@ class JavaBuildsTest extends ProjectFixture {
     assertThat(project().get("files").valueStream().map(each -> each.get("file").asText()))
         .containsExactly("src/main/java/t/App.java");
     assertSuiteOfApp("org.junit.Test");
-    assertThat(shell("mvn -B -q test")).isZero();
-    assertThat(root().resolve("app/target/surefire-reports/t.AppFarkasTest.txt")).exists();
+    assertThat(said()).contains("Passed in your build: 1 of 1.");
+    assertThat(root().resolve("app/target/surefire-reports/t.AppFarkasTest.txt"))
+        .content()
+        .contains("Failures: 0, Errors: 0");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void suitesFollowThePropertiesOfTheBuildAndAreRemovedIfTheyFailThere() throws Exception {
+    reactor();
+    edit(
+        "pom.xml",
+        "<version>3.5.6</version>",
+        "<version>3.5.6</version><configuration><argLine>-Dwidth=9</argLine><environmentVariables><HEIGHT>4</HEIGHT></environmentVariables></configuration>");
+    file(
+        "app/src/main/java/t/App.java",
+        "package t; class App { int width() { return Integer.getInteger(\"width\", 3); } }");
+    file(
+        "app/src/main/java/t/Other.java",
+        "package t; class Other { boolean isSet() { return new"
+            + " ProcessBuilder().environment().containsKey(\"HEIGHT\"); } }");
+
+    assertThat(run(root().resolve("app"), "--install", "--budget=1s")).as(said()).isEqualTo(1);
+
+    assertThat(text(INSTALLED)).contains("assertEquals(9, ");
+    assertThat(said())
+        .contains(
+            "Passed in your build: 1 of 2",
+            "OtherFarkasTest.java: removed, because it fails in your build");
+    assertThat(root().resolve("app/src/test/java/t/OtherFarkasTest.java")).doesNotExist();
   }
 
   @Test
@@ -166,8 +194,10 @@ class JavaBuildsTest extends ProjectFixture {
 
     assertThat(said()).contains("./gradlew does not start", "Run: gradle spotlessApply");
     assertSuiteOfApp("org.junit.jupiter.api.Test");
-    assertThat(shell("gradle --no-daemon :app:test")).isZero();
-    assertThat(root().resolve("app/build/test-results/test/TEST-t.AppFarkasTest.xml")).exists();
+    assertThat(said()).contains("Passed in your build: 1 of 1.");
+    assertThat(root().resolve("app/build/test-results/test/TEST-t.AppFarkasTest.xml"))
+        .content()
+        .contains("failures=\"0\" errors=\"0\"");
   }
 
   @Test

@@ -218,9 +218,16 @@ class SamplesTest extends ProjectFixture {
   }
 
   @Test
-  void javaRefusesTheOption() throws IOException {
-    assertThat(run(file("A.java", "class A {}\n"), samples("a"))).isEqualTo(2);
-    assertThat(errors.toString()).contains("--samples is for C and C++, not for Java");
+  @InTier(Tier.ALL)
+  void javaGetsTheSamples() throws IOException {
+    Path source =
+        file(
+            "A.java",
+            "class A { static boolean opens(byte[] key) { return new String(key).hashCode() == %d; } }"
+                .formatted(KEY.hashCode()));
+
+    assertThat(run(source, "--budget=1s", samples(KEY))).as(said()).isZero();
+    assertThat(output().resolve("A/tests/ATest.java")).content().contains(KEY);
   }
 
   @Test

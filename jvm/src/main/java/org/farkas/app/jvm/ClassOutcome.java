@@ -159,7 +159,10 @@ final class ClassOutcome implements UnitOutcome {
   /** The most likely faults come first. */
   private List<Map.Entry<String, SearchResult.Fault>> ranked() {
     return findings.entrySet().stream()
-        .sorted(Comparator.comparing(each -> each.getValue().rank()))
+        .sorted(
+            Map.Entry.comparingByValue(
+                Comparator.comparing(SearchResult.Fault::rank)
+                    .thenComparing(it -> !it.kind().equals(Findings.CRASH))))
         .toList();
   }
 

@@ -26,6 +26,7 @@ import org.farkas.job.UnitOutcome;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.Work;
+import org.farkas.job.options.Samples;
 import org.farkas.job.output.OutputFile;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.TestSeeds;
@@ -165,6 +166,7 @@ final class ClassSubject implements Subject, JobOptions {
       ClassSearch search =
           new ClassSearch(subject.catalog(), goals, jvm, budget, work().seed(), progress);
       search.fitness().refuse(additions.deleted());
+      options.samples().map(Samples::read).ifPresent(search.choices()::useSamples);
       TestSeeds seeds = subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE);
       Map<Integer, Evaluation<Candidate>> archive =
           search.run(
@@ -174,7 +176,8 @@ final class ClassSubject implements Subject, JobOptions {
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
       SuiteBuilder builder =
           new SuiteBuilder(subject.catalog(), goals, launcher, options.assertsAllCalls())
-              .adding(additions);
+              .adding(additions)
+              .testingAccessors(subject.mutants().isPresent());
       long millis =
           Math.max(
               least(MIN_SHRINK_MILLIS, 2 * work.budgetMillis()),

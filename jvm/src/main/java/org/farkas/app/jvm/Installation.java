@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.install.BuildTrial;
 import org.farkas.app.jvm.install.JUnitSetup;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
@@ -47,7 +48,10 @@ final class Installation {
   private final List<String> remarks = new ArrayList<>();
   private final Set<String> done = new HashSet<>();
   private final boolean acceptsSome;
+  private final List<Written> written = new ArrayList<>();
   private boolean findings;
+
+  private record Written(TestFolder folder, String className, boolean isNew) {}
 
   /**
    * Checks, before the search, that suites can be installed.
@@ -116,7 +120,42 @@ final class Installation {
         status = status.and(user.failed("", e));
       }
     }
+    // A plugin runs inside the build.
+    if (!written.isEmpty() && code.input().build().isEmpty()) {
+      try {
+        status = status.and(tryInBuild(user));
+      } catch (DiagnosticException e) {
+        status = status.and(user.failed("", e));
+      }
+    }
     return new JavaJob.Result(outcome, summary(), status);
+  }
+
+  /**
+   * A new suite that fails in the build is removed again. An older one may hold the team's edits.
+   */
+  private ExitStatus tryInBuild(UserInterface user) {
+    Path log = options.out().resolve(".farkas-install.log");
+    user.status("", "running the installed suites in the project's build");
+    BuildTrial trial = new BuildTrial(build, log.toAbsolutePath());
+    user.finished("");
+    Map<BuildTrial.Outcome, List<Written>> ends =
+        written.stream()
+            .collect(Collectors.groupingBy(it -> trial.of(it.folder.module(), it.className)));
+    for (Written each : ends.getOrDefault(BuildTrial.Outcome.FAILED, List.of())) {
+      if (each.isNew) {
+        counts.merge(TestFolder.Effect.ADDED, -1, Integer::sum);
+        put(each.folder, each.className, Optional.empty(), "it fails in your build");
+      } else {
+        remarks.add(each.folder.file(each.className) + ": fails in your build");
+      }
+      user.exitCause("exit code 1, because a suite fails in your build; see " + log);
+    }
+    int passed = ends.getOrDefault(BuildTrial.Outcome.PASSED, List.of()).size();
+    remarks.add(
+        "Passed in your build: %d of %d%s"
+            .formatted(passed, written.size(), passed == written.size() ? "." : "; see " + log));
+    return ends.containsKey(BuildTrial.Outcome.FAILED) ? ExitStatus.OPEN : ExitStatus.DECIDED;
   }
 
   private void install(BuiltModule module, ProjectReport report) {
@@ -182,6 +221,9 @@ final class Installation {
             suite,
             RecordFile.read(options.out().resolve(className).resolve(ClassFiles.RECORD)));
     counts.merge(effect, 1, Integer::sum);
+    if (effect == TestFolder.Effect.ADDED || effect == TestFolder.Effect.REPLACED) {
+      written.add(new Written(folder, className, effect == TestFolder.Effect.ADDED));
+    }
     Path file = folder.file(className);
     switch (effect) {
       case ADDED, REPLACED, UNCHANGED -> folders.add(folder.module().testFolder());

@@ -25,6 +25,7 @@ import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.jvm.run.TestSettings;
 import org.farkas.jvm.run.WarmTools;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
@@ -369,7 +370,12 @@ final class JavaCode implements AutoCloseable {
           BuiltModule module = modules.get(classPath);
           int release = ClassPath.release(node);
           return module == null
-              ? TestPlatform.of(classPath)
+              ? new TestPlatform(
+                  TestPlatform.of(classPath).junit(),
+                  Jdk.own(),
+                  isCompiledByFarkas(classPath.entries().getFirst())
+                      ? TestSettings.OF_SOURCES
+                      : TestSettings.DEFAULT)
               : new TestPlatform(
                   new JUnitSetup(build.orElseThrow().tool(), module, classPath).framework(),
                   module

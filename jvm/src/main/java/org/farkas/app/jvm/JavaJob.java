@@ -15,6 +15,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
+import org.farkas.job.options.Values;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.Cluster;
 import org.farkas.job.project.FileFilter;
@@ -52,6 +53,10 @@ public final class JavaJob {
     RunConfiguration configuration = input.isProject() ? all : all.ofOneFile();
     Settings settings = configuration.settings();
     JavaOptions options = JavaSettings.options(settings);
+    if (options.samples().isPresent() && cluster.isPresent()) {
+      throw Values.bad("--samples cannot be used with --spark", "remove one of the options");
+    }
+    options.samples().ifPresent(it -> it.warnings().forEach(user::note));
     String criterion = options.criterion().name();
     ProjectOptions project =
         input.isProject()

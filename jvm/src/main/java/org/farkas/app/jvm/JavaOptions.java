@@ -10,6 +10,7 @@ import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
+import org.farkas.job.options.Samples;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.systems.ExceptionJtExpertSystem;
@@ -25,6 +26,7 @@ public record JavaOptions(
     Criterion criterion,
     JavaStrategy strategy,
     Work work,
+    Optional<Samples> samples,
     boolean assertsAllCalls,
     Optional<JUnit> framework,
     boolean install,

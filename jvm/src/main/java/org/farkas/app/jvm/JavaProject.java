@@ -21,6 +21,7 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.existing.Measurement;
+import org.farkas.job.options.Samples;
 import org.farkas.job.options.Values;
 import org.farkas.job.output.ConflictMarkers;
 import org.farkas.job.output.OutputFolder;
@@ -259,6 +260,7 @@ final class JavaProject implements Project {
                       platform.jdk().release())
                   .toString()
               + (platform.settings().properties().isEmpty() ? "" : platform.settings().properties())
+              + options.samples().map(Samples::hash).orElse("")
               + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
       String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();

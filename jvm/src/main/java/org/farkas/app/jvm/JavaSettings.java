@@ -15,6 +15,7 @@ import org.farkas.job.Work;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.PublishedSystem;
 import org.farkas.job.options.RunOptions;
+import org.farkas.job.options.Samples;
 import org.farkas.job.options.Settings;
 import org.farkas.jvm.generate.Component;
 import org.farkas.jvm.run.JUnit;
@@ -46,6 +47,7 @@ public final class JavaSettings {
         settings.convert(JavaSettings::criterion),
         strategy,
         work.ofPass(work.seed(), 1, work.minimisation()),
+        settings.convert(Samples::of),
         settings.convert(RunOptions::assertsAllCalls),
         settings.convert(JavaSettings::framework),
         settings.get(Options.INSTALL),

@@ -1,6 +1,8 @@
 package org.farkas.jvm.agent;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.jvm.agent.ambient.DecisionInstrumenter;
@@ -13,6 +15,8 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
 
 /**
  * Adds calls of {@link Guards} to a method. It adds no branch, so the stack map frames stay valid.
@@ -20,6 +24,7 @@ import org.objectweb.asm.Opcodes;
 @NullMarked
 final class GuardInstrumenter extends MethodVisitor {
   private static final String GUARDS = "org/farkas/jvm/agent/Guards";
+  private static final String FILE_GUARD = "org/farkas/jvm/agent/FileGuard";
   private static final String STATIC_STATE = "org/farkas/jvm/agent/StaticState";
   private static final String THREAD_POOLS = "org/farkas/jvm/agent/ThreadPools";
   private static final String FAULTS = "org/farkas/jvm/agent/Faults";
@@ -88,17 +93,29 @@ final class GuardInstrumenter extends MethodVisitor {
     super.visitMethodInsn(Opcodes.INVOKESTATIC, GUARDS, name, descriptor, false);
   }
 
-  /**
-   * {@code operands} counts the stack entries from the call's first operand on; 0 if they are not
-   * there.
-   */
-  private void refuse(String owner, String name, String descriptor, int operands) {
+  /** The types of the call's operands are empty if these are not on the stack. */
+  private void refuse(String owner, String name, String descriptor, List<Type> operands) {
     Optional<String> reason = ForbiddenCalls.reason(owner, name, descriptor);
     boolean reads = reason.isEmpty() && ForbiddenCalls.readsFiles(owner, name, descriptor);
-    if (reads && (operands == 1 || operands == 2)) {
-      super.visitInsn(operands == 1 ? Opcodes.DUP : Opcodes.DUP2);
-      super.visitInsn(operands == 1 ? Opcodes.NOP : Opcodes.POP);
-      guard("read", "(Ljava/lang/Object;)V");
+    // The container treats attributes, links and renaming otherwise than the user's machine does.
+    boolean writes =
+        reason.equals(Optional.of(StopReasons.FILE)) && !name.matches("set.*|.*Link|renameTo");
+    if ((reads || writes) && !operands.isEmpty()) {
+      GeneratorAdapter code = new GeneratorAdapter(mv, Opcodes.ACC_STATIC, "", "()V");
+      for (Type each : operands.reversed()) {
+        code.valueOf(each);
+        code.visitMethodInsn(
+            Opcodes.INVOKESTATIC, FILE_GUARD, "hold", "(Ljava/lang/Object;)V", false);
+      }
+      code.push(reason.orElse(StopReasons.FILE_SYSTEM));
+      code.push(name.equals("<init>"));
+      code.visitMethodInsn(
+          Opcodes.INVOKESTATIC, FILE_GUARD, "check", "(Ljava/lang/String;Z)V", false);
+      for (Type each : operands) {
+        code.visitMethodInsn(
+            Opcodes.INVOKESTATIC, FILE_GUARD, "next", "()Ljava/lang/Object;", false);
+        code.unbox(each);
+      }
     } else if (reads || reason.isPresent()) {
       super.visitLdcInsn(reason.orElse(StopReasons.FILE_SYSTEM));
       guard("forbidden", "(Ljava/lang/String;)V");
@@ -192,7 +209,7 @@ final class GuardInstrumenter extends MethodVisitor {
       String name, String descriptor, Handle bootstrap, Object... arguments) {
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i] instanceof Handle method) {
-        refuse(method.getOwner(), method.getName(), method.getDesc(), 0);
+        refuse(method.getOwner(), method.getName(), method.getDesc(), List.of());
         if (isClock(method.getOwner(), method.getName())) {
           arguments[i] = new Handle(method.getTag(), AMBIENT_READS, method.getName(), "()J", false);
         }
@@ -206,11 +223,13 @@ final class GuardInstrumenter extends MethodVisitor {
       int opcode, String owner, String name, String descriptor, boolean onInterface) {
     afterLoad &= owner.equals(FAULTS) && name.matches("cast|reference");
     boolean receiver = opcode != Opcodes.INVOKESTATIC && !name.equals("<init>");
-    refuse(
-        owner,
-        name,
-        descriptor,
-        (org.objectweb.asm.Type.getArgumentsAndReturnSizes(descriptor) >> 2) - (receiver ? 0 : 1));
+    if (owner.startsWith("java")) {
+      List<Type> operands = new ArrayList<>(List.of(Type.getArgumentTypes(descriptor)));
+      if (receiver) {
+        operands.addFirst(Type.getObjectType(opcode == Opcodes.INVOKESPECIAL ? className : owner));
+      }
+      refuse(owner, name, descriptor, operands);
+    }
     if (owner.equals("java/net/URL")
         && descriptor.startsWith("()")
         && name.matches("open.*|getContent")) {

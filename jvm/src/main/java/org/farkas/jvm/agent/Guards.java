@@ -136,13 +136,6 @@ public final class Guards {
     }
   }
 
-  /** Tests may name only files that exist nowhere. */
-  public static void read(@Nullable Object file) {
-    if (file != null && !file.toString().matches("(.*/)?missing-(file|folder)((?!\\.\\.).)*")) {
-      forbidden(StopReasons.FILE_SYSTEM);
-    }
-  }
-
   public static void thrown(Throwable thrown) {
     lastThrown = thrown;
   }

@@ -18,12 +18,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.fakes.ClassFakes;
 import org.farkas.jvm.agent.fakes.Fake;
 import org.farkas.jvm.agent.fakes.FakeClasses;
 import org.farkas.jvm.agent.fakes.Holders;
 import org.farkas.jvm.agent.fakes.PartCall;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.agent.fakes.Style;
+import org.farkas.jvm.agent.inputs.Inputs;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -50,6 +52,18 @@ final class Invoker {
    */
   @Nullable Object invoke(Messages.Call call, @Nullable Object[] arguments, Fake.Log fakes)
       throws ReflectiveOperationException {
+    for (Object each : arguments) {
+      if (each instanceof Fake && !call.name().equals("calls")) {
+        throw new IllegalArgumentException("the mock of a class is no value");
+      }
+    }
+    if (call.owner().equals(Inputs.class.getName())) {
+      try {
+        return invoke(call, arguments);
+      } catch (InvocationTargetException e) {
+        throw new IllegalArgumentException("the input cannot be made", e);
+      }
+    }
     if (call.parts().isEmpty() && call.kind() != Kind.FAKE) {
       return invoke(call, arguments);
     }
@@ -65,7 +79,13 @@ final class Invoker {
           fake.add(each, each.hasValue() ? arguments[next++] : null);
         }
       }
-      made = fake(call, fake, own);
+      Style style = FakeClasses.style(call.name());
+      made = style == Style.STATIC ? fake : fake(call, fake, own);
+      if (style.isOfClass()) {
+        Class.forName(call.owner(), true, loader); // as Mockito does
+        ClassFakes.open(style, call.owner(), made);
+        return fake;
+      }
     } else {
       made = invoke(call, own);
     }
@@ -204,7 +224,7 @@ final class Invoker {
         String name = topClass + "Fake" + members.size();
         Class<?> type =
             loader.define(name, FakeClasses.generate(name, owner, call.name(), call.descriptor()));
-        yield FakeClasses.style(call.name()) == Style.MOCK
+        yield FakeClasses.style(call.name()).isMockito()
             ? FakeClasses.allocator(type)
             : type.getConstructors()[0];
       }

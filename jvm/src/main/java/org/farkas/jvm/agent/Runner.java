@@ -12,7 +12,9 @@ import org.farkas.jvm.agent.Messages.Result;
 import org.farkas.jvm.agent.Messages.Snapshot;
 import org.farkas.jvm.agent.container.JupiterRunner;
 import org.farkas.jvm.agent.container.PortableRunner;
+import org.farkas.jvm.agent.fakes.ClassFakes;
 import org.farkas.jvm.agent.fakes.Fake;
+import org.farkas.jvm.agent.inputs.TestFiles;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -126,7 +128,7 @@ final class Runner {
     Watchdog.enterCall(index);
     invoker.resetOf(call).ifPresent(resets::add);
     results[index] = invoker.invoke(call, arguments, fakes);
-    present.set(index, results[index] != null);
+    present.set(index, results[index] != null && !(results[index] instanceof Fake));
     if (results[index] instanceof String text) {
       Distances.saw(text);
     }
@@ -180,6 +182,8 @@ final class Runner {
     List<Object> seen = new ArrayList<>(Distances.takeSeen());
     patterns.forEach(each -> seen.add(new Snapshot(Snapshot.Form.TEXT, each)));
     ThreadPools.shutDown();
+    TestFiles.delete();
+    ClassFakes.close();
     Distances.takeComparisons();
     Guards.begin(Integer.MAX_VALUE);
     resets.forEach(each -> attempt(() -> invoke(each, null)));

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.farkas.jvm.agent.ambient.AmbientReads;
+import org.farkas.jvm.agent.fakes.CallSites;
 import org.farkas.jvm.agent.fakes.InlineMocks;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +144,11 @@ final class SubjectLoader extends URLClassLoader {
             name + " " + own,
             _ ->
                 GuardInstrumenter.instrument(
-                    opensFinals ? InlineMocks.opened(bytes.get()) : bytes.get(), own, decisions)));
+                    opensFinals
+                        ? InlineMocks.opened(own ? CallSites.prepared(bytes.get()) : bytes.get())
+                        : bytes.get(),
+                    own,
+                    decisions)));
   }
 
   /** Whether a class is the project's: from a class folder, or the jar of the class under test. */

@@ -1,6 +1,9 @@
 package org.farkas.jvm.agent;
 
+import java.io.IOException;
 import java.lang.reflect.Array;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,9 +11,13 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.fakes.Fake;
+import org.farkas.jvm.agent.inputs.TestFiles;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +91,15 @@ public final class Views {
 
   public static List<?> collected(Stream<?> all) {
     return drained(all.iterator());
+  }
+
+  public static String fileText(Path file) throws IOException {
+    return Files.readString(Optional.of(file).filter(TestFiles::holds).orElseThrow());
+  }
+
+  public static @Nullable Object futureValue(Future<?> future)
+      throws InterruptedException, ExecutionException {
+    return Optional.of(future).filter(Future::isDone).orElseThrow().get();
   }
 
   public static boolean equalHashes(Object value, Object twin) {

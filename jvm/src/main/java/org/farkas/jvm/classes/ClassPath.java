@@ -7,6 +7,7 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -20,8 +21,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.jvm.agent.fakes.InlineMocks;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
@@ -36,7 +39,13 @@ public final class ClassPath implements AutoCloseable {
 
   private static final int VERSION_OF_JAVA_0 = 44;
 
+  private static final int MAX_READ_TESTS = 300;
+  private static final long MAX_RESOURCE_BYTES = 64 << 10;
+
   private final List<Path> entries;
+  private final boolean oldJupiter;
+  private @Nullable List<String> testResources;
+  private @Nullable Boolean assertJ;
   private final URLClassLoader loader;
   private final Map<Path, List<String>> names = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> deprecated = new ConcurrentHashMap<>();
@@ -49,6 +58,9 @@ public final class ClassPath implements AutoCloseable {
         new URLClassLoader(
             this.entries.stream().map(ClassPath::url).toArray(URL[]::new),
             ClassLoader.getPlatformClassLoader());
+    this.oldJupiter =
+        loader.findResource("org/junit/jupiter/api/Test.class") != null
+            && loader.findResource("org/junit/jupiter/api/io/TempDir.class") == null;
   }
 
   private static URL url(Path entry) {
@@ -61,6 +73,51 @@ public final class ClassPath implements AutoCloseable {
 
   public List<Path> entries() {
     return entries;
+  }
+
+  /** Jupiter has them since 5.4. */
+  public boolean hasTemporaryFolders() {
+    return !oldJupiter;
+  }
+
+  /**
+   * Whether at least as many of the project's own tests use AssertJ as use {@code assertEquals}.
+   */
+  public synchronized boolean prefersAssertJ() {
+    if (assertJ == null) {
+      List<String> tests =
+          entryOf("org.assertj.core.api.Assertions").isEmpty()
+              ? List.of()
+              : entries.stream()
+                  .filter(it -> it.endsWith("test-classes") || it.endsWith("java/test"))
+                  .flatMap(it -> ProjectFiles.below(it, ".class").stream())
+                  .filter(it -> !it.toString().contains("FarkasTest"))
+                  .limit(MAX_READ_TESTS)
+                  .map(it -> ProjectFiles.text(it, StandardCharsets.ISO_8859_1))
+                  .toList();
+      assertJ =
+          tests.stream().filter(it -> it.contains("org/assertj/")).count()
+              >= Math.max(1, tests.stream().filter(it -> it.contains("assertEquals")).count());
+    }
+    return assertJ;
+  }
+
+  /** The names of some small files among the resources of the project's tests. */
+  public synchronized List<String> testResources() {
+    if (testResources == null) {
+      testResources =
+          entries.stream()
+              .filter(it -> it.endsWith("test-classes") || it.endsWith("resources/test"))
+              .flatMap(
+                  folder ->
+                      ProjectFiles.below(folder, "").stream()
+                          .filter(it -> it.toFile().length() <= MAX_RESOURCE_BYTES)
+                          .map(it -> folder.relativize(it).toString()))
+              .filter(it -> !it.matches(".*\\.class|(META-INF|mockito|log|junit|application).*"))
+              .sorted()
+              .toList();
+    }
+    return testResources;
   }
 
   /** The binary names of the classes in one entry, sorted. */

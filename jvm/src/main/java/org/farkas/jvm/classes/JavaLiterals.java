@@ -1,10 +1,11 @@
 package org.farkas.jvm.classes;
 
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes boxed primitives and strings as Java source, in ASCII. */
+/** Writes boxed primitives and strings as Java source. */
 @NullMarked
 public final class JavaLiterals {
   private static final Map<Object, String> NAMED =
@@ -35,6 +36,19 @@ public final class JavaLiterals {
     };
   }
 
+  /** Source text that every encoding can hold. */
+  public static String inAscii(String source) {
+    return source
+        .chars()
+        .mapToObj(it -> it > '~' ? "\\u%04x".formatted(it) : Character.toString(it))
+        .collect(Collectors.joining());
+  }
+
+  /** Invisible and combining characters stay escaped. */
+  private static boolean isReadable(char letter) {
+    return String.valueOf(letter).matches("[\\p{L}\\p{N}\\p{P}\\p{S}&&[^\\x{fffd}]]");
+  }
+
   private static String quoted(String text, char quote) {
     StringBuilder out = new StringBuilder().append(quote);
     for (int i = 0; i < text.length(); i++) {
@@ -42,7 +56,7 @@ public final class JavaLiterals {
       int escape = "\b\t\n\f\r\\".indexOf(letter);
       if (escape >= 0 || letter == quote) {
         out.append('\\').append(escape >= 0 ? "btnfr\\".charAt(escape) : quote);
-      } else if (letter < ' ' || letter > '~') {
+      } else if (letter < ' ' || (letter > '~' && !isReadable(letter))) {
         out.append("\\u%04x".formatted((int) letter));
       } else {
         out.append(letter);

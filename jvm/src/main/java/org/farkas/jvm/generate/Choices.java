@@ -51,6 +51,21 @@ public interface Choices {
     return Optional.empty();
   }
 
+  /** Whether the test in the making gets objects without gaps, and with matching ids. */
+  default boolean isComplete() {
+    return false;
+  }
+
+  /** At times the contents of a file of {@code --samples}. */
+  default Optional<byte[]> sample() {
+    return Optional.empty();
+  }
+
+  /** Whether the code that it aims at makes files of names. */
+  default boolean opensFiles() {
+    return false;
+  }
+
   /** Whether runs have shown that a method of a fake, or a property, needs a value. */
   default boolean isNeeded(Member member) {
     return false;

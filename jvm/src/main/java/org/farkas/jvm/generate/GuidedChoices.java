@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.agent.StopReasons;
@@ -32,6 +33,10 @@ import org.jspecify.annotations.NullMarked;
 /** The choices of the default search. They learn from runs which operations and objects work. */
 @NullMarked
 public final class GuidedChoices implements Choices {
+  private static final Pattern FILE_OF_NAME =
+      Pattern.compile(
+          "java\\.(io\\.\\w*File\\w*\\.<init>|nio\\.file\\.Paths?\\.(get|of))\\(Ljava/lang/String;");
+  private static final long ID = 7;
   private static final int MAX_KNOWN = 40;
   private static final int MIN_FAILURES = 5;
   private static final int MAX_FAILURES = 20;
@@ -66,13 +71,17 @@ public final class GuidedChoices implements Choices {
   private final Set<String> slowSetters = new HashSet<>();
   private Focus focus;
   private boolean stalled;
+  private boolean complete;
+  private List<byte[]> samples = List.of();
+  private final Documents documents;
 
-  private record Focus(Seeds constants, List<Class<?>> types, Usage usage) {}
+  private record Focus(Seeds constants, List<Class<?>> types, Usage usage, boolean opensFiles) {}
 
   public GuidedChoices(Catalog catalog, RandomGenerator random) {
     this.catalog = catalog;
     this.random = random;
-    this.focus = new Focus(new Seeds(), List.of(), catalog.usage());
+    this.focus = new Focus(new Seeds(), List.of(), catalog.usage(), false);
+    this.documents = new Documents(catalog.unit(), this);
     this.literals = new Literals(this, random, catalog.unit().constants());
   }
 
@@ -95,7 +104,40 @@ public final class GuidedChoices implements Choices {
       each.constants().forEach(constants::add);
       each.types().forEach(name -> catalog.visible(name).ifPresent(types::add));
     }
-    return new Focus(constants, types, catalog.usageAround(method));
+    return new Focus(
+        constants,
+        types,
+        catalog.usageAround(method),
+        related.stream()
+            .flatMap(it -> it.calls().stream())
+            .anyMatch(
+                it ->
+                    FILE_OF_NAME
+                        .matcher(it.owner() + "." + it.name() + it.descriptor())
+                        .lookingAt()));
+  }
+
+  public void useSamples(List<byte[]> contents) {
+    samples = contents;
+  }
+
+  @Override
+  public Optional<byte[]> sample() {
+    return !samples.isEmpty() && chance(0.3) ? Optional.of(any(samples)) : Optional.empty();
+  }
+
+  void setComplete(boolean now) {
+    complete = now;
+  }
+
+  @Override
+  public boolean isComplete() {
+    return complete;
+  }
+
+  @Override
+  public boolean opensFiles() {
+    return focus.opensFiles();
   }
 
   @Override
@@ -240,7 +282,7 @@ public final class GuidedChoices implements Choices {
       return Optional.of(any(adopted));
     }
     List<Class<?>> classes =
-        chance(0.4)
+        !complete && chance(0.4)
             ? knownClasses.stream().filter(type.raw()::isAssignableFrom).toList()
             : List.of();
     if (classes.isEmpty()) {
@@ -261,17 +303,35 @@ public final class GuidedChoices implements Choices {
 
   @Override
   public Object literal(Class<?> type) {
-    return literals.next(type);
+    Object value =
+        (type == String.class
+                ? sample()
+                    .flatMap(InputBuilder::asText)
+                    .or(() -> documents.next(focus.constants().strings))
+                : Optional.empty())
+            .map(Object.class::cast)
+            .orElseGet(() -> literals.next(type));
+    if (!complete) {
+      return value;
+    }
+    return switch (value) {
+      case Long _ -> chance(0.9) ? ID : value;
+      case String text -> text.isBlank() || chance(0.4) ? "a" : text;
+      case Number number
+          when !(number.doubleValue() > 0 && number.doubleValue() < Short.MAX_VALUE) ->
+          Numbers.as(value.getClass(), ID);
+      default -> value;
+    };
   }
 
   @Override
   public boolean passesNull() {
-    return chance(0.06);
+    return !complete && chance(0.06);
   }
 
   @Override
   public int length() {
-    return chance(0.05) ? random.nextInt(20) : random.nextInt(5);
+    return complete ? (chance(0.8) ? 1 : 2) : chance(0.05) ? random.nextInt(20) : random.nextInt(5);
   }
 
   @Override

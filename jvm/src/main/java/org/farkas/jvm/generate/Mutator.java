@@ -1,5 +1,7 @@
 package org.farkas.jvm.generate;
 
+import java.io.DataOutput;
+import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import org.farkas.jvm.agent.fakes.Holders;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.EntryPoints;
+import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
@@ -25,10 +28,12 @@ import org.jspecify.annotations.Nullable;
 public final class Mutator {
   private static final int MAX_STEPS = 80;
   private static final int MAX_REPEATS = 20;
+  private static final int ATTEMPTS_WITH_REAL_CLASSES = 20;
 
   private final Catalog catalog;
   private final GuidedChoices choices;
   private final RandomGenerator random;
+  private final Map<MethodFacts, Integer> attempts = new HashMap<>();
   private final PartMutator parts;
   private final ValueMutator flows;
   private final ArgumentMutator arguments;
@@ -47,11 +52,60 @@ public final class Mutator {
   /** A new test that calls the method, if it can be reached. */
   public Sequence create(MethodFacts method) {
     choices.focus(method, Sequence.EMPTY);
-    Sequence test = withHolders(appendEntry(Sequence.EMPTY, method), method);
+    choices.setComplete(attempts.merge(method, 1, Integer::sum) == 1 || choices.chance(0.3));
+    Sequence test = withHolders(appendEntry(written(method), method), method);
+    test = choices.chance(0.4) ? withClassMocks(test, method) : test;
+    choices.setComplete(false);
     while (test.size() > 0 && choices.chance(0.35)) {
       test = insertCall(test, method);
     }
     return test;
+  }
+
+  /** At times a call that writes bytes, if the method reads some. */
+  private Sequence written(MethodFacts method) {
+    SequenceBuilder builder = builder(Sequence.EMPTY, 0);
+    if (method.descriptor().matches(".*(InputStream;|DataInput;|\\[B).*\\).*")
+        && choices.chance(0.25)) {
+      List<Operation> writers =
+          catalog.entryPoints().all().stream()
+              .filter(
+                  it ->
+                      it.result() == byte[].class
+                          || it.parameters().stream()
+                              .anyMatch(
+                                  type ->
+                                      OutputStream.class.isAssignableFrom(type)
+                                          || type == DataOutput.class))
+              .toList();
+      if (!writers.isEmpty()) {
+        builder.call(choices.any(writers), false);
+      }
+    }
+    return builder.sequence();
+  }
+
+  /** The test with a longer stream, if its code has asked for more; else the same. */
+  public Sequence grown(Sequence test, Messages.Result run) {
+    return InputBuilder.grown(catalog, choices, test, run.thrown());
+  }
+
+  /** Mocks static calls and new objects, once the real ones have left a goal of the method open. */
+  private Sequence withClassMocks(Sequence test, MethodFacts method) {
+    if (test.size() == 0 || attempts.getOrDefault(method, 0) < ATTEMPTS_WITH_REAL_CLASSES) {
+      return test;
+    }
+    SequenceBuilder builder = builder(test, choices.chance(0.3) ? 0 : test.size() - 1);
+    for (Operation each : catalog.classMocks().around(method)) {
+      if (test.steps().stream().noneMatch(it -> it.operation() == each) && choices.chance(0.8)) {
+        Step mock =
+            builder
+                .parts()
+                .completed(new Step(0, each, JavaType.of(each.owner()), List.of(), List.of()), 1);
+        builder.insert(mock, mock.arguments());
+      }
+    }
+    return builder.sequence();
   }
 
   /** Mostly sets what the method reads from a holder, such as the current user. */
@@ -78,6 +132,7 @@ public final class Mutator {
     if (test.size() == 0) {
       return create(method);
     }
+    attempts.merge(method, 1, Integer::sum);
     choices.focus(method, test);
     Sequence changed = hint != null && choices.chance(0.35) ? arguments.towards(test, hint) : test;
     for (int tries = 0;
@@ -121,7 +176,10 @@ public final class Mutator {
   }
 
   private Sequence change(Sequence test, MethodFacts method) {
-    Sequence withParts = choices.chance(0.06) ? flows.linked(test) : parts.change(test);
+    Sequence withParts =
+        choices.chance(0.06)
+            ? flows.linked(test)
+            : choices.chance(0.05) ? withClassMocks(test, method) : parts.change(test);
     if (!withParts.equals(test)) {
       return withParts;
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.PartKind;
+import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -57,10 +58,10 @@ final class PartBuilder {
           step.operation().fakedMethods().size() <= FEW_METHODS
               && !catalog.collaborators().includes(step.type().raw());
       for (Method each : usage().calledOn(step.operation())) {
-        step = choices.chance(0.92) ? withAnswers(step, each) : step;
+        step = choices.isComplete() || choices.chance(0.92) ? withAnswers(step, each) : step;
       }
       for (Method each : step.operation().fakedMethods()) {
-        if ((few || choices.isNeeded(each))
+        if (((few && !step.operation().style().isOfClass()) || choices.isNeeded(each))
             && each.getReturnType() != void.class
             && !step.answered().contains(each)) {
           step = withAnswers(step, each);
@@ -75,17 +76,21 @@ final class PartBuilder {
       boolean optional =
           catalog.collaborators().includes(each.propertyType())
               && !catalog.collaborators().isRequired(each.propertyType());
-      step = optional && choices.chance(0.1) ? step : withProperty(step, each, depth);
+      step =
+          optional && !choices.isComplete() && choices.chance(0.1)
+              ? step
+              : withProperty(step, each, depth);
     }
     List<Part> properties = catalog.settables().propertiesOf(step.type().raw());
     if (properties.isEmpty() || choices.usage().isEmpty()) {
       return step;
     }
-    double read = choices.chance(0.7) ? 0.95 : 0.5;
-    double other = choices.chance(0.15) ? 0.8 : 0;
+    double read = choices.isComplete() ? 1 : choices.chance(0.7) ? 0.95 : 0.5;
+    double other = choices.isComplete() && depth <= 3 ? 1 : choices.chance(0.15) ? 0.8 : 0;
     for (Part each : properties) {
-      boolean simple = JdkTypes.isAtomic(each.propertyType()) || depth < 3;
-      if (step.parts().size() < MAX_PROPERTIES
+      boolean simple =
+          JdkTypes.isAtomic(each.propertyType()) || depth < (choices.isComplete() ? 2 : 3);
+      if ((step.parts().size() < MAX_PROPERTIES || (choices.isComplete() && isWanted(each)))
           && choices.chance(isWanted(each) ? read : simple ? other : 0)) {
         step = withProperty(step, each, depth);
       }
@@ -195,7 +200,9 @@ final class PartBuilder {
 
   private Optional<Part> answer(Step fake, Method method) {
     Class<?> result = Signatures.returnOfFake(fake.type(), method, null).raw();
-    if (!exceptions(method).isEmpty() && choices.chance(result == void.class ? 0.5 : 0.1)) {
+    if (!exceptions(method).isEmpty()
+        && !choices.isComplete()
+        && choices.chance(result == void.class ? 0.5 : 0.1)) {
       return Optional.of(Part.of(PartKind.THROW, method));
     }
     List<Part> functions = functions(fake, method);
@@ -212,6 +219,7 @@ final class PartBuilder {
     if (result != Object.class
         && result.isAssignableFrom(fake.type().raw())
         && !fake.operation().isFunction()
+        && fake.operation().style() != Style.STATIC
         && choices.chance(0.8)) {
       return Optional.of(Part.of(PartKind.SELF, method));
     }
@@ -295,7 +303,9 @@ final class PartBuilder {
         part.kind() == PartKind.RETURN
             ? !raw.isPrimitive() && raw != Optional.class && JdkTypes.container(raw).isEmpty()
             : catalog.collaborators().includes(raw) && !catalog.collaborators().isRequired(raw);
-    if (checked ? choices.chance(0.25) : nullable && choices.chance(0.08)) {
+    if (checked
+        ? choices.chance(0.25)
+        : nullable && !choices.isComplete() && choices.chance(0.08)) {
       return Value.NULL;
     }
     if (raw == String.class

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.inputs.Inputs;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -31,6 +32,7 @@ public final class SequenceBuilder {
   private final Choices choices;
   private final Signatures signatures;
   private final PartBuilder parts;
+  private final InputBuilder inputs;
   private final List<Step> steps;
   private int position;
   private int nextId;
@@ -41,6 +43,7 @@ public final class SequenceBuilder {
     this.choices = choices;
     this.signatures = new Signatures(catalog, choices.random());
     this.parts = new PartBuilder(catalog, choices, this);
+    this.inputs = new InputBuilder(catalog, choices, this);
     this.steps = new ArrayList<>(sequence.steps());
     this.position = position;
     this.nextId = 1 + steps.stream().mapToInt(Step::id).max().orElse(0);
@@ -103,10 +106,17 @@ public final class SequenceBuilder {
     }
     List<Value> arguments = new ArrayList<>();
     for (JavaType each : signature.parameters()) {
-      arguments.add(
+      Value value =
           receiver != null && arguments.isEmpty()
               ? receiver.result()
-              : argument(operation, arguments.size(), each, depth));
+              : argument(operation, arguments.size(), each, depth);
+      boolean twice =
+          value instanceof Value.Reference
+              && arguments.contains(value)
+              && choices.isComplete()
+              && !JdkTypes.isAtomic(each.raw());
+      arguments.add(
+          twice ? instance(each, depth + 1).<Value>map(Step::result).orElse(value) : value);
     }
     if (operation.needsObject() && arguments.getFirst().equals(Value.NULL)) {
       return Optional.empty();
@@ -150,8 +160,16 @@ public final class SequenceBuilder {
         && catalog.collaborators().includes(type.raw())) {
       return Value.NULL; // only the methods that the fake overrides would use it
     }
+    Optional<Step> name =
+        type.raw() == String.class && catalog.isUnderTest(operation.owner())
+            ? inputs.fileName()
+            : Optional.empty();
+    if (name.isPresent()) {
+      return name.get().result();
+    }
     boolean required =
         jdk
+            || operation.owner() == Inputs.class
             || (index == 0 && operation.needsObject())
             || catalog.collaborators().isRequired(type.raw());
     if (!type.raw().isPrimitive()
@@ -199,17 +217,22 @@ public final class SequenceBuilder {
     return instance(type, depth).<Value>map(Step::result).orElse(Value.NULL);
   }
 
+  private int maxDepth() {
+    return MAX_DEPTH + (choices.isComplete() ? 2 : 0);
+  }
+
   /** Makes a new object. */
   public Optional<Step> instance(JavaType type, int depth) {
     Class<?> raw = type.raw();
-    if (depth > MAX_DEPTH || steps.size() > MAX_STEPS) {
+    if (depth > maxDepth() || steps.size() > MAX_STEPS) {
       return Optional.empty();
     }
     if (raw == Class.class || raw == java.lang.reflect.Type.class) {
       return Optional.of(classLiteral(type));
     }
-    return layoutOf(type)
-        .map(layout -> elements(layout, depth))
+    return inputs
+        .of(raw, depth)
+        .or(() -> layoutOf(type).map(layout -> elements(layout, depth)))
         .or(() -> choices.known(type).map(known -> append(known.getValue()).get(known.getKey())))
         .or(() -> construct(type, depth));
   }
@@ -242,7 +265,7 @@ public final class SequenceBuilder {
   }
 
   private Optional<Step> construct(JavaType type, int depth) {
-    if (depth > MAX_DEPTH + 1) {
+    if (depth > maxDepth() + 1) {
       return Optional.empty();
     }
     for (int attempt = 0; attempt < (depth < 2 ? ATTEMPTS : 1); attempt++) {

@@ -32,6 +32,9 @@ sealed interface Change {
   /** A call's argument at this position and the next one change places. */
   record Swap(int position) implements Change {}
 
+  /** A call gets an empty value for the argument at this position. */
+  record Dropped(int position, @Nullable Object value) implements Change {}
+
   /** A primitive local variable keeps its value. */
   record KeptLocal(Type type) implements Change {}
 

@@ -191,11 +191,16 @@ final class MutantFinder {
     List<Type> arguments = List.of(Type.getArgumentTypes(call.desc));
     String text = expressions.operation(call);
     IntFunction<String> argument = i -> expressions.nestedOperand(call, arguments.size() - 1 - i);
+    boolean leaves =
+        !call.owner.startsWith("java/")
+            && !call.owner.matches(".*(Exception|Error)")
+            && (call.getOpcode() == Opcodes.INVOKEINTERFACE
+                || (call.name.equals("<init>") && !method.name().equals("<init>")));
     IntStream.range(0, SYMMETRIC.matcher(call.name).matches() ? 0 : arguments.size() - 1)
         .filter(i -> arguments.get(i).equals(arguments.get(i + 1)))
         .filter(i -> !arguments.get(i).equals(OBJECT)) // these are mostly different generic types
         .filter(i -> !argument.apply(i).equals(argument.apply(i + 1)))
-        .limit(1)
+        .limit(leaves ? arguments.size() : 1)
         .forEach(
             i ->
                 add(
@@ -206,6 +211,9 @@ final class MutantFinder {
                     text.replace(
                         argument.apply(i) + ", " + argument.apply(i + 1),
                         argument.apply(i + 1) + ", " + argument.apply(i))));
+    for (int i = 0; leaves && i < arguments.size(); i++) {
+      drop(call, i, arguments);
+    }
     Type result = Type.getReturnType(call.desc);
     int next = call.getNext().getOpcode();
     if (!call.name.equals("<init>")
@@ -215,6 +223,28 @@ final class MutantFinder {
         operands.addFirst(Type.getObjectType(call.owner));
       }
       add(call, new Change.Skip(operands, result), Kind.DELETED_CALL, text, "");
+    }
+  }
+
+  /** Ends the flow of a number or a text into a collaborator or a new object. */
+  private void drop(MethodInsnNode call, int position, List<Type> arguments) {
+    Type type = arguments.get(position);
+    int depth = arguments.size() - 1 - position;
+    AbstractInsnNode source = expressions.operand(call, depth);
+    if (source != null
+        && source.getOpcode() != Opcodes.ACONST_NULL
+        && MethodCode.constant(source).isEmpty()
+        && !type.equals(OBJECT)
+        && (NUMBERS.contains(type) || type.getDescriptor().startsWith("Ljava/"))) {
+      ReturnedValues.instead(type, expressions.nestedOperand(call, depth))
+          .forEach(
+              it ->
+                  add(
+                      call,
+                      new Change.Dropped(position, it.value()),
+                      Kind.CONSTANT,
+                      it.original(),
+                      it.text()));
     }
   }
 

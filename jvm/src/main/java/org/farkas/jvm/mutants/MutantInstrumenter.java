@@ -3,13 +3,13 @@ package org.farkas.jvm.mutants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.farkas.jvm.agent.MutantSwitch;
+import org.farkas.jvm.agent.fakes.Alternatives;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
-import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -150,7 +150,18 @@ final class MutantInstrumenter {
         return false;
       }
       case Change.Swap(int position) -> {
-        swap(Type.getArgumentTypes(((MethodInsnNode) node).desc), position, mutant);
+        Type[] types = Type.getArgumentTypes(((MethodInsnNode) node).desc);
+        replaceArguments(
+            types, position, 2, mutant, i -> loadArgument(types, 2 * position + 1 - i));
+        return false;
+      }
+      case Change.Dropped(int position, var value) -> {
+        replaceArguments(
+            Type.getArgumentTypes(((MethodInsnNode) node).desc),
+            position,
+            1,
+            mutant,
+            _ -> push(value));
         return false;
       }
       case Change.Operator(Type type, int opcode, int other) -> {
@@ -183,58 +194,43 @@ final class MutantInstrumenter {
     return true;
   }
 
-  private void swap(Type[] arguments, int position, int mutant) {
-    IntUnaryOperator local = i -> firstFreeLocal + 2 * (i - position);
-    for (int i = arguments.length - 1; i >= position; i--) {
-      code.visitVarInsn(arguments[i].getOpcode(Opcodes.ISTORE), local.applyAsInt(i));
+  /**
+   * For each of some arguments of a call, {@code other} pushes the value that the mutant passes.
+   */
+  private void replaceArguments(Type[] types, int first, int count, int mutant, IntConsumer other) {
+    for (int i = types.length - 1; i >= first; i--) {
+      code.visitVarInsn(types[i].getOpcode(Opcodes.ISTORE), firstFreeLocal + 2 * i);
     }
-    for (int i = position; i < arguments.length; i++) {
-      code.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), local.applyAsInt(i));
-      if (i <= position + 1) {
-        code.visitVarInsn(
-            arguments[i].getOpcode(Opcodes.ILOAD), local.applyAsInt(2 * position + 1 - i));
-        pick(arguments[i], mutant);
+    for (int i = first; i < types.length; i++) {
+      loadArgument(types, i);
+      if (i < first + count) {
+        other.accept(i);
+        pick(types[i], mutant);
       }
     }
   }
 
+  private void loadArgument(Type[] types, int position) {
+    code.visitVarInsn(types[position].getOpcode(Opcodes.ILOAD), firstFreeLocal + 2 * position);
+  }
+
   private void skip(AbstractInsnNode node, Change.Skip skip, int mutant) {
-    Label original = new Label();
-    Label end = new Label();
+
     hook("skips", "(I)Z", mutant);
-    code.visitJumpInsn(Opcodes.IFEQ, original);
-    Runnable before = frame();
-    skip.operands()
-        .reversed()
-        .forEach(each -> code.visitInsn(each.getSize() == 2 ? Opcodes.POP2 : Opcodes.POP));
-    if (skip.result().getSize() > 0) {
-      push(skip.result().getSort() >= Type.ARRAY ? null : ReturnedValues.number(skip.result(), 0));
-    }
-    code.visitJumpInsn(Opcodes.GOTO, end);
-    code.visitLabel(original);
-    before.run();
-    node.accept(code);
-    code.visitLabel(end);
-    frame().run();
-    code.visitInsn(Opcodes.NOP); // the next instruction may have a frame of its own
-  }
-
-  /** What writes the current frame. */
-  private Runnable frame() {
-    if (!(code instanceof AnalyzerAdapter analyzer) || analyzer.locals == null) {
-      return () -> {};
-    }
-    Object[] locals = compact(analyzer.locals);
-    Object[] stack = compact(analyzer.stack);
-    return () -> code.visitFrame(Opcodes.F_NEW, locals.length, locals, stack.length, stack);
-  }
-
-  /** In a frame, a long or double is one entry. */
-  private static Object[] compact(List<Object> slots) {
-    return IntStream.range(0, slots.size())
-        .filter(i -> i == 0 || !List.of(Opcodes.LONG, Opcodes.DOUBLE).contains(slots.get(i - 1)))
-        .mapToObj(slots::get)
-        .toArray();
+    Alternatives.write(
+        code,
+        () -> {
+          skip.operands()
+              .reversed()
+              .forEach(each -> code.visitInsn(each.getSize() == 2 ? Opcodes.POP2 : Opcodes.POP));
+          if (skip.result().getSize() > 0) {
+            push(
+                skip.result().getSort() >= Type.ARRAY
+                    ? null
+                    : ReturnedValues.number(skip.result(), 0));
+          }
+        },
+        () -> node.accept(code));
   }
 
   private void push(@Nullable Object value) {

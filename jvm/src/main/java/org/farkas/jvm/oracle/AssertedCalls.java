@@ -7,14 +7,17 @@ import java.util.regex.Pattern;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Decides which calls of fakes the tests assert: those of commands, and not those of queries, which
- * correct code may repeat, move or leave out.
+ * Decides which calls of fakes the tests assert: those of commands, with their number, and the
+ * first arguments of queries, which correct code may repeat or move.
  */
 @NullMarked
 public final class AssertedCalls {
@@ -42,6 +45,20 @@ public final class AssertedCalls {
   }
 
   boolean includes(Class<?> fake, Method method) {
+    return counts(fake, method)
+        || (method.getParameterCount() > 0
+            && !Visibility.isJdk(fake)
+            && !fake.getSimpleName().matches(".*Log(ger)?"));
+  }
+
+  /** Whether a {@link View#CALLS} step lists those of a query. */
+  boolean isOfQuery(Step calls, Sequence test) {
+    Step fake = test.objectOf(calls);
+    return !counts(
+        fake.type().raw(), fake.operation().fakedMethod(View.calledMethod(calls)).orElseThrow());
+  }
+
+  private boolean counts(Class<?> fake, Method method) {
     return all
         || (!fake.getSimpleName().matches(".*Log(ger)?")
             && (method.getReturnType() == void.class

@@ -240,6 +240,9 @@ public final class Observation {
     if (View.CAST.is(probe.step)) {
       return Optional.of(new Expected.Present(type.getName()));
     }
+    if (View.CALLS.is(probe.step) && calls.isOfQuery(probe.step, test)) {
+      return Optional.empty();
+    }
     if (View.CALLS.is(probe.step) && test.objectOf(probe.step).operation().isMock()) {
       return value.asSize().map(each -> each); // Mockito verifies the number, and each argument
     }

@@ -1,6 +1,7 @@
 package org.farkas.jvm.oracle;
 
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
@@ -92,6 +94,15 @@ final class ProbeExpander {
     }
     if (step.isFake()) {
       recordCalls(probe);
+    }
+    if (step.type().raw() == Path.class && probe.depth == 0) {
+      steps.view(probe, View.FILE_TEXT, JavaType.Plain.STRING);
+    }
+    if (Future.class.isAssignableFrom(step.type().raw())
+        && probe.source == Source.RESULT
+        && probe.after instanceof Expected.Present) {
+      steps.view(probe, View.FUTURE_VALUE, steps.argument(step.type(), Future.class, 0));
+      return;
     }
     if (probe.depth == 0
         && last.operation().name().equals("hashCode")
@@ -208,13 +219,17 @@ final class ProbeExpander {
   /** The arguments of the first calls and the last, unless one list can show them all. */
   private void arguments(Probe recorded) {
     Step fake = test.objectOf(recorded.step);
-    if (writable.test(recorded.after) && !fake.operation().isMock()) {
+    boolean query = calls.isOfQuery(recorded.step, test);
+    if (writable.test(recorded.after) && !fake.operation().isMock() && !query) {
       return;
     }
     Method method = fake.operation().fakedMethod(View.calledMethod(recorded.step)).orElseThrow();
     List<JavaType> types = Signatures.parametersOfFake(fake.type(), method);
     int named = types.size() - (method.isVarArgs() && fake.operation().isMock() ? 1 : 0);
-    for (int call : shownIndices(recorded.after.asSize().map(Expected.Size::size).orElse(0))) {
+    int count = recorded.after.asSize().map(Expected.Size::size).orElse(0);
+    // An answer for one key says already what the code asks for.
+    for (int call :
+        shownIndices(query ? Math.min(count, fake.keysOf(method).isEmpty() ? 1 : 0) : count)) {
       for (int position = 0; position < named; position++) {
         JavaType type = steps.boxed(types.get(position));
         var _ =

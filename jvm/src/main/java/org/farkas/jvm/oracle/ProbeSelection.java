@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Probe.Source;
@@ -24,6 +26,7 @@ final class ProbeSelection {
   private static final int MAX_CHANGED = 8;
   private static final int MAX_ARGUMENTS = 16;
   private static final int MAX_PASSED = 8;
+  private static final int MAX_FLOWS = 12;
 
   /** Below the fake come all calls of a method, those of the last step, and their arguments. */
   private static final int ARGUMENT_DEPTH = 3;
@@ -34,6 +37,7 @@ final class ProbeSelection {
 
   private final Observers observers;
   private final Step last;
+  private final Set<Object> given;
   private final List<Probe> roots;
   private final Map<Probe, Expected> values = new LinkedHashMap<>();
   private final List<Probe> chosen = new ArrayList<>();
@@ -47,6 +51,11 @@ final class ProbeSelection {
     this.observers = observers;
     this.last = test.steps().getLast();
     this.roots = roots;
+    this.given =
+        test.steps().stream()
+            .flatMap(Step::literals)
+            .filter(it -> !(it instanceof Boolean))
+            .collect(Collectors.toSet());
     roots.stream()
         .flatMap(Probe::all)
         .forEach(probe -> asserted.apply(probe).ifPresent(value -> values.put(probe, value)));
@@ -66,6 +75,19 @@ final class ProbeSelection {
         each -> each.source == Source.CALL && each.depth == ARGUMENT_DEPTH && !isOpaque(each),
         MAX_ARGUMENTS);
     take(each -> each.source == Source.CALL && tells(each), MAX_PASSED);
+    take(this::showsFlow, MAX_FLOWS);
+  }
+
+  /**
+   * Whether an input or an answer of a fake has arrived there, and no chosen check has its value.
+   */
+  private boolean showsFlow(Probe probe) {
+    return (probe.source != Source.STATE || probe.changed())
+        && tells(probe)
+        && probe.after instanceof Expected.Literal(Object value, double _)
+        && given.contains(value)
+        && chosen.stream()
+            .noneMatch(it -> it.source == probe.source && it.after.equals(probe.after));
   }
 
   /** For a call that returns. */

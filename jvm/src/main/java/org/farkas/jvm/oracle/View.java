@@ -1,5 +1,6 @@
 package org.farkas.jvm.oracle;
 
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,8 @@ public enum View {
   SET_OF("setOf", HashSet.class, "new %3$s<>(%1$s)"),
   MAP_OF("mapOf", HashMap.class, "new %3$s<>(%1$s)"),
   COLLECTED("collected", Collectors.class, "%1$s.collect(%3$s.toList())"),
+  FILE_TEXT("fileText", Files.class, "new String(%3$s.readAllBytes(%1$s), \"UTF-8\")"),
+  FUTURE_VALUE("futureValue", null, "%1$s.get()"),
   /** The arguments of {@code assertEquals}, for the contract of {@code hashCode}. */
   EQUAL_HASHES("equalHashes", null, "%2$s.hashCode(), %1$s.hashCode()"),
   /** The arguments of {@code assertNotEquals}, for objects that are not equal. */

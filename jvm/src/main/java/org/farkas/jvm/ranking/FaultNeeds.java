@@ -38,6 +38,9 @@ public final class FaultNeeds {
 
   /** Empty if the fault is likely to be a bug. */
   public Optional<FaultNeed> of(Candidate test) {
+    if (test.crashes()) {
+      return Optional.empty();
+    }
     if (findings.isMisuse(test)) {
       return Optional.of(FaultNeed.NULL);
     }
@@ -54,6 +57,22 @@ public final class FaultNeeds {
       return Optional.of(FaultNeed.STATE);
     }
     return test.thrown().filter(each -> !isMistakeOfCode(each, test)).map(_ -> FaultNeed.INPUT);
+  }
+
+  /** Whether the test has spoilt a value before it passes it, such as a stream that it closes. */
+  public static boolean spoilsInput(Candidate test) {
+    return !test.crashes()
+        && steps(test)
+            .limit(test.sequence().size() - 1L)
+            .map(Step::operation)
+            .anyMatch(
+                it ->
+                    it.kind() == Messages.Kind.SET_FIELD
+                        || (it.hasReceiver()
+                            && it.owner().getName().matches("java\\.n?io\\..*")
+                            && it.name()
+                                .matches(
+                                    "close|position|limit|flip|skip.*|read.*|asReadOnlyBuffer")));
   }
 
   /** Whether it has thrown, or returned something other than null that the code uses. */

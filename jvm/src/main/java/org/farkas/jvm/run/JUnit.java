@@ -14,18 +14,12 @@ public enum JUnit {
   JUNIT5,
   JUNIT6;
 
+  public static final String PARAMETERIZED_TEST = "org.junit.jupiter.params.ParameterizedTest";
+  public static final String CSV_SOURCE = "org.junit.jupiter.params.provider.CsvSource";
+
   private static final String JUPITER = "org.junit.jupiter.api.";
   private static final Pattern JUNIT4_TEST =
       Pattern.compile("(?m)\\x00\\x10Lorg/junit/Test;|^(import | *@)org\\.junit\\.Test\\b");
-
-  private static final Pattern ENGINE_FEATURE =
-      Pattern.compile(
-          "org/junit/jupiter/(params|api/(Nested|RepeatedTest|Test(Factory|Info|Reporter)|condition|extension|io))\\b");
-
-  /** Whether class files use more of Jupiter than generated tests do. */
-  static boolean needsEngine(String text) {
-    return ENGINE_FEATURE.matcher(text).find();
-  }
 
   /** Its value of {@code --framework}. */
   public String flag() {

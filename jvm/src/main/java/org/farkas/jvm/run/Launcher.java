@@ -97,10 +97,10 @@ public final class Launcher {
         TestLibraries.packagesFor(unit.name()));
   }
 
-  private static List<Path> libraries(Map<String, byte[]> tests) {
+  private List<Path> libraries(Map<String, byte[]> tests) {
     return tests.isEmpty()
         ? List.of()
-        : JUnit.needsEngine(text(tests))
+        : EngineFeatures.areUsed(tests, unit.classPath())
             ? ToolJars.engine()
             : ToolJars.of(JUnit.usedIn(text(tests)));
   }
@@ -142,7 +142,7 @@ public final class Launcher {
   /** A JVM of the project's JDK for these compiled test classes, if they are to run on it. */
   public Optional<ProjectJvm> onProjectJdk(Map<String, byte[]> tests) {
     JUnit junit = JUnit.usedIn(text(tests));
-    if (!usesProjectJdk(junit) || JUnit.needsEngine(text(tests))) {
+    if (!usesProjectJdk(junit) || EngineFeatures.areUsed(tests, unit.classPath())) {
       return Optional.empty();
     }
     List<String> options =

@@ -22,8 +22,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record TestSettings(Map<String, String> properties, String encoding) {
-  /** Without a build, sources are UTF-8, as they are for javac. */
-  public static final TestSettings DEFAULT = new TestSettings(Map.of(), "UTF-8");
+  public static final TestSettings DEFAULT = new TestSettings(Map.of(), "");
+
+  /** Sources without a build are UTF-8, as they are for javac. */
+  public static final TestSettings OF_SOURCES = new TestSettings(Map.of(), "UTF-8");
 
   /** Trials vary the properties of the JVM, and no secret may end up in an assertion. */
   private static final Pattern LEFT_OUT =

@@ -303,6 +303,13 @@ public final class ClassSearch {
 
       @Override
       public Candidate mutate(Candidate test, int goal) {
+        Sequence grown =
+            test.result() != null && test.thrown().isPresent() && random.nextBoolean()
+                ? mutator.grown(test.sequence(), test.result())
+                : test.sequence();
+        if (!grown.equals(test.sequence())) {
+          return new Candidate(grown, null);
+        }
         if (test.result() != null
             && !test.crashes()
             && test.mayLackValues()

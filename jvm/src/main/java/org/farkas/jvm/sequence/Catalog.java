@@ -18,6 +18,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.Reachable;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.fakes.Holders;
+import org.farkas.jvm.agent.inputs.Inputs;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.classes.TypeIndex;
@@ -46,6 +47,7 @@ public final class Catalog {
   private final Fakes fakes;
   private final Collaborators collaborators;
   private final Settables settables;
+  private final ClassMocks classMocks;
   private final Map<MethodFacts, Usage> usages = new HashMap<>();
   private final Map<Class<?>, List<Operation>> means = new HashMap<>();
   private final Map<Operation, Boolean> deprecated = new HashMap<>();
@@ -68,6 +70,11 @@ public final class Catalog {
     this.entryPoints = new EntryPoints(unit, visibility, operations, fakes, generated);
     this.collaborators = new Collaborators(this, classes);
     this.settables = new Settables(this, classes);
+    this.classMocks = new ClassMocks(this, classes);
+  }
+
+  public ClassMocks classMocks() {
+    return classMocks;
   }
 
   public Collaborators collaborators() {
@@ -106,12 +113,14 @@ public final class Catalog {
   }
 
   /**
-   * Whether an operation makes a fake of a concrete class that holds data, which is a last resort.
+   * Whether an operation fakes a whole class, or a concrete one that holds data, which is a last
+   * resort.
    */
   public boolean fakesData(Operation operation) {
-    return operation.kind() == Messages.Kind.FAKE
-        && !Modifier.isAbstract(operation.owner().getModifiers())
-        && collaborators.roleOf(operation.owner()) == Collaborators.Role.DATA;
+    return operation.style().isOfClass()
+        || (operation.kind() == Messages.Kind.FAKE
+            && !Modifier.isAbstract(operation.owner().getModifiers())
+            && collaborators.roleOf(operation.owner()) == Collaborators.Role.DATA);
   }
 
   public ClassUnit unit() {
@@ -140,7 +149,7 @@ public final class Catalog {
 
   /** A class of the class path, if it can be loaded. */
   public Optional<Class<?>> find(String name) {
-    return classes.find(name);
+    return name.equals(Inputs.class.getName()) ? Optional.of(Inputs.class) : classes.find(name);
   }
 
   /** The same if a test can name it. */
@@ -167,7 +176,10 @@ public final class Catalog {
         _ -> {
           Member member = operation.member();
           Class<?> owner = member == null ? operation.owner() : member.getDeclaringClass();
-          if (Visibility.isJdk(owner) || owner.isArray() || owner.isPrimitive()) {
+          if (owner == Inputs.class
+              || Visibility.isJdk(owner)
+              || owner.isArray()
+              || owner.isPrimitive()) {
             return false;
           }
           Set<String> names = unit.classPath().deprecatedIn(owner.getName());
@@ -182,6 +194,7 @@ public final class Catalog {
   public boolean isDetour(Operation operation) {
     return isDeprecated(operation)
         || (!isUnderTest(operation.owner())
+            && operation.owner() != Inputs.class
             && !Visibility.isJdk(operation.owner())
             && !collaborators.includes(operation.owner()));
   }

@@ -31,7 +31,7 @@ public final class Collaborators {
               + "|API|Events|(Jdbc|Rest|Jms|Kafka|Redis|Mongo|Rabbit|Transaction)Template|EntityManager)");
   private static final Pattern OF_JDK =
       Pattern.compile("javax?\\.sql\\..*|java\\.util\\.concurrent\\.\\w*Executor\\w*");
-  private static final Pattern INPUT_OUTPUT =
+  static final Pattern INPUT_OUTPUT =
       Pattern.compile(
           "java/(sql/(Driver|Conn|\\w*Statement).*|nio/file/Files|io/(File\\w+|RandomAccessFile)"
               + "|net/(http/.*|\\w*Socket|\\w*URLConnection)|lang/ProcessBuilder)|javax/sql/.*");
@@ -166,7 +166,7 @@ public final class Collaborators {
   }
 
   /** Whether a class, or one that it holds, uses files, the network, a database or a service. */
-  private boolean isResource(Class<?> type, int depth) {
+  boolean isResource(Class<?> type, int depth) {
     if (depth > 0 && (isBean(type) || NAME.matcher(type.getSimpleName()).matches())) {
       return true;
     }

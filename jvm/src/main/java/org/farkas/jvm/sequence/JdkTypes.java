@@ -48,6 +48,7 @@ public final class JdkTypes {
               + "|java\\.util\\.GregorianCalendar\\.<init>\\([^I].*|java\\.io\\.File\\.(?!<init>\\(Ljava/lang/String;\\)).*"
               + "|java\\.util\\.logging\\.Logger\\.(?!getGlobal).*|java\\.util\\.Optional\\.ofNullable.*"
               + "|java\\.util\\.concurrent\\.CompletableFuture\\.(join|get|\\w+Timeout)\\(.*"
+              + "|java\\.io\\.(ByteArrayInputStream|CharArrayReader)\\.<init>\\(\\[.II.*"
               + "|java\\.net\\.Inet\\w+\\.(?!getLoopbackAddress|<init>\\(Ljava/net).*"
               + "|java\\.net\\.URL\\.(?!<init>\\(Ljava/lang/String;\\)).*|java\\.nio\\.file\\.Paths\\.get\\(Ljava/net.*");
 

@@ -142,7 +142,7 @@ public final class Operation {
   }
 
   public boolean isMock() {
-    return style == Style.MOCK;
+    return style.isMockito();
   }
 
   /** The number of methods that a test writes for a fake even without answers. */

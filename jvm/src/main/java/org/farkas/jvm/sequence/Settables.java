@@ -76,7 +76,9 @@ public final class Settables {
         type,
         _ -> {
           boolean builder = type.getSimpleName().endsWith("Builder");
-          boolean data = !catalog.isUnderTest(type) && !isCollaborator(type);
+          boolean data =
+              (!catalog.isUnderTest(type) || (type != catalog.top() && !builder))
+                  && !isCollaborator(type);
           Map<String, Part> found = new LinkedHashMap<>();
           setters(type)
               .filter(each -> data && (isSetter(each) || (builder && isChained(each, type))))

@@ -194,7 +194,7 @@ public final class Usage {
     boolean lambda = lambdas.contains(type.getName());
     Set<String> overridden =
         created.stream()
-            .filter(each -> type != Object.class && type.isAssignableFrom(each))
+            .filter(each -> type != Object.class && type != each && type.isAssignableFrom(each))
             .flatMap(each -> Stream.of(each.getDeclaredMethods()))
             .map(Operation::key)
             .collect(Collectors.toSet());

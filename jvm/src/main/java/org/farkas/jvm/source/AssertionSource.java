@@ -15,13 +15,14 @@ import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 
-/** Writes the JUnit assertions for an expected value. */
+/** Writes the assertions of JUnit or AssertJ for an expected value. */
 @NullMarked
 public final class AssertionSource {
   private final TypeNames types;
   private final LiteralSource literals;
   private final ValueSource values;
   private final boolean junit4;
+  private final boolean fluent;
   private final List<Step> inputs;
   private final IntFunction<String> earlier;
 
@@ -30,7 +31,8 @@ public final class AssertionSource {
     this.types = context.types();
     this.literals = context.literals();
     this.values = new ValueSource(context.catalog(), types, earlier);
-    this.junit4 = context.junit() == JUnit.JUNIT4;
+    this.fluent = context.catalog().unit().classPath().prefersAssertJ();
+    this.junit4 = !fluent && context.junit() == JUnit.JUNIT4;
     this.inputs = inputs;
     this.earlier = earlier;
   }
@@ -49,7 +51,7 @@ public final class AssertionSource {
    */
   public String of(Expected expected, Step step, String actual) {
     if (View.comparesHashes(step)) {
-      return call(View.EQUAL_HASHES.is(step) ? "assertEquals" : "assertNotEquals", actual);
+      return (View.EQUAL_HASHES.is(step) ? "assertEquals(" : "assertNotEquals(") + actual + ");";
     }
     Class<?> type = step.type().raw();
     return switch (expected) {
@@ -76,14 +78,23 @@ public final class AssertionSource {
       case Expected.Size size -> size(size, type, actual).orElseThrow();
       case Expected.Parts parts -> parts(parts, step, actual);
       case Expected.Present _, Expected.Missing _ ->
-          View.CAST.is(step)
-              ? call("assertTrue", actual.replaceFirst("^\\((.*?)\\) (.*)", "$2 instanceof $1"))
-              : call("assertNotNull", actual);
+          View.CAST.is(step) && fluent
+              ? actual.replaceFirst(
+                  "^\\(([\\w.]+).*?\\) (.*)", "assertThat($2).isInstanceOf($1.class);")
+              : View.CAST.is(step)
+                  ? call("assertTrue", actual.replaceFirst("^\\((.*?)\\) (.*)", "$2 instanceof $1"))
+                  : call("assertNotNull", actual);
     };
   }
 
   /** JUnit 4 compares floating numbers only with a delta, and no primitive with a boxed value. */
   private String exactly(String expected, Object value, Class<?> type, String actual) {
+    if (fluent && type.isPrimitive() && value.toString().equals("NaN")) {
+      return that(actual, "isNaN");
+    }
+    if (fluent && (value instanceof Byte || value instanceof Short)) {
+      return equality(JavaLiterals.of(value), actual);
+    }
     if (junit4 && type.isPrimitive() && (value instanceof Double || value instanceof Float)) {
       return call("assertEquals", expected, actual, delta(0, value instanceof Float));
     }
@@ -120,9 +131,14 @@ public final class AssertionSource {
                 delta(tolerance, array == float[].class));
       }
       case BAG ->
-          size.orElseThrow()
-              + "\n"
-              + call("assertTrue", actual + ".containsAll(" + value(expected) + ")");
+          fluent
+              ? that(
+                  actual,
+                  "hasSize(%d).containsAll".formatted(expected.parts().size()),
+                  value(expected))
+              : size.orElseThrow()
+                  + "\n"
+                  + call("assertTrue", actual + ".containsAll(" + value(expected) + ")");
       case LIST, ORDERED, SET, MAP, OPTIONAL, RECORD ->
           call(
               View.ITERATED.is(step) ? "assertIterableEquals" : "assertEquals",
@@ -131,9 +147,19 @@ public final class AssertionSource {
     };
   }
 
-  private static Optional<String> size(Expected.Size expected, Class<?> type, String actual) {
+  private Optional<String> size(Expected.Size expected, Class<?> type, String actual) {
     String size = Integer.toString(expected.size());
     String object = receiver(actual);
+    if (fluent
+        && (type.isArray()
+            || Collection.class.isAssignableFrom(type)
+            || Map.class.isAssignableFrom(type)
+            || type == Optional.class)) {
+      return Optional.of(
+          expected.size() == 0
+              ? that(actual, "isEmpty")
+              : type == Optional.class ? that(actual, "isPresent") : that(actual, "hasSize", size));
+    }
     if (type.isArray()) {
       return Optional.of(call("assertEquals", size, object + ".length"));
     }
@@ -172,7 +198,36 @@ public final class AssertionSource {
         + (isFloat ? "f" : "");
   }
 
-  private static String call(String assertion, String... arguments) {
-    return assertion + "(" + String.join(", ", arguments) + ");";
+  public String equality(String expected, String actual) {
+    return call("assertEquals", expected, actual);
+  }
+
+  /** An assertion of JUnit, or its counterpart. */
+  private String call(String assertion, String... arguments) {
+    if (!fluent) {
+      return assertion + "(" + String.join(", ", arguments) + ");";
+    }
+    return switch (arguments.length) {
+      case 1 -> that(arguments[0], assertion.replace("assert", "is"));
+      case 2 ->
+          that(
+              arguments[1],
+              switch (assertion) {
+                case "assertSame" -> "isSameAs";
+                case "assertIterableEquals" -> "containsExactlyElementsOf";
+                default -> "isEqualTo";
+              },
+              arguments[0]);
+      default ->
+          that(
+              arguments[1],
+              assertion.equals("assertEquals") ? "isCloseTo" : "containsExactly",
+              arguments[0],
+              "within(" + arguments[2] + ")");
+    };
+  }
+
+  private static String that(String actual, String claim, String... arguments) {
+    return "assertThat(%s).%s(%s);".formatted(actual, claim, String.join(", ", arguments));
   }
 }

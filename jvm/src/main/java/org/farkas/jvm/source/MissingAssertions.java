@@ -1,8 +1,6 @@
 package org.farkas.jvm.source;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.run.JUnit;
 import org.jspecify.annotations.NullMarked;
@@ -10,8 +8,6 @@ import org.jspecify.annotations.NullMarked;
 /** Replaces the assertions of Jupiter that the project's JUnit 4 lacks. */
 @NullMarked
 public final class MissingAssertions {
-  private static final Pattern DOES_NOT_THROW =
-      Pattern.compile("assertDoesNotThrow\\(\\(\\) -> (.*)\\);", Pattern.DOTALL);
 
   private static final String THROWS =
       """
@@ -33,12 +29,6 @@ public final class MissingAssertions {
       """;
 
   private MissingAssertions() {}
-
-  /** In JUnit 4, a call that must not throw stands alone. */
-  public static String adapted(String statement, JUnit junit) {
-    Matcher call = DOES_NOT_THROW.matcher(statement);
-    return junit == JUnit.JUNIT4 && call.matches() ? call.group(1) + ";" : statement;
-  }
 
   /** The members that define an assertion in the test class, if the framework lacks it. */
   public static Optional<String> definition(String assertion, SourceContext context) {

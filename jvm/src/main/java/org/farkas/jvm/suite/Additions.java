@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -22,5 +23,10 @@ public record Additions(Map<String, Sequence> again, Predicate<Sequence> deleted
    *
    * @param replaces its key in {@link #again}
    */
-  public record Origin(Sequence inputs, Optional<String> replaces) {}
+  public record Origin(List<Sequence> rows, Optional<String> replaces) {
+    /** Those of its first row. All rows make the same calls. */
+    public Sequence inputs() {
+      return rows.getFirst();
+    }
+  }
 }

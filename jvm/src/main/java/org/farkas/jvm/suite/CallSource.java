@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.PartKind;
+import org.farkas.jvm.agent.inputs.Inputs;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
@@ -28,6 +29,7 @@ import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.source.AssertionSource;
+import org.farkas.jvm.source.InputSource;
 import org.farkas.jvm.source.SourceContext;
 import org.farkas.jvm.source.TypeNames;
 import org.farkas.jvm.source.Variables;
@@ -122,6 +124,14 @@ final class CallSource {
   private String creation(Step step) {
     Operation operation = step.operation();
     Class<?> owner = operation.owner();
+    if (owner == Inputs.class) {
+      return new InputSource(context)
+          .expression(
+              step,
+              IntStream.range(0, step.arguments().size())
+                  .mapToObj(i -> argument(step, i, false))
+                  .toList());
+    }
     int first = operation.hasReceiver() ? 1 : 0;
     String diamond = written(step.type()).arguments().isEmpty() ? "" : "<>";
     return switch (operation.kind()) {

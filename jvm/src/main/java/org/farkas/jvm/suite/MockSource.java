@@ -18,6 +18,7 @@ import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.farkas.jvm.agent.fakes.PartKind;
+import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.Check;
@@ -77,6 +78,31 @@ final class MockSource {
             context.catalog(), types, index -> calls.reference(test.sequence().steps().get(index)));
   }
 
+  /** Opens the block in which a class is mocked. */
+  String opening(Step mock) {
+    String type = types.of(mock.operation().owner());
+    String name = variables.declare(mock, false);
+    if (mock.operation().style() == Style.STATIC) {
+      return "try (%s<%s> %s = mockStatic(%2$s.class)) {\n%4$s"
+          .formatted(
+              types.of("org.mockito.MockedStatic"),
+              type,
+              name,
+              String.join("\n", stubs(mock, name)).indent(2))
+          .strip();
+    }
+    String made = variables.fresh("created");
+    String answers = String.join("\n", stubs(mock, made)).indent(2);
+    return "try (%s<%s> %s = mockConstruction(%2$s.class%4$s)) {"
+        .formatted(
+            types.of("org.mockito.MockedConstruction"),
+            type,
+            name,
+            answers.isEmpty()
+                ? ""
+                : ", (%s, %s) -> {\n%s}".formatted(made, variables.fresh("context"), answers));
+  }
+
   /** A statement for each method with answers, or for each of their keys. */
   List<String> stubs(Step mock, String name) {
     List<String> all = new ArrayList<>();
@@ -103,6 +129,16 @@ final class MockSource {
               : new Argument("(%s) eq(%s)".formatted(types.of(type), calls.key(key)), false));
     }
     String call = call(method, arguments);
+    if (mock.operation().style() == Style.STATIC) {
+      return "%s.when(() -> %s.%s)%s;"
+          .formatted(
+              name,
+              types.of(mock.operation().owner()),
+              call,
+              parts.stream()
+                  .map(it -> ".then" + answer(mock, name, it))
+                  .collect(Collectors.joining()));
+    }
     boolean untyped =
         method.getReturnType() == void.class
             || (method.getTypeParameters().length > 0
@@ -270,7 +306,7 @@ final class MockSource {
       int position = i;
       List<Step> shown = arguments.stream().filter(each -> positionOf(each) == position).toList();
       Optional<Argument> value =
-          count == 1 && shown.size() == 1
+          Math.abs(count) == 1 && shown.size() == 1
               ? expected(mock, method, shown.getFirst())
               : Optional.empty();
       if (value.isPresent()) {
@@ -283,6 +319,13 @@ final class MockSource {
                   shown.isEmpty()
                       ? any(mock, method, position)
                       : captor(method, shown, count, statements)));
+    }
+    if (count < 0
+        && mock.answered().contains(method)
+        && matchers.equals(stubbedArguments(mock, method))
+        && test.checks().stream()
+            .anyMatch(it -> !test.neededBy(it).contains(mock) || it.step() == test.regular() - 1)) {
+      return List.of(); // the stub has these arguments already
     }
     Check check =
         blamed
@@ -326,7 +369,14 @@ final class MockSource {
         count == 1
             ? ""
             : count == 0 ? ", never()" : count < 0 ? ", atLeastOnce()" : ", times(" + count + ")";
-    return "verify(%s%s).%s;".formatted(calls.reference(mock), mode, call);
+    String name = calls.reference(mock);
+    return switch (mock.operation().style()) {
+      case STATIC ->
+          "%s.verify(() -> %s.%s%s);"
+              .formatted(name, types.of(mock.operation().owner()), call, mode);
+      case CONSTRUCTION -> "verify(%s.constructed().get(0)%s).%s;".formatted(name, mode, call);
+      case MOCK, SUBCLASS, PROXY -> "verify(%s%s).%s;".formatted(name, mode, call);
+    };
   }
 
   private Argument captor(

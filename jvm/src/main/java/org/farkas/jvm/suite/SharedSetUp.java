@@ -61,7 +61,8 @@ final class SharedSetUp {
 
   /** With {@code withField}, the class may get a field. */
   SharedSetUp(Catalog catalog, List<TestCase> tests, boolean withField) {
-    List<TestCase> typed = tests.stream().filter(each -> !each.erased()).toList();
+    List<TestCase> typed =
+        tests.stream().filter(each -> !each.erased() && !mocksClassEarly(each)).toList();
     mocks = new MockFields(catalog, typed);
     names.addAll(mocks.names());
     List<Use> all =
@@ -108,6 +109,13 @@ final class SharedSetUp {
         groups(free, true).forEach(this::addFactory);
       }
     }
+  }
+
+  /** Then the mock may be for a constructor, which must not move to the set-up method. */
+  private static boolean mocksClassEarly(TestCase test) {
+    return test.sequence().prefix(test.regular()).steps().stream()
+        .dropWhile(it -> !it.operation().style().isOfClass())
+        .anyMatch(it -> it.operation().result() == test.last().operation().owner());
   }
 
   MockFields mocks() {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.reduce.Reducer;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.generate.Documents;
 import org.farkas.jvm.generate.Numbers;
 import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
@@ -154,6 +155,13 @@ final class Shrinker {
     for (Step earlier :
         before.prefix(index).steps().reversed().stream()
             .filter(each -> each.type().fits(step.type()))
+            .filter(
+                each ->
+                    before.steps().stream()
+                        .noneMatch(
+                            user ->
+                                user.arguments()
+                                    .containsAll(List.of(each.result(), step.result()))))
             .limit(3)
             .toList()) {
       Sequence rewired = before.replacing(step.result(), earlier.result());
@@ -265,6 +273,9 @@ final class Shrinker {
 
   private static void simplifyText(String text, Predicate<Object> works) {
     if (text.matches("[a-zA-Z]{0,5}|\\d{1,4}") || works.test("abc")) {
+      return;
+    }
+    if (Documents.shrink(text, works)) {
       return;
     }
     StringBuilder kept = new StringBuilder(text);

@@ -3,6 +3,7 @@ package org.farkas.jvm.suite;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.search.Candidate;
@@ -53,7 +56,12 @@ public final class SuiteBuilder {
   private final List<String> notes = new ArrayList<>();
   private final Map<String, Additions.Origin> origins = new HashMap<>();
   private final IdentityHashMap<Candidate, String> replacing = new IdentityHashMap<>();
+
+  /** The rows of tables that have failed, which are tried one by one. */
+  private final Set<Candidate> alone = Collections.newSetFromMap(new IdentityHashMap<>());
+
   private Additions additions = Additions.NONE;
+  private boolean accessorTests;
 
   /** With {@code allCalls}, the tests assert every call of a fake. */
   public SuiteBuilder(Catalog catalog, Goals goals, Launcher launcher, boolean allCalls) {
@@ -62,6 +70,12 @@ public final class SuiteBuilder {
     this.goals = goals;
     this.launcher = launcher;
     this.parameters = new ParameterNames(catalog.unit().classPath());
+  }
+
+  /** Says whether plain getters and setters get tests, because their mutants are targets. */
+  public SuiteBuilder testingAccessors(boolean wanted) {
+    accessorTests = wanted;
+    return this;
   }
 
   /** Lets it build tests for a committed suite. */
@@ -118,7 +132,7 @@ public final class SuiteBuilder {
           new TestSelection(tools, budget)
               .choose(archive, goals).stream().map(test -> oracle.assertions(test, jvm)).toList();
       again = stable.apply(recordedAgain(fitness, oracle, jvm));
-      plain = TellingTests.of(catalog, goals, stable.apply(chosen));
+      plain = TellingTests.of(catalog, goals, stable.apply(chosen), accessorTests);
       tests =
           strengthening
               .filter(_ -> !budget.cancelled())
@@ -199,6 +213,12 @@ public final class SuiteBuilder {
     if (goals.isGap()) {
       strong = withoutRedundant(strong);
     }
+    if (!accessorTests) {
+      strong =
+          strong.stream()
+              .filter(it -> plain.contains(it) || !TellingTests.onlyAccesses(catalog, it))
+              .toList();
+    }
     return Stream.of(
             strong.stream().filter(plain::contains).toList(),
             stable.apply(strong.stream().filter(each -> !plain.contains(each)).toList()),
@@ -265,10 +285,13 @@ public final class SuiteBuilder {
         .orElse(Integer.MAX_VALUE);
   }
 
-  /** Each round weakens or drops a test, so the rounds end. */
+  /** Each round splits a table, or weakens or drops a test, so the rounds end. */
   private Suite tried(List<TestCase> tests, Collection<String> staticWrites) {
     tests.sort(Comparator.comparingInt(this::line));
     JunitTrial trial = new JunitTrial(catalog.unit(), goals, launcher);
+    boolean tables =
+        launcher.platform().junit() != JUnit.JUNIT4
+            && catalog.unit().classPath().entryOf(JUnit.CSV_SOURCE).isPresent();
     for (int runs = 0; ; ) {
       Map<String, TestClassSource> classes = new TreeMap<>();
       for (List<TestCase> part :
@@ -277,9 +300,9 @@ public final class SuiteBuilder {
             new TestClassSource(
                 catalog,
                 parameters,
-                part,
+                TestTable.of(part, it -> tables && !alone.contains(it.run())),
                 staticWrites,
-                launcher.platform().junit(),
+                launcher.platform(),
                 additions.apart());
         classes.put(source.path(), source);
       }
@@ -289,14 +312,19 @@ public final class SuiteBuilder {
       DebugLog.log("suite trial of %d tests; compile errors: %s", tests.size(), suite.problems());
       if (suite.problems().isEmpty() && suite.tests().stream().noneMatch(Suite.Test::failed)) {
         for (Suite.Test each : suite.tests()) {
-          Candidate run =
+          List<Candidate> rows =
               Objects.requireNonNull(classes.get(each.path()))
                   .named(each.method())
                   .orElseThrow()
-                  .run();
+                  .rows()
+                  .stream()
+                  .map(TestCase::run)
+                  .toList();
           origins.put(
               each.title(),
-              new Additions.Origin(run.sequence(), Optional.ofNullable(replacing.get(run))));
+              new Additions.Origin(
+                  rows.stream().map(Candidate::sequence).toList(),
+                  rows.stream().flatMap(it -> Stream.ofNullable(replacing.get(it))).findFirst()));
         }
         return suite;
       }
@@ -347,6 +375,9 @@ public final class SuiteBuilder {
     Check check = origin.get().check();
     if (check != null) {
       replace(tests, test, test.without(check));
+    } else if (test.fault()
+        && test.run().thrown().filter(it -> it.type().endsWith("ClassCastException")).isPresent()) {
+      replace(tests, test, null); // the test itself has put a wrong element into a container
     } else if (replace(tests, test, test.erased() ? null : test.withRawTypes()) && test.erased()) {
       notes.add(
           "a test of %s is left out, because it does not compile: %s"
@@ -356,7 +387,12 @@ public final class SuiteBuilder {
 
   private void failed(
       Suite.Test run, TestClassSource source, List<TestCase> tests, boolean lenient) {
-    TestCase test = source.named(run.method()).orElseThrow();
+    TestTable table = source.named(run.method()).orElseThrow();
+    table.rows().forEach(it -> alone.add(it.run()));
+    if (!table.isSingle()) {
+      return;
+    }
+    TestCase test = table.first();
     Optional<Check> check = run.line().flatMap(source::at).map(TestClassSource.Origin::check);
     Optional<Check> replacement =
         check.flatMap(old -> run.onProjectJdk().flatMap(each -> jdkValues.replacement(old, each)));

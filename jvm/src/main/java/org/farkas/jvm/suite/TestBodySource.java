@@ -3,6 +3,7 @@ package org.farkas.jvm.suite;
 import java.lang.reflect.Method;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Step;
@@ -48,6 +50,7 @@ final class TestBodySource {
   private final List<Step> steps;
   private final List<Step> written;
   private final List<Check> checks;
+  private final Map<Check, String> expectedNames = new HashMap<>();
   private final List<Statement> statements = new ArrayList<>();
 
   TestBodySource(SourceContext context, TestCase test, SharedSetUp shared) {
@@ -100,6 +103,7 @@ final class TestBodySource {
 
   List<Statement> statements() {
     Map<Step, SharedSetUp.Use> uses = shared.in(test);
+    List<Integer> blocks = new ArrayList<>();
     for (Step step : written) {
       boolean last = step.id() == test.last().id();
       if (last) {
@@ -121,6 +125,9 @@ final class TestBodySource {
         expectException(step, test.run().thrown().get());
       } else if (shared.mocks().fieldOf(test, step).isPresent()) {
         useField(step, shared.mocks().fieldOf(test, step).orElseThrow());
+      } else if (step.operation().style().isOfClass()) {
+        add(mocks.opening(step), step);
+        blocks.addFirst(statements.size());
       } else if (use == null) {
         declareRecorders(step);
         step(step);
@@ -134,7 +141,28 @@ final class TestBodySource {
             .forEach(each -> check(each, calls.reference(steps.get(each.step()))));
       }
     }
+    for (int start : blocks) {
+      statements
+          .subList(start, statements.size())
+          .replaceAll(it -> new Statement(it.text().indent(2).stripTrailing(), it.check()));
+      statements.add(new Statement("}", null));
+    }
     return statements;
+  }
+
+  /** Writes variables for the values in which the rows of a table differ, and declares them. */
+  String parameters(TestTable table) {
+    List<String> declarations = new ArrayList<>();
+    for (TestTable.Column each : table.columns()) {
+      String name = variables.fresh(each.name(test, context.parameters()));
+      if (each.isArgument()) {
+        calls.fill(new SharedSetUp.Hole(written.get(each.index()), each.position()), name);
+      } else {
+        expectedNames.put(test.checks().get(each.index()), name);
+      }
+      declarations.add(each.type().getSimpleName() + " " + name);
+    }
+    return String.join(", ", declarations);
   }
 
   /** The statement that forgets the calls which the set-up has made. */
@@ -241,7 +269,11 @@ final class TestBodySource {
         && check.isEmpty()
         && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
       boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
-      add(onlyClaim ? "assertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
+      add(
+          onlyClaim && context.junit() != JUnit.JUNIT4
+              ? "assertDoesNotThrow(() -> " + expression + ");"
+              : expression + ";",
+          step);
     } else {
       String name = declare(step, cast(step) + expression);
       (step.operation().isMock() ? mocks.stubs(step, name) : calls.filling(step, name))
@@ -287,8 +319,13 @@ final class TestBodySource {
   }
 
   private void check(Check check, String actual) {
+    String name = expectedNames.get(check);
     statements.add(
-        new Statement(assertions.of(check.expected(), steps.get(check.step()), actual), check));
+        new Statement(
+            name != null
+                ? assertions.equality(name, actual)
+                : assertions.of(check.expected(), steps.get(check.step()), actual),
+            check));
   }
 
   private void expectException(Step step, Messages.Thrown thrown) {
@@ -313,8 +350,7 @@ final class TestBodySource {
         each ->
             statements.add(
                 new Statement(
-                    "assertEquals(%s, thrown.getMessage());"
-                        .formatted(JavaLiterals.of(thrown.message())),
+                    assertions.equality(JavaLiterals.of(thrown.message()), "thrown.getMessage()"),
                     each)));
   }
 }

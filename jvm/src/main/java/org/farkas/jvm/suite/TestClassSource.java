@@ -18,13 +18,16 @@ import org.farkas.jvm.agent.fakes.Holders;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.NamedConstants;
 import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.ranking.FaultNeeds;
 import org.farkas.jvm.run.JUnit;
+import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.source.InputSource;
 import org.farkas.jvm.source.LineBreaks;
 import org.farkas.jvm.source.LiteralSource;
 import org.farkas.jvm.source.MissingAssertions;
@@ -60,7 +63,10 @@ final class TestClassSource {
   private static final Map<String, String> STATIC_IMPORTS =
       Map.of(
               "org.mockito.Mockito",
-              "mock when verify never times atLeastOnce clearInvocations doReturn doThrow doAnswer",
+              "mockStatic mockConstruction mock when verify never times atLeastOnce"
+                  + " clearInvocations doReturn doThrow doAnswer",
+              "org.assertj.core.api.Assertions",
+              "assertThat within",
               "org.mockito.ArgumentMatchers",
               "eq isNull nullable any anyBoolean anyByte anyChar anyShort anyInt anyLong anyFloat"
                   + " anyDouble")
@@ -76,13 +82,14 @@ final class TestClassSource {
 
   private final Catalog catalog;
   private final JUnit junit;
+  private final TestPlatform platform;
   private final TypeNames types;
   private final SourceContext context;
   private final SharedSetUp shared;
   private final String simpleName;
   private final List<String> lines = new ArrayList<>();
   private final Map<Integer, Origin> origins = new HashMap<>();
-  private final Map<String, TestCase> byName = new HashMap<>();
+  private final Map<String, TestTable> byName = new HashMap<>();
   private final String header;
   private final SortedSet<String> suppressed = new TreeSet<>();
 
@@ -95,11 +102,13 @@ final class TestClassSource {
   TestClassSource(
       Catalog catalog,
       ParameterNames parameters,
-      List<TestCase> tests,
+      List<TestTable> tables,
       Collection<String> staticWrites,
-      JUnit junit,
+      TestPlatform platform,
       boolean apart) {
-    this.junit = junit;
+    List<TestCase> tests = tables.stream().flatMap(it -> it.rows().stream()).toList();
+    this.platform = platform;
+    this.junit = platform.junit();
     this.catalog = catalog;
     this.types = new TypeNames(catalog);
     boolean faults = tests.getFirst().fault();
@@ -110,15 +119,26 @@ final class TestClassSource {
             catalog, types, parameters, new LiteralSource(types, parameters, constants), junit);
     // A finding is shown on its own.
     this.shared =
-        new SharedSetUp(catalog, faults || apart ? List.of() : tests, staticWrites.isEmpty());
+        new SharedSetUp(
+            catalog,
+            faults || apart
+                ? List.of()
+                : tables.stream().filter(TestTable::isSingle).map(TestTable::first).toList(),
+            staticWrites.isEmpty());
     fixture(tests, !staticWrites.isEmpty());
     List<String> names = new MethodNames(catalog, parameters, constants).of(tests);
-    for (int i = 0; i < tests.size(); i++) {
-      method(tests.get(i), names.get(i));
+    int first = 0;
+    for (TestTable each : tables) {
+      method(each, names.subList(first, first + each.rows().size()));
+      first += each.rows().size();
     }
     shared.factories().forEach(this::factory);
     unqualifiedCalls()
-        .forEach(each -> HelperSource.definition(each, types).ifPresent(this::member));
+        .forEach(
+            each ->
+                HelperSource.definition(each, types)
+                    .or(() -> new InputSource(context).definition(each))
+                    .ifPresent(this::member));
     if (!staticWrites.isEmpty()) {
       member(StaticStateSource.of(staticWrites, types));
     }
@@ -149,6 +169,10 @@ final class TestClassSource {
 
   private String header(boolean faults, Set<String> defined) {
     StringBuilder text = new StringBuilder();
+    String lifecycle =
+        junit != JUnit.JUNIT4 && platform.settings().sharesTestInstances(catalog.unit().classPath())
+            ? "@%1$s(%1$s.Lifecycle.PER_METHOD)\n".formatted(types.of(junit.type("TestInstance")))
+            : "";
     String packageName = catalog.visibility().packageName();
     text.append(packageName.isEmpty() ? "" : "package " + packageName + ";\n\n");
     List<String> used =
@@ -174,12 +198,17 @@ final class TestClassSource {
                 .map(JavaLiterals::of)
                 .collect(Collectors.joining(", ", "@SuppressWarnings({", "})\n")));
 
-    return text.append(junit.modifier() + "class " + simpleName + " {\n").toString();
+    return text.append(lifecycle + junit.modifier() + "class " + simpleName + " {\n").toString();
   }
 
   /** One method before and one after each test, because JUnit does not order several. */
   private void fixture(List<TestCase> tests, boolean savesState) {
-    List<String> fields = shared.mocks().declarations(types);
+    List<String> fields = new ArrayList<>(shared.mocks().declarations(types));
+    if (tests.stream()
+        .flatMap(it -> it.written().steps().stream())
+        .anyMatch(InputSource::needsFolder)) {
+      fields.addFirst(new InputSource(context).field());
+    }
     List<String> setUp = new ArrayList<>(shared.mocks().setUp(context));
     setUp.replaceAll(LineBreaks::wrapped);
     List<String> tearDown =
@@ -239,8 +268,9 @@ final class TestClassSource {
     add(
         "\n"
             + LineBreaks.wrapped(
-                "  private static %s %s(%s)%s {"
+                "  private %s%s %s(%s)%s {"
                     .formatted(
+                        use.steps().stream().anyMatch(InputSource::needsFolder) ? "" : "static ",
                         types.of(use.root().type()),
                         use.name(),
                         body.parameters(use),
@@ -249,8 +279,13 @@ final class TestClassSource {
     body(body.creation(use, "return"), use.test());
   }
 
-  private void method(TestCase test, String name) {
-    byName.put(name, test);
+  private void method(TestTable table, List<String> names) {
+    TestCase test = table.first();
+    String wanted = table.isSingle() ? names.getFirst() : table.name(context.parameters());
+    String name = wanted;
+    for (int number = 2; byName.putIfAbsent(name, table) != null; number++) {
+      name = wanted + number;
+    }
     List<Step> written = test.written().steps();
     boolean rawTypes =
         test.erased()
@@ -269,7 +304,8 @@ final class TestClassSource {
             ? List.of("deprecation", "removal")
             : List.of());
     Origin origin = new Origin(test, null);
-    add("\n  @" + types.of(junit.type("Test")), origin);
+    TestBodySource body = new TestBodySource(context, test, shared);
+    add(table.isSingle() ? "\n  @" + types.of(junit.type("Test")) : rows(table, names), origin);
     if (test.run().crashes()) {
       add("  @" + types.of(junit.type("Disabled")) + "(\"crashes the JVM\")", origin);
     }
@@ -278,7 +314,9 @@ final class TestClassSource {
             + junit.modifier()
             + "void "
             + name
-            + "()"
+            + "("
+            + body.parameters(table)
+            + ")"
             + throwsClause(test.declaredExceptions())
             + " {",
         origin);
@@ -296,7 +334,28 @@ final class TestClassSource {
               .formatted(types.of(junit.type("Assumptions")), types.of(catalog.top())),
           origin);
     }
-    body(new TestBodySource(context, test, shared).statements(), test);
+    body(body.statements(), test);
+  }
+
+  /** A comment on each row has the condition from the name that it would have as a test. */
+  private String rows(TestTable table, List<String> names) {
+    StringBuilder text =
+        new StringBuilder(
+            "\n  @%s\n  @%s({\n"
+                .formatted(types.of(JUnit.PARAMETERIZED_TEST), types.of(JUnit.CSV_SOURCE)));
+    for (int i = 0; i < names.size(); i++) {
+      String why =
+          Words.split(names.get(i)).stream()
+              .dropWhile(it -> !it.equals("when"))
+              .takeWhile(it -> !it.equals("for"))
+              .collect(Collectors.joining(" "));
+      text.append(
+          "    %s,%s\n"
+              .formatted(
+                  JavaLiterals.of(table.line(table.rows().get(i))),
+                  why.isEmpty() ? "" : " // " + why));
+    }
+    return text + "  })";
   }
 
   private void body(List<TestBodySource.Statement> statements, TestCase test) {
@@ -304,9 +363,7 @@ final class TestClassSource {
       if (UNCHECKED.matcher(each.text()).find()) {
         suppressed.add("unchecked");
       }
-      add(
-          LineBreaks.wrapped(indented(MissingAssertions.adapted(each.text(), junit), 4)),
-          new Origin(test, each.check()));
+      add(LineBreaks.wrapped(indented(each.text(), 4)), new Origin(test, each.check()));
     }
     add("  }", new Origin(test, null));
   }
@@ -344,7 +401,8 @@ final class TestClassSource {
   }
 
   String text() {
-    return header + String.join("\n", lines) + "\n";
+    String text = header + String.join("\n", lines) + "\n";
+    return platform.settings().isUtf8() ? text : JavaLiterals.inAscii(text);
   }
 
   /** What a line of the text, counted from 1, is part of. */
@@ -352,7 +410,7 @@ final class TestClassSource {
     return Optional.ofNullable(origins.get((int) (line - 1 - header.lines().count())));
   }
 
-  Optional<TestCase> named(String method) {
+  Optional<TestTable> named(String method) {
     return Optional.ofNullable(byName.get(method));
   }
 }

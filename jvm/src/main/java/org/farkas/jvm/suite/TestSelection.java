@@ -8,11 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.ranking.FaultNeeds;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -72,9 +77,9 @@ final class TestSelection {
         .forEach(
             (key, test) -> {
               Evaluation<Candidate> run = new Evaluation<>(test, new BitSet(), Map.of(), 0);
-              add(
+              Evaluation<Candidate> small =
                   test.crashes()
-                      ? run
+                      ? simplerCrash(run)
                       : Shrinker.shrink(
                           tools,
                           budget,
@@ -82,7 +87,10 @@ final class TestSelection {
                           smaller ->
                               findings.keyOf(smaller.test()).equals(Optional.of(key))
                                   && (findings.isMisuse(test)
-                                      || !findings.isMisuse(smaller.test()))));
+                                      || !findings.isMisuse(smaller.test())));
+              if (!FaultNeeds.spoilsInput(small.test())) {
+                add(small);
+              }
             });
     archive.forEach(
         (goal, test) -> {
@@ -94,6 +102,30 @@ final class TestSelection {
     return chosen.stream()
         .map(each -> TestCase.of(each.test(), findings.isFault(each.test())))
         .toList();
+  }
+
+  /** Each trial costs a JVM, so there are only two: the last call alone, with zeros and without. */
+  private Evaluation<Candidate> simplerCrash(Evaluation<Candidate> crash) {
+    Sequence test = crash.test().sequence();
+    Step last = test.steps().getLast();
+    Step zeros =
+        last.copy(
+            last.id(),
+            last.arguments().stream()
+                .map(
+                    it ->
+                        it instanceof Value.Literal(Integer _)
+                            ? new Value.Literal(0)
+                            : it instanceof Value.Literal(Long _) ? new Value.Literal(0L) : it)
+                .toList());
+    return Stream.of(zeros, last)
+        .map(call -> test.with(test.size() - 1, call).retaining(it -> it.id() == last.id()))
+        .distinct()
+        .filter(it -> !it.equals(test))
+        .map(it -> tools.fitness().run(it))
+        .filter(it -> it.test().crashes())
+        .findFirst()
+        .orElse(crash);
   }
 
   private void cover(int goal, Evaluation<Candidate> test) {

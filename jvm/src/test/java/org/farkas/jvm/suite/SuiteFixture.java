@@ -37,10 +37,14 @@ abstract class SuiteFixture {
   Catalog catalog;
   Goals goals;
 
+  /** Further entries of the class path. */
+  final List<Path> extra = new ArrayList<>();
+
   /** Compiles it, with libraries from the folders of {@code target/test-libraries}. */
   void unit(String source, String... libraries) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
     List<Path> entries = new ArrayList<>(List.of(classes));
+    entries.addAll(extra);
     for (String each : libraries) {
       try (Stream<Path> jars = Files.list(Path.of("target/test-libraries", each))) {
         jars.sorted().forEach(entries::add);

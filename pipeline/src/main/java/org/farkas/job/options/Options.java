@@ -320,15 +320,7 @@ public final class Options {
               "Keep the tests of an earlier run, and add only what is missing.",
               "FOLDER holds its inputs.json files.");
   public static final Option<String> SAMPLES =
-      text(
-              "samples",
-              "FOLDER",
-              SEARCH,
-              PATH,
-              C,
-              new Option.Refusal(
-                  "is for C and C++, not for Java",
-                  "use --existing, which reuses the literals of the project's own tests"))
+      text("samples", "FOLDER", SEARCH, PATH)
           .help(
               "Try these files first as buffers, strings and streams.",
               "Tests keep only the bytes that they need.");

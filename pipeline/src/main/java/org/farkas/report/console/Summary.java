@@ -25,10 +25,12 @@ public final class Summary {
 
   private final Report report;
   private final Style style;
+  private final boolean allFindings;
   private final List<Assumption> sharedAssumptions;
   private final StringBuilder out = new StringBuilder();
 
-  private Summary(Report report, Style style) {
+  private Summary(Report report, Style style, boolean allFindings) {
+    this.allFindings = allFindings;
     this.report = report;
     this.style = style;
     List<List<Assumption>> proofs = new ArrayList<>();
@@ -42,7 +44,12 @@ public final class Summary {
 
   /** The summary's text, with a line end behind its last line. */
   public static String of(Report report, Style style) {
-    Summary summary = new Summary(report, style);
+    return of(report, style, false);
+  }
+
+  /** With {@code allFindings}, it also lists the less likely faults of a Java class. */
+  public static String of(Report report, Style style, boolean allFindings) {
+    Summary summary = new Summary(report, style, allFindings);
     summary.write();
     return summary.out.toString();
   }
@@ -321,7 +328,7 @@ public final class Summary {
             .collect(Collectors.partitioningBy(each -> each.rank() == ModuleReport.Rank.FAULT));
     List<Report.FindingEntry> unlikely = byLikely.get(false);
     listFindings("Faults found", byLikely.get(true));
-    if (!report.header().language().equals("java")) {
+    if (allFindings || !report.header().language().equals("java")) {
       listFindings("Less likely faults", unlikely);
     } else if (!unlikely.isEmpty()) {
       line("");

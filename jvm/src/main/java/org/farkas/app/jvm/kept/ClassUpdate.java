@@ -138,7 +138,7 @@ public final class ClassUpdate {
                     name,
                     kept.json.name(last),
                     distance(last, gained),
-                    kept.json.write(origin.inputs()),
+                    kept.json.write(origin.rows()),
                     origin.replaces().filter(tests.removed::contains)));
       }
     }

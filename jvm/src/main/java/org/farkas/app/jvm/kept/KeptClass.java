@@ -266,9 +266,11 @@ public final class KeptClass {
     tests
         .entries()
         .filter(it -> it.name().equals(test))
-        .findFirst()
-        .flatMap(it -> json.read(it.scenario()))
-        .ifPresent(it -> again.put(test, it));
+        .limit(1)
+        .flatMap(it -> SequenceJson.rows(it.scenario()))
+        .flatMap(it -> json.read(it).stream())
+        .filter(it -> !it.equals(again.get(test)))
+        .forEach(it -> again.put(again.containsKey(test) ? test + " " + again.size() : test, it));
   }
 
   /** Whether the class has committed files. */
@@ -319,7 +321,8 @@ public final class KeptClass {
                 classes
                     .getFirst()
                     .entries()
-                    .flatMap(it -> json.read(it.scenario()).stream())
+                    .flatMap(it -> SequenceJson.rows(it.scenario()))
+                    .flatMap(it -> json.read(it).stream())
                     .filter(it -> !it.steps().isEmpty()),
                 others.sequences().stream())
             .toList());

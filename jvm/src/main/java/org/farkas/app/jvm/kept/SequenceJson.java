@@ -26,6 +26,7 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.PartKind;
+import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
@@ -60,8 +61,21 @@ record SequenceJson(Catalog catalog) {
           "String",
           SequenceJson::unescaped);
 
+  static Stream<JsonNode> rows(JsonNode scenario) {
+    return scenario.has("rows") ? scenario.path("rows").valueStream() : Stream.of(scenario);
+  }
+
   static String id(JsonNode scenario) {
     return new ContentHash().add(scenario.toString()).toString().substring(0, 12);
+  }
+
+  /** The scenario of a test with one row or more. */
+  JsonNode write(List<Sequence> rows) {
+    return rows.size() == 1
+        ? write(rows.getFirst())
+        : NODES
+            .objectNode()
+            .set("rows", NODES.arrayNode().addAll(rows.stream().map(this::write).toList()));
   }
 
   JsonNode write(Sequence sequence) {
@@ -135,7 +149,7 @@ record SequenceJson(Catalog catalog) {
   /** A scenario whose calls have today's names and parameters. */
   JsonNode followed(JsonNode scenario, List<ApiChanges.Match> changes) {
     JsonNode copy = scenario.deepCopy();
-    for (JsonNode step : copy) {
+    for (JsonNode step : rows(copy).flatMap(JsonNode::valueStream).toList()) {
       for (ApiChanges.Match each : changes) {
         if (step.path(0).asText().equals(each.before().name()) && step instanceof ArrayNode call) {
           List<JsonNode> old = call.valueStream().skip(1).filter(it -> !it.isObject()).toList();
@@ -179,7 +193,9 @@ record SequenceJson(Catalog catalog) {
         operation.kind() == Messages.Kind.METHOD || operation.kind() == Messages.Kind.CONSTRUCTOR;
     return name(operation.owner())
         + (member == null ? "" : " " + name(member))
-        + (call ? "" : " " + operation.kind());
+        + (call
+            ? ""
+            : " " + (operation.style().isOfClass() ? operation.style() : operation.kind()));
   }
 
   private String name(Member member) {
@@ -216,6 +232,12 @@ record SequenceJson(Catalog catalog) {
       return catalog
           .operations()
           .making(Messages.Kind.valueOf(name.replaceFirst(".* ", "")), owner);
+    }
+    if (name.matches("\\S+ (STATIC|CONSTRUCTION)")) {
+      return catalog
+          .classMocks()
+          .of(owner, Style.valueOf(name.replaceFirst(".* ", "")))
+          .orElseThrow();
     }
     return Stream.of(
             catalog.entryPoints().all(), catalog.operations().of(owner), catalog.fakesOf(owner))

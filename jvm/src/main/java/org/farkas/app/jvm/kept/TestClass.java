@@ -77,7 +77,10 @@ final class TestClass {
           section.entries().add(new Entry(each.name(), each.id(), each.stamp(), scenario));
         } else if (!force) {
           // Without a scenario, the code of a test stands for its inputs.
-          section.add(Fact.DELETED, scenario.isNull() ? each.stamp() : SequenceJson.id(scenario));
+          SequenceJson.rows(scenario)
+              .forEach(
+                  it ->
+                      section.add(Fact.DELETED, it.isNull() ? each.stamp() : SequenceJson.id(it)));
         }
       }
     }

@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -39,6 +41,9 @@ public final class PortableRunner extends URLClassLoader {
 
   /** A text of this length may have been cut. */
   public static final int MAX_TEXT_LENGTH = 10_000;
+
+  /** A value in a row of {@code @CsvSource} that needs no quotes. */
+  public static final String CELL = "(?![# ])[ -~&&[^,'\"\\\\]]{1,40}(?<! )";
 
   /** With more, a suite has left threads behind, and the JVM takes no other. */
   private static final int MAX_THREADS = 4;
@@ -155,14 +160,31 @@ public final class PortableRunner extends URLClassLoader {
    * Calls a test, with the methods that JUnit calls before and after it. The first failure counts.
    */
   public static void invoke(Class<?> type, String method) throws ReflectiveOperationException {
+    for (Method each : type.getDeclaredMethods()) {
+      for (Annotation source : each.getAnnotations()) {
+        if (each.getName().equals(method)
+            && source.annotationType().getSimpleName().equals("CsvSource")) {
+          for (String row : (String[]) source.annotationType().getMethod("value").invoke(source)) {
+            invoke(type, each, arguments(each.getParameterTypes(), row.split(", ", -1)));
+          }
+          return;
+        }
+      }
+    }
+    invoke(type, type.getDeclaredMethod(method), new Object[0]);
+  }
+
+  private static void invoke(Class<?> type, Method test, Object[] arguments)
+      throws ReflectiveOperationException {
     Constructor<?> constructor = type.getDeclaredConstructor();
     constructor.setAccessible(true);
     Object instance = constructor.newInstance();
+    List<File> folders = makeFolders(instance);
     InvocationTargetException failure = null;
     try {
       call(instance, annotated(instance, "Before(All|Class)"));
       call(instance, annotated(instance, "Before(Each)?"));
-      callTest(instance, type.getDeclaredMethod(method));
+      callTest(instance, test, arguments);
     } catch (InvocationTargetException e) {
       failure = e;
     }
@@ -171,14 +193,63 @@ public final class PortableRunner extends URLClassLoader {
       call(instance, annotated(instance, "After(All|Class)"));
     } catch (InvocationTargetException e) {
       throw failure == null ? e : failure;
+    } finally {
+      for (File each : folders) {
+        delete(each);
+      }
     }
     if (failure != null) {
       throw failure;
     }
   }
 
+  private static Object[] arguments(Class<?>[] types, String[] cells) {
+    Object[] values = new Object[types.length];
+    for (int i = 0; i < types.length; i++) {
+      if (types[i] == int.class) {
+        values[i] = Integer.decode(cells[i]);
+      } else if (types[i] == long.class) {
+        values[i] = Long.decode(cells[i]);
+      } else {
+        values[i] = types[i] == boolean.class ? Boolean.valueOf(cells[i]) : cells[i];
+      }
+    }
+    return values;
+  }
+
+  /** Follows {@code @TempDir}, and the {@code TemporaryFolder} of JUnit 4. */
+  private static List<File> makeFolders(Object instance) throws ReflectiveOperationException {
+    List<File> made = new ArrayList<>();
+    for (Field field : instance.getClass().getDeclaredFields()) {
+      field.setAccessible(true);
+      if (field.getType().getName().equals("org.junit.rules.TemporaryFolder")) {
+        field.getType().getMethod("create").invoke(field.get(instance));
+        made.add((File) field.getType().getMethod("getRoot").invoke(field.get(instance)));
+      } else if (Arrays.toString(field.getAnnotations())
+          .contains("org.junit.jupiter.api.io.TempDir")) {
+        File folder =
+            new File(System.getProperty("java.io.tmpdir"), "junit-".concat(field.getName()));
+        if (folder.mkdir()) {
+          made.add(folder);
+        }
+        field.set(instance, field.getType() == File.class ? folder : folder.toPath());
+      }
+    }
+    return made;
+  }
+
+  /** Deletes a file, or a folder with its contents. */
+  public static boolean delete(File file) {
+    File[] entries = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+    for (int i = 0; entries != null && i < entries.length; i++) {
+      delete(entries[i]);
+    }
+    return file.delete();
+  }
+
   /** Follows {@code @Test(expected = ...)} of JUnit 4. */
-  private static void callTest(Object instance, Method test) throws ReflectiveOperationException {
+  private static void callTest(Object instance, Method test, Object[] arguments)
+      throws ReflectiveOperationException {
     Class<?> expected = null;
     for (Annotation each : test.getAnnotations()) {
       if (each.annotationType().getName().equals("org.junit.Test")) {
@@ -186,7 +257,8 @@ public final class PortableRunner extends URLClassLoader {
       }
     }
     try {
-      call(instance, Arrays.asList(test));
+      test.setAccessible(true);
+      test.invoke(instance, arguments);
     } catch (InvocationTargetException e) {
       if (expected != null && expected.isInstance(e.getCause())) {
         return;

@@ -128,7 +128,9 @@ public final class Fake {
   }
 
   public static Fake of(Object fake) throws ReflectiveOperationException {
-    return (Fake) fake.getClass().getField(FIELD).get(fake);
+    return fake instanceof Fake ofClass
+        ? ofClass
+        : (Fake) fake.getClass().getField(FIELD).get(fake);
   }
 
   public void add(PartCall part, @Nullable Object value) {
@@ -217,11 +219,11 @@ public final class Fake {
   }
 
   private @Nullable Object empty(Class<?> type) {
-    Class<?> plain = style == Style.MOCK ? MethodType.methodType(type).unwrap().returnType() : type;
+    Class<?> plain = style.isMockito() ? MethodType.methodType(type).unwrap().returnType() : type;
     if (plain.isPrimitive()) {
       return plain == void.class ? null : Array.get(Array.newInstance(plain, 1), 0);
     }
-    Supplier<Object> empty = style == Style.MOCK ? EMPTY.get(type) : null;
+    Supplier<Object> empty = style.isMockito() ? EMPTY.get(type) : null;
     return empty == null ? null : empty.get();
   }
 

@@ -49,7 +49,7 @@ public final class FakeClasses {
         parent.getInternalName(),
         interfaces);
     writer.visitField(Opcodes.ACC_PUBLIC, Fake.FIELD, FAKE.getDescriptor(), null, null);
-    if (style(description) != Style.MOCK) {
+    if (!style(description).isMockito()) {
       constructor(writer, self, parent, superConstructor);
     }
     boolean subclass = style(description) == Style.SUBCLASS;

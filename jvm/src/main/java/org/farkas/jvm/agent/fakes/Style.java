@@ -10,5 +10,18 @@ public enum Style {
   /** A dynamic proxy. All methods return null or zero. */
   PROXY,
   /** A mock of Mockito. No constructor runs, and all methods return empty values. */
-  MOCK
+  MOCK,
+  /** Mockito's {@code mockStatic}: the static methods of a class are those of a mock. */
+  STATIC,
+  /** Mockito's {@code mockConstruction}: each new object of a class is a mock. */
+  CONSTRUCTION;
+
+  /** Whether it takes effect without being passed to anything. */
+  public boolean isOfClass() {
+    return this == STATIC || this == CONSTRUCTION;
+  }
+
+  public boolean isMockito() {
+    return this == MOCK || isOfClass();
+  }
 }

@@ -1,0 +1,45 @@
+package org.farkas.jvm.agent.inputs;
+
+import java.io.File;
+import java.nio.file.Path;
+import org.farkas.jvm.agent.container.PortableRunner;
+import org.jspecify.annotations.NullMarked;
+
+/** The temporary folder of a run, which is the only one that its code may use. */
+@NullMarked
+public final class TestFiles {
+  private static final Path ROOT = Path.of(System.getProperty("java.io.tmpdir"));
+
+  /** JUnit starts the names of its temporary folders with the same word. */
+  private static final Path FOLDER = ROOT.resolve("junit");
+
+  private static boolean exists;
+
+  private TestFiles() {}
+
+  static synchronized Path folder() {
+    exists = exists || FOLDER.toFile().mkdir();
+    return FOLDER;
+  }
+
+  /**
+   * Whether a file lies in it. A folder with several entries does not count, since their order
+   * varies.
+   */
+  public static boolean holds(Object name) {
+    String text = name.toString();
+    if (!text.startsWith(FOLDER.toString()) || text.contains("..")) {
+      return false;
+    }
+    String[] entries = new File(text).list();
+    return entries == null || entries.length <= 1;
+  }
+
+  /** Called after each run. */
+  public static synchronized void delete() {
+    if (exists) {
+      exists = false;
+      PortableRunner.delete(FOLDER.toFile());
+    }
+  }
+}

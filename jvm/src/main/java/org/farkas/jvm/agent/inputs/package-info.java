@@ -1,0 +1,2 @@
+/** The files and bytes that candidates give to the code under test. */
+package org.farkas.jvm.agent.inputs;

@@ -1,0 +1,70 @@
+package org.farkas.jvm.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.farkas.jvm.run.JUnit;
+import org.farkas.jvm.run.Jdk;
+import org.farkas.jvm.run.TestPlatform;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** Files, streams and documents are inputs. */
+class FilesAndDocumentsTest extends SuiteFixture {
+  private static final String FILES =
+      """
+      import java.nio.file.*;
+      public class Unit {
+        static int size(Path file) throws Exception { return Files.exists(file) ? Files.readAllBytes(file).length : -1; }
+        static void greet(Path file) throws Exception { Files.writeString(file, "hello"); }
+        static void escape(Path file) throws Exception { Files.writeString(file.resolve("../../x"), "hello"); }
+      }
+      """;
+
+  @Test
+  void filesLieInATemporaryFolder() throws IOException {
+    unit(FILES);
+    Suite suite = generated(TestPlatform.of(classPath));
+
+    assertThat(covered(suite)).isEqualTo(2);
+    assertThat(text(suite))
+        .contains("@TempDir Path tempDir", "assertEquals(\"hello\", new String(Files.readAllBytes(")
+        .doesNotContain("escape");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void junit4HasARuleForTheFolder() throws IOException {
+    unit(FILES, "junit4.12");
+    Suite suite = generated(new TestPlatform(JUnit.JUNIT4, Jdk.own()));
+
+    assertThat(covered(suite)).isEqualTo(2);
+    assertThat(text(suite)).contains("@Rule public TemporaryFolder");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void streamsGrowAndDocumentsHaveTheNamesOfTheCode() throws IOException {
+    unit(
+        """
+        import java.io.*;
+        public class Unit {
+          static boolean isNew(InputStream source) throws IOException {
+            DataInputStream in = new DataInputStream(source);
+            in.readFully(new byte[200]);
+            return in.readUnsignedByte() > 1;
+          }
+          static int kind(String xml) throws Exception {
+            return javax.xml.parsers.DocumentBuilderFactory.newInstance().newDocumentBuilder()
+                .parse(new org.xml.sax.InputSource(new StringReader(xml)))
+                .getDocumentElement().hasAttribute("sealed") ? 1 : 2;
+          }
+        }
+        """);
+    Suite suite = generated(TestPlatform.of(classPath));
+
+    assertThat(covered(suite)).as(text(suite)).isEqualTo(4);
+    assertThat(text(suite)).contains("padded(", " sealed='");
+  }
+}
