@@ -19,6 +19,11 @@
       <artifactId>farkas-pipeline</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.farkas</groupId>
+      <artifactId>farkas-agent</artifactId>
+      <version>${project.version}</version>
+    </dependency>
 
     <!-- Java subjects: bytecode, coverage, and the API that their tests compile against -->
     <dependency>

@@ -79,7 +79,7 @@ maven() {
 # The Maven modules of the product, lowest first.
 product_modules=(
   core pipeline solver c/program c/checker c/machine c/frontend c/search c/systems c/suite c/app
-  jvm cli
+  agent jvm cli
 )
 
 # The product of a build, and a stamp with the fingerprint of the sources that it was made from.
@@ -196,12 +196,12 @@ package_jar() {
   printf '%s\n' "$sources" >"$stamp"
 }
 
-# prelink: rewrites the compiled classes, so the tests run what the jars hold. Those of jvm stay,
+# prelink: rewrites the compiled classes, so the tests run what the jars hold. Those for Java stay,
 # because some are copied into other processes by name.
 prelink() {
   local module folders=()
   for module in "${product_modules[@]}"; do
-    [ "$module" = jvm ] || folders+=("$root/$module/target/classes")
+    [ "$module" = agent ] || [ "$module" = jvm ] || folders+=("$root/$module/target/classes")
   done
   "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jar" \
     org.farkas.cli.prelink.Prelinker "${folders[@]}"

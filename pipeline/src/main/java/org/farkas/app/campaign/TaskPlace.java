@@ -3,7 +3,6 @@ package org.farkas.app.campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.BiFunction;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.UserInterface;
@@ -35,18 +34,15 @@ public record TaskPlace(Path mirror, TaskOrder order, UserInterface user) {
 
   /** The module's time. A total budget in real time is divided here, since tasks share no clock. */
   public QueuedFile file(ProjectOptions options) {
-    return divided(
-        options,
-        (own, total) -> own.queue(Budget.ofMillis(Long.MAX_VALUE), total).add(weight(), 0));
-  }
-
-  private <T> T divided(ProjectOptions options, BiFunction<ProjectOptions, Long, T> ofTotalWeight) {
+    Budget endless = Budget.ofMillis(Long.MAX_VALUE);
     if (options.deterministic() || options.totalMillis().isEmpty()) {
-      return ofTotalWeight.apply(options, order.totalWeight());
+      return options.queue(endless, order.totalWeight()).add(weight(), 0);
     }
     double share = (double) weight() / Math.max(1, order.totalWeight());
-    return ofTotalWeight.apply(
-        options.withTotalMillis((long) (share * options.totalMillis().getAsLong())), weight());
+    return options
+        .withTotalMillis((long) (share * options.totalMillis().getAsLong()))
+        .queue(endless, weight())
+        .add(weight(), 0);
   }
 
   /** The error for an executor that is not like the driver. */

@@ -7,9 +7,9 @@ import org.farkas.job.queue.ProjectQueue;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Divides the time of a run among sources that are searched once: Java classes and named functions.
- * Time is accounted in core milliseconds: a total budget of one second on two cores is worth two
- * searches of one second. Safe for several threads.
+ * Divides the time of a run among the functions and classes that the user names. Time is accounted
+ * in core milliseconds: a total budget of one second on two cores is worth two searches of one
+ * second. Safe for several threads.
  */
 @NullMarked
 public final class SearchTime {
