@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -145,6 +146,34 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
             "farkas_returns(flash_write, -1);",
             "expect_nth_call(flash_write, 2, farkas_with(offset, 248)")
         .doesNotContain("c->total", "0xffff");
+  }
+
+  @InTier(Tier.ALL)
+  @Test
+  void cppOutputsStartEmptyAndLimitsAreInOrder() throws IOException {
+    write(
+        "unit.cpp",
+        """
+        #include <array>
+        struct Plan { std::array<double, 6> times; int phases; int version = 2; };
+        bool plan(int speed, int minSpeed, int maxSpeed, Plan &out) {
+            if (speed > maxSpeed || speed < minSpeed) return false;
+            out.times[0] = speed + 0.5;
+            out.phases = out.version + 1;
+            return true;
+        }
+        """);
+    deliver("--framework=plain");
+
+    assertThat(text("test_unit.cpp"))
+        .contains("out.version = ")
+        .doesNotContain("out.times = ", "out.phases = ");
+    assertThat(
+            Pattern.compile("FALSE\\(plan\\(-?\\d+, (-?\\d+), (-?\\d+)")
+                .matcher(text("test_unit.cpp"))
+                .results())
+        .isNotEmpty()
+        .allMatch(it -> Long.parseLong(it.group(1)) <= Long.parseLong(it.group(2)));
   }
 
   @InTier(Tier.ALL)

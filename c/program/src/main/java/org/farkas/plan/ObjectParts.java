@@ -15,6 +15,7 @@ import org.farkas.plan.RecordedObjects.Role;
 import org.farkas.plan.RecordedObjects.Root;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppEntry.DataMember;
+import org.farkas.source.tree.Expression;
 import org.farkas.source.tree.Expression.Call;
 
 /**
@@ -36,7 +37,11 @@ final class ObjectParts {
   /** The steps that read what the unit writes by name. */
   private final Set<String> affected = new HashSet<>();
 
-  ObjectParts(CppEntry.Effects effects) {
+  /** Whether the unit changes a plain object of the test, such as a buffer. */
+  private final boolean hasOutput;
+
+  ObjectParts(CppEntry.Effects effects, boolean hasOutput) {
+    this.hasOutput = hasOutput;
     for (List<CppEntry.Observer> ofClass : effects.observers().members().values()) {
       for (CppEntry.Observer each : ofClass) {
         reads.put(each.text(), each.reads());
@@ -60,6 +65,13 @@ final class ObjectParts {
             .flatMap(it -> it.parts().stream())
             .anyMatch(it -> !isPrivate(it) && changed.contains(it.topic()));
     for (Root root : objects.roots()) {
+      Set<String> blank =
+          withGuards(
+                  root.parts(),
+                  it -> it.value() instanceof Expression.Index && it.expected().matches("0\\.0f?"))
+              .stream()
+              .map(CppCheck::topic)
+              .collect(Collectors.toSet());
       Set<String> unchanged =
           Stream.concat(
                   root.parts().stream()
@@ -74,7 +86,7 @@ final class ObjectParts {
                       .sorted(Comparator.comparing(ObjectParts::isPrivate))
                       .map(CppCheck::topic)
                       .filter(watched::contains))
-              .filter(it -> !changed.contains(it))
+              .filter(it -> !changed.contains(it) && !blank.contains(it))
               .distinct()
               .limit(
                   early
@@ -102,7 +114,13 @@ final class ObjectParts {
           chosen.stream()
               .filter(
                   it ->
-                      !isPrivate(it) || (!isObserved(it, chosen, changed) && (early || !observed)))
+                      !isPrivate(it)
+                          || (!isObserved(it, chosen, changed)
+                              && (isWorkspace(it)
+                                  ? !hasOutput
+                                      && !observed
+                                      && (root.role() == Role.BUILT || changed.contains(it.topic()))
+                                  : early || !observed)))
               .toList();
       boolean many = needed.size() > MANY_CHECKS && needed.stream().anyMatch(it -> calls(it) < 2);
       checks.addAll(
@@ -134,6 +152,11 @@ final class ObjectParts {
                   && (members.size() <= 2
                       || changed.contains(it.topic()) == changed.contains(check.topic()));
             });
+  }
+
+  /** Private arrays and cursors are the likeliest to change in a refactoring. */
+  private static boolean isWorkspace(CppCheck check) {
+    return check.kind() == CppCheck.Kind.STREQ || check.value() instanceof Expression.Index;
   }
 
   private static long calls(CppCheck check) {

@@ -25,7 +25,10 @@ public record TestPlan(InputVector inputs, List<Check> checks, TestPlanner plann
    *     private members that no test changes, because the others would repeat them.
    */
   public List<CppCheck> parts(RecordedObjects objects, Set<String> watched, boolean early) {
-    return planner.objectParts(inputs).chosen(objects, watched, early);
+    boolean hasOutput =
+        checks(Check.State.class)
+            .anyMatch(it -> !it.expected().value().equals(inputs.values().get(it.object().id())));
+    return planner.objectParts(inputs, hasOutput).chosen(objects, watched, early);
   }
 
   /** For a C++ test that has no other check: the unit leaves its object as it is. */

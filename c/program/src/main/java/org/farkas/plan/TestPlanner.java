@@ -75,8 +75,8 @@ public final class TestPlanner {
   }
 
   /** The rules for the objects of a C++ test. */
-  ObjectParts objectParts(InputVector inputs) {
-    return new ObjectParts(effects(inputs));
+  ObjectParts objectParts(InputVector inputs, boolean hasOutput) {
+    return new ObjectParts(effects(inputs), hasOutput);
   }
 
   private CppEntry.Effects effects(InputVector inputs) {

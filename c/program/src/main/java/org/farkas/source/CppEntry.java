@@ -120,6 +120,8 @@ public record CppEntry(
    * @param enumerations the types of such values, by name
    * @param variables the public variables of class types
    * @param withInitialisers the plain structures in which {@code = {}} may not give zeros
+   * @param zeroed as {@code Class::member}, the numbers and arrays of numbers that are zero in a
+   *     new object
    * @param discarded the names of the functions whose result some call ignores
    */
   public record Observers(
@@ -128,6 +130,7 @@ public record CppEntry(
       Map<String, CType.Enumeration> enumerations,
       List<String> variables,
       Set<String> withInitialisers,
+      Set<String> zeroed,
       Set<String> discarded) {}
 
   /**

@@ -46,7 +46,9 @@ class ObjectPartsTest {
                   Map.of(),
                   List.of(),
                   Set.of(),
-                  Set.of())));
+                  Set.of(),
+                  Set.of())),
+          false);
 
   private static CppCheck equal(Expression value, String expected) {
     return new CppCheck(value, CppCheck.Kind.EQ, expected);

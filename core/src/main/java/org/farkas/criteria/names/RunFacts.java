@@ -110,11 +110,22 @@ final class RunFacts {
         last(own, Set.of(Weight.TAKEN, Weight.NOT_TAKEN))
             .or(() -> last(own, Set.of(Weight.AT_TIMES_NOT_TAKEN)))
             .or(() -> last(own, Set.of(Weight.USUAL)))
-            .or(() -> own.stream().findFirst().map(first -> first.fact().conditions()))
+            .or(
+                () ->
+                    own.stream()
+                        .filter(it -> !isFixedLoop(it))
+                        .findFirst()
+                        .map(first -> first.fact().conditions()))
             .orElse(List.of());
     List<String> taken = last(own, Set.of(Weight.TAKEN)).orElse(List.of());
     List<String> both = Wording.joined(taken, last);
     return Wording.length(both) <= MAX_LENGTH ? both : last;
+  }
+
+  /** A loop such as {@code i < 16} runs alike in all tests. */
+  private static boolean isFixedLoop(Branch branch) {
+    return branch.weight() == Weight.LOOP
+        && branch.fact().conditions().getLast().matches("[ijk] [<>]=? [0-9A-Z_]+");
   }
 
   private static Optional<List<String>> last(List<Branch> some, Set<Weight> weights) {

@@ -242,6 +242,7 @@ public final class TestedCalls {
   private Optional<String> commandCalled() {
     return test.run().stubCalls().entrySet().stream()
         .filter(calls -> calls.getValue() > 0 && unit.cpp().isEmpty())
+        .filter(_ -> !test.inputs().kind().isPrepared()) // the run also counts the set-up's calls
         .flatMap(calls -> source.function(calls.getKey()).stream())
         .filter(stub -> stub.type().result() instanceof CType.Void)
         .map(stub -> "calls " + stub.spelling())

@@ -3,9 +3,11 @@ package org.farkas.search.shrink;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.farkas.source.CType;
 import org.farkas.source.CallHistory;
@@ -47,6 +49,7 @@ public final class EntryParameters {
   private final Map<Integer, InputRole> roles = new HashMap<>();
 
   private final List<Integer> pointless = new ArrayList<>();
+  private final Set<Integer> outputs = new HashSet<>();
 
   /** Inputs of other entries than those of C++ have no selectors. */
   public EntryParameters(SourceModel source, InputVector inputs) {
@@ -165,7 +168,11 @@ public final class EntryParameters {
       }
       List<Long> values = step.usual() ? List.of() : upTo(step.choices().size());
       Optional<CppCall> call = step.chosen(select(step.selector(), values));
+      int before = used.size();
       call.ifPresent(this::add);
+      if (call.filter(it -> it.form() == CppCall.Form.ASSIGNMENT).isPresent() && isOutput(recipe)) {
+        outputs.addAll(used.subList(before, used.size()));
+      }
       String unit = entry.orElseThrow().unit().callee();
       if (step.usual()
           && step.selector() >= 0
@@ -173,6 +180,22 @@ public final class EntryParameters {
         pointless.add(objects.get(step.selector()));
       }
     }
+  }
+
+  private boolean isOutput(Recipe recipe) {
+    CppCall unit = entry.orElseThrow().unit();
+    return unit.arguments().stream()
+        .skip(unit.hasReceiver() ? 1 : 0)
+        .anyMatch(
+            each ->
+                each instanceof Instance it
+                    && it.recipes().contains(recipe)
+                    && it.passing().parameterType().matches("(?!const ).*[^&][&*]"));
+  }
+
+  /** Whether an object is a member of an argument that the unit may fill. */
+  public boolean belongsToOutput(int id) {
+    return outputs.contains(id);
   }
 
   /** A short sequence may get one more call. */

@@ -45,8 +45,15 @@ final class CallerValues {
   static InputVector withWholeBuffers(
       InputVector inputs, SourceModel source, Predicate<InputVector> holds) {
     InputVector best = inputs;
-    for (Call call : calls(inputs, source).filter(it -> it.function().cpp().isEmpty()).toList()) {
-      for (BufferArguments pair : BufferArguments.of(call.function(), call.objects())) {
+    for (Call call : calls(inputs, source).toList()) {
+      // The parameters of a C++ function are those of its entry.
+      List<Integer> ids =
+          call.function().cpp().isEmpty()
+              ? call.objects()
+              : IntStream.range(0, call.function().parameters().size())
+                  .mapToObj(i -> call.objects().contains(i) ? i : -1)
+                  .toList();
+      for (BufferArguments pair : BufferArguments.of(call.function(), ids)) {
         best = pair.agreeing(best).stream().filter(holds).findFirst().orElse(best);
       }
     }

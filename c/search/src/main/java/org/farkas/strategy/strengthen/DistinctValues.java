@@ -141,6 +141,7 @@ final class DistinctValues {
       Object key = key(cell, planned, test.get());
       if (!done.contains(key)
           && !choices.steers(cell)
+          && !choices.belongsToOutput(cell)
           && !isInWrittenStructure(cell, planned)
           && needsValue(cell, test.get())) {
         fresh.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);

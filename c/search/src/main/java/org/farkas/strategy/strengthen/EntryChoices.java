@@ -38,6 +38,11 @@ final class EntryChoices {
     return parameters.isEntry() && parameters.role(cell) != InputRole.VALUE;
   }
 
+  /** Whether a value there is mostly overwritten or ignored. */
+  boolean belongsToOutput(InputCell cell) {
+    return parameters.belongsToOutput(cell.object());
+  }
+
   /** The cells without those of unused parameters, the most important first. */
   List<InputCell> relevant(List<InputCell> cells) {
     if (!parameters.isEntry()) {

@@ -206,6 +206,9 @@ public final class SuiteStrengthener {
                     .orElse(test.baseline.inputs),
                 task.source(),
                 each -> suite.keeps(test, each));
+        whole =
+            OrderedLimits.in(
+                whole, used.cells(test.baseline.original), each -> suite.keeps(test, each));
         if (!whole.equals(test.baseline.inputs)) {
           suite.replace(test, whole);
         }

@@ -221,7 +221,10 @@ final class TestObjects {
       String name =
           names.fresh(
               Names.fromPath(PreparedInputs.label(inputs, object.name()).replace("[0].", "."))
-                  .replaceFirst("^argument_\\d+_of_(\\w+)_target$", "from_$1"));
+                  .replaceFirst("^argument_\\d+_of_(\\w+)_target$", "from_$1")
+                  .replaceFirst(
+                      "^(argument_\\d+_of_|from_)?farkas_pointer_stub_\\p{XDigit}+",
+                      "from_callback"));
       boolean incomplete = object.elementType() instanceof CType.Record r && !r.complete();
       boolean stream = isStream(object);
       InputObject.Contents contents = object.contents();

@@ -30,6 +30,8 @@ import org.farkas.source.tree.Statement.Evaluation;
 import org.farkas.source.tree.Statement.Loop;
 import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.HistoryInputs.Made;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.ObjectValue;
 
 /** The statements that build the objects of one test, in the order of its entry. */
 final class CppCalls {
@@ -169,7 +171,7 @@ final class CppCalls {
       // The plan of a stub that throws counts the calls of constructors, too.
       if (entry.idle().contains(call.id()) && thrown == 0) {
         unset.add(member(object, new Member(CppEntry.View.WHOLE, call.callee())));
-      } else {
+      } else if (!isBlank(construction, preparation) || !repeatsZero(recipe, call)) {
         preparation.add(call);
       }
     }
@@ -200,6 +202,36 @@ final class CppCalls {
     if (history.isPresent() && !ended()) {
       makeCalls(history.get().history(), sequence);
     }
+  }
+
+  /** Whether no code has touched a new object. */
+  private static boolean isBlank(CppCall construction, List<CppCall> preparation) {
+    return Set.of(CppCall.Form.CONSTRUCTOR, CppCall.Form.BRACES).contains(construction.form())
+        && construction.arguments().isEmpty()
+        && preparation.stream().allMatch(it -> it.form() == CppCall.Form.ASSIGNMENT);
+  }
+
+  private boolean repeatsZero(Recipe recipe, CppCall call) {
+    return call.form() == CppCall.Form.ASSIGNMENT
+        && entry
+            .effects()
+            .observers()
+            .zeroed()
+            .contains(recipe.type().replaceFirst("^::", "") + "::" + call.callee())
+        && isZero(call.arguments().getLast());
+  }
+
+  private boolean isZero(CppArgument argument) {
+    if (argument instanceof CppArgument.Value value) {
+      InputObject number = objects.parameter(value.parameter());
+      return objects
+          .inputs()
+          .values()
+          .get(number.id())
+          .equals(ObjectValue.zero(number.sizeBytes()));
+    }
+    List<CppArgument> parts = argument.parts(objects.selector(argument.selector()));
+    return !parts.isEmpty() && parts.stream().allMatch(this::isZero);
   }
 
   /** A history is the last step. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.farkas.plan.CppCheck;
 import org.farkas.plan.CppCheck.Kind;
 import org.farkas.plan.RecordedObjects;
@@ -42,7 +43,22 @@ public record RecordedChecks(
         changed.add(topic);
       }
     }
-    return new RecordedObjects.Root(name, role, of(name, known), seen, changed);
+    // Each of these would take a line.
+    Set<Expression> idle =
+        recording.values(name).stream()
+            .filter(
+                it ->
+                    role != RecordedObjects.Role.BUILT
+                        && it.path() instanceof Index
+                        && it.kind().equals("real")
+                        && !recording.isChanged(name, it))
+            .map(CppRecording.Value::path)
+            .collect(Collectors.toSet());
+    List<CppCheck> parts =
+        of(name, known).stream()
+            .filter(it -> it.kind() != Kind.NEAR || !idle.contains(it.value()))
+            .toList();
+    return new RecordedObjects.Root(name, role, parts, seen, changed);
   }
 
   /** The checks of the machine for a value, completed by those of the recording. */

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp.plan;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
@@ -10,6 +11,7 @@ import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,6 +63,7 @@ public final class ObserverPlan {
   private final Map<String, List<CppEntry.Observer>> members = new LinkedHashMap<>();
   private final Map<String, CType.Enumeration> enumerations = new HashMap<>();
   private final Map<String, List<CppEntry.DataMember>> state = new LinkedHashMap<>();
+  private final Set<String> zeroed = new HashSet<>();
   private final Optional<ObjectState> objectState;
   private final CppEntry.Observers observers;
 
@@ -91,6 +94,7 @@ public final class ObserverPlan {
             enumerations,
             variables.stream().map(each -> "::" + CppNames.qualified(each.cursor())).toList(),
             types.withInitialisers(),
+            zeroed,
             uses.discarded());
   }
 
@@ -147,12 +151,27 @@ public final class ObserverPlan {
       CppTypes.arguments(type).forEach(each -> add(each, depth));
     } else if (clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
       members.put(name, observersOf(type, depth));
+      if (classes.own(type, CXCursor_Constructor).isEmpty() && !name.contains("<")) {
+        classes.own(type, CXCursor_FieldDecl).stream()
+            .filter(this::startsAsZero)
+            .forEach(it -> zeroed.add(name + "::" + it.spelling()));
+      }
       if (depth == 0 && objectState.isPresent()) {
         List<ObjectState.Found> found = objectState.get().of(type);
         state.put(name, found.stream().map(ObjectState.Found::member).toList());
         found.stream().filter(each -> each.member().hidden()).forEach(each -> add(each.type(), 1));
       }
     }
+  }
+
+  private boolean startsAsZero(AstNode field) {
+    CXType type = field.canonicalType();
+    boolean array = CppNames.unqualified(type).startsWith("std::array<");
+    // The length of an array is an expression too, but a number.
+    return types.number(array ? CppTypes.arguments(type).getFirst() : type).isPresent()
+        && field.written().children().stream()
+            .filter(it -> clang_isExpression(it.kind()) != 0)
+            .allMatch(it -> array && types.number(it.canonicalType()).isPresent());
   }
 
   private List<CppEntry.Observer> observersOf(CXType type, int depth) {
