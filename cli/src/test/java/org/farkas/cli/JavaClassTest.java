@@ -46,7 +46,7 @@ class JavaClassTest extends JavaFixture {
         .contains("assertThrows(ArithmeticException.class");
 
     String source = Files.readString(ACCOUNT);
-    assertThat(underJunit("com.acme.Account", source, 8)).containsExactly(7L, 0L);
+    assertThat(underJunit("com.acme.Account", source, 8)).containsExactly(8L, 0L);
     assertThat(
             underJunit(
                     "com.acme.Account", source.replace("balance += amount", "balance -= amount"), 8)

@@ -75,7 +75,9 @@ final class Installation {
       classes.computeIfAbsent(code.moduleOf(each).orElseThrow(), _ -> new ArrayList<>()).add(each);
     }
     classes.forEach((module, entries) -> checkJunit(module, entries.getFirst()));
-    if (withoutJunit.size() == classes.size()) {
+    // A team that has chosen TestNG may want to see the suites before it adds JUnit.
+    if (withoutJunit.size() == classes.size()
+        && chosen.stream().allMatch(it -> it.classPath().entryOf("org.testng.TestNG").isEmpty())) {
       throw withoutJunit.values().iterator().next();
     }
   }

@@ -53,7 +53,8 @@ public final class LineBreaks {
             .results()
             .mapToInt(each -> each.start() + 1)
             .toArray();
-    if (calls.length > 1 || (calls.length == 1 && code.matches("(when|verify|do[A-Z]\\w+)\\(.*"))) {
+    if (calls.length > 1
+        || (calls.length == 1 && code.matches("(when|verify|assertThat|do[A-Z]\\w+)\\(.*"))) {
       StringBuilder chain = new StringBuilder(wrapped(indent, code.substring(0, calls[0])));
       for (int i = 0; i < calls.length; i++) {
         String call = code.substring(calls[i], i + 1 < calls.length ? calls[i + 1] : code.length());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.inputs.Inputs;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Settables;
@@ -36,7 +37,8 @@ final class Inlining {
   /** Whether a step is a constant, which is written wherever it is used. */
   static boolean isConstant(Step step) {
     Operation operation = step.operation();
-    return operation.kind() == Kind.CLASS
+    return (operation.owner() == Inputs.class && operation.name().equals("folder"))
+        || operation.kind() == Kind.CLASS
         || (operation.kind() == Kind.GET_FIELD
             && !operation.hasReceiver()
             && Modifier.isFinal(Objects.requireNonNull(operation.member()).getModifiers()));
@@ -52,8 +54,10 @@ final class Inlining {
           case CONSTRUCTOR ->
               step.arguments().size() <= MAX_INLINE_ARGUMENTS && step.type().arguments().isEmpty();
           case METHOD ->
-              step.operation().owner().getPackageName().equals("java.time")
-                  && step.operation().name().equals("parse");
+              step.operation().owner() == Inputs.class
+                  ? step.type().raw() == byte[].class
+                  : step.operation().owner().getPackageName().equals("java.time")
+                      && step.operation().name().equals("parse");
           default -> false;
         };
   }

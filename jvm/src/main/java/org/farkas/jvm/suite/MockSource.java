@@ -318,7 +318,8 @@ final class MockSource {
               () ->
                   shown.isEmpty()
                       ? any(mock, method, position)
-                      : captor(method, shown, count, statements)));
+                      : captor(
+                          method, shown, count < 0 ? callCount(mock, method) : count, statements)));
     }
     if (count < 0
         && mock.answered().contains(method)
@@ -338,6 +339,14 @@ final class MockSource {
     statements.add(
         new TestBodySource.Statement(verify(mock, count, call(method, matchers)), check));
     return statements;
+  }
+
+  private int callCount(Step mock, Method method) {
+    return test.run()
+        .callsOf(mock)
+        .filter(it -> it.method().equals(Operation.key(method)))
+        .mapToInt(FakeCalls::count)
+        .sum();
   }
 
   private List<TestBodySource.Statement> singleCalls(

@@ -270,7 +270,9 @@ final class TestClassSource {
             + LineBreaks.wrapped(
                 "  private %s%s %s(%s)%s {"
                     .formatted(
-                        use.steps().stream().anyMatch(InputSource::needsFolder) ? "" : "static ",
+                        use.test().written().steps().stream().anyMatch(InputSource::needsFolder)
+                            ? ""
+                            : "static ",
                         types.of(use.root().type()),
                         use.name(),
                         body.parameters(use),
