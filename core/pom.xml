@@ -46,12 +46,6 @@
       <version>${sat4j.version}</version>
     </dependency>
 
-    <!-- The engine and the selectors of the plain evolutionary algorithm -->
-    <dependency>
-      <groupId>io.jenetics</groupId>
-      <artifactId>jenetics</artifactId>
-      <version>${jenetics.version}</version>
-    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

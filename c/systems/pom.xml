@@ -20,6 +20,13 @@
       <artifactId>farkas-c-search</artifactId>
       <version>${project.version}</version>
     </dependency>
+
+    <!-- The engine and the selectors of the plain evolutionary algorithm -->
+    <dependency>
+      <groupId>io.jenetics</groupId>
+      <artifactId>jenetics</artifactId>
+      <version>${jenetics.version}</version>
+    </dependency>
   </dependencies>
 
   <profiles>

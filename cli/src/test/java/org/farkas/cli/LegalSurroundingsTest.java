@@ -205,12 +205,12 @@ class LegalSurroundingsTest extends CommandLineFixture {
             """,
             "--framework=plain");
 
+    assertThat(results().resolve("tests/test_unit.cpp"))
+        .content()
+        .contains("EXPECT_EQ(external(), 77)", "TEST(gone, returns_77");
     assertThat(gaps)
         .containsOnly(
-            entry("external", "local-effects(scan)"),
-            entry("gone", "valid-pointers(gone)"),
-            entry("Port::idle", "no-interrupts(Port::idle)"),
-            entry("Port::pure", "infeasible"));
+            entry("Port::idle", "no-interrupts(Port::idle)"), entry("Port::pure", "infeasible"));
   }
 
   @Test

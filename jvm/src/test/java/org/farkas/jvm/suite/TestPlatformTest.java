@@ -145,14 +145,14 @@ class TestPlatformTest extends SuiteFixture {
   @Test
   void theRunnerForOtherJdksNeedsOnlyJava8() throws Exception {
     String path = PortableRunner.class.getName().replace('.', '/');
-    String source = Files.readString(Path.of("src/main/java", path + ".java"));
+    String source = Files.readString(Path.of("../agent/src/main/java", path + ".java"));
 
     Javac.Output output =
         Javac.compile(Map.of(path + ".java", source), ToolJars.junit(), List.of(), 8);
 
     assertThat(output.problems()).isEmpty();
     assertThat(output.classes()).hasSize(1);
-    assertThat(Path.of("target/classes", path + ".class"))
+    assertThat(Path.of("../agent/target/classes", path + ".class"))
         .content(StandardCharsets.ISO_8859_1)
         .doesNotContain("BootstrapMethods");
   }

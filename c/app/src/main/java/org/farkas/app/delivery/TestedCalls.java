@@ -284,6 +284,7 @@ public final class TestedCalls {
                         _ ->
                             source.decisions().stream()
                                 .noneMatch(it -> it.function().equals(unit.name())))
+                    .filter(_ -> entry.unit().hasReceiver())
                     .sorted()
                     .findFirst()
                     .map("updates "::concat))

@@ -90,6 +90,9 @@ record SuiteStatements(CppScenario test) {
     if (!compares && state.isEmpty()) {
       state = test.plan.unchangedParts(test.state);
       stubs = stubs.isEmpty() ? test.checkedStubs.ofQueries() : stubs;
+      if (state.isEmpty() && stubs.isEmpty()) {
+        compares = after.addAll(CheckStatements.of(test.changes.unchanged()));
+      }
     }
     List<String> comments = new ArrayList<>(test.emitted.comments());
     if (PrivateInputs.usedBy(test.emitted.inputs(), test.context.source())) {

@@ -132,6 +132,15 @@ public final class InputChanges {
     return parts.stream().filter(Part::changed).map(Part::topic).toList();
   }
 
+  /** For a test without another check: the call may have stored the values that were there. */
+  public List<CppCheck> unchanged() {
+    return parts.stream()
+        .filter(it -> it.checks().size() == 1 && !it.topic().startsWith("::"))
+        .limit(2)
+        .flatMap(it -> it.checks().stream())
+        .toList();
+  }
+
   /** The checks of the changed parts, and of some that only other tests change. */
   public List<CppCheck> checks(Set<String> watched, RecordedChecks recording) {
     List<CppCheck> checks = new ArrayList<>();
