@@ -207,7 +207,7 @@ class LegalSurroundingsTest extends CommandLineFixture {
 
     assertThat(results().resolve("tests/test_unit.cpp"))
         .content()
-        .contains("EXPECT_EQ(external(), 77)", "TEST(gone, returns_77");
+        .contains("EXPECT_EQ(external(), 77)", "test_gone_returns_77");
     assertThat(gaps)
         .containsOnly(
             entry("Port::idle", "no-interrupts(Port::idle)"), entry("Port::pure", "infeasible"));

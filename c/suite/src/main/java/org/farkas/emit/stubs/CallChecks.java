@@ -182,9 +182,7 @@ public record CallChecks(
         && stub.type().parameters().size() == 1
         && calls.size() < test.calls().size()
         && calls.stream()
-            .allMatch(
-                call ->
-                    call.values().get(0) instanceof Contents argument
+            .map(call -> call.values().get(0)).allMatch(argument -> argument != null
                         && argument.value().targetAt(0)
                             instanceof PointerTarget.Into(int id, long offset)
                         && offset == 0
