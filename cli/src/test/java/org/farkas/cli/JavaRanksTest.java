@@ -76,6 +76,14 @@ class JavaRanksTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void aSingleClassListsTheLowerRanksOnRequest() throws IOException {
+    generateFor(java("Basket", SOURCE), "--class", "Basket", "--budget", "2s", "--all-findings");
+
+    assertThat(said()).contains("Less likely faults\n", "Basket.java:8: NumberFormatException");
+  }
+
+  @Test
   void aSingleClassCountsTheLowerRanksToo() throws IOException {
     generateFor(java("Basket", SOURCE), "--class", "Basket", "--budget", "2s");
 

@@ -2,6 +2,9 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.farkas.jvm.run.ToolJars;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +77,29 @@ class LockerTest {
     edit("Locker.java", ": 2;", ": 0;");
     assertThat(run(BUDGET, "--accept")).as(said()).isOne();
     assertThat(changes(true)).containsExactlyInAnyOrder("LockerTest.rows", "LockerTest$Keys.nine");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aTableKeepsAllItsRowsWhenAChangeIsAccepted() throws Exception {
+    String libraries =
+        ToolJars.engine().stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(":", "--class-path=", ""));
+    edit(
+        "Locker.java",
+        "Locker {",
+        "Locker {\n int fee(int a) { return a == 5 ? 71 : a == 6 ? 72 : 73; }");
+    generateAndCommit(BUDGET, libraries);
+    assertThat(text(SUITE)).contains("@CsvSource", "\"5, 71\"", "\"6, 72\"");
+
+    edit("Locker.java", "72", "82");
+    assertThat(run(BUDGET, libraries)).as(said()).isOne();
+    assertThat(changes(true)).containsExactly("LockerTest.feeDependsOnA");
+    generateAndCommit(BUDGET, libraries, "--accept");
+
+    assertThat(git("diff --numstat HEAD~ -- " + SUITE)).startsWith("1\t1");
+    assertThat(text(SUITE)).contains("\"6, 82\"");
   }
 
   @Test

@@ -78,6 +78,20 @@ class ClassMutantsTest {
   }
 
   @Test
+  void whatFlowsToACollaboratorIsDropped() throws IOException {
+    assertThat(
+            described(
+                """
+                class Unit {
+                  interface Store { void put(String name, long id, int version); }
+                  void save(Store store, String name, long id) { store.put(name, id, 1); }
+                }
+                """))
+        .contains("name replaced by \"\"", "id replaced by 0L")
+        .containsOnlyOnce("1 replaced by 0");
+  }
+
+  @Test
   void generatedCodeLoggingAndAssertionsHaveNone() throws IOException {
     assertThat(
             described(

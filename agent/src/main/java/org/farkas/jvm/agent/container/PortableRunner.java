@@ -228,7 +228,9 @@ public final class PortableRunner extends URLClassLoader {
       } else if (Arrays.toString(field.getAnnotations())
           .contains("org.junit.jupiter.api.io.TempDir")) {
         File folder =
-            new File(System.getProperty("java.io.tmpdir"), "junit-".concat(field.getName()));
+            new File(
+                System.getProperty("java.io.tmpdir"),
+                "junit-00000".concat(String.valueOf(made.size())));
         if (folder.mkdir()) {
           made.add(folder);
         }

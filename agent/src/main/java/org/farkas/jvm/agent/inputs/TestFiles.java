@@ -2,6 +2,7 @@ package org.farkas.jvm.agent.inputs;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,7 +11,10 @@ import org.jspecify.annotations.NullMarked;
 public final class TestFiles {
   private static final Path ROOT = Path.of(System.getProperty("java.io.tmpdir"));
 
-  /** JUnit starts the names of its temporary folders with the same word. */
+  /** Also matches the temporary folders of JUnit, which end with a number. */
+  private static final Pattern INSIDE =
+      Pattern.compile("(?s)" + Pattern.quote(ROOT.toString()) + "/junit(-?\\d{6,})?(/.*)?");
+
   private static final Path FOLDER = ROOT.resolve("junit");
 
   private static boolean exists;
@@ -28,7 +32,7 @@ public final class TestFiles {
    */
   public static boolean holds(Object name) {
     String text = name.toString();
-    if (!text.startsWith(FOLDER.toString()) || text.contains("..")) {
+    if (!INSIDE.matcher(text).matches() || text.contains("..")) {
       return false;
     }
     String[] entries = new File(text).list();

@@ -144,7 +144,7 @@ public record FrameworkLibrary(
       command.addAll(compileFlags);
       command.addAll(List.of("-o", work.resolve("probe").toString(), file.toString()));
       // The header of doctest does not link without its main function, which is slow to compile.
-command.addAll(framework instanceof CatchStyle ? List.of("-E") : linkFlags);
+      command.addAll(framework instanceof CatchStyle ? List.of("-E") : linkFlags);
       return SuiteCompiler.run(command, folder, work).succeeded();
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(work, e);
