@@ -12,6 +12,7 @@ import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.existing.MeasuredClass;
 import org.farkas.app.jvm.existing.ProjectTests;
+import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
@@ -233,7 +234,11 @@ final class JavaProject implements Project {
     /** Committed tests always run. */
     @Override
     public boolean mayWait() {
-      return weight == 1 && !Files.exists(options.out().resolve(entry.name()));
+      return weight == 1
+          && !Files.exists(options.out().resolve(entry.name()))
+          && code.moduleOf(entry)
+              .filter(it -> Files.exists(new TestFolder(it).file(entry.name())))
+              .isEmpty();
     }
 
     @Override

@@ -20,7 +20,7 @@ final class TestListing {
               + "|START_TEST\\(|\\h*RUN_TEST\\("
               + "|\\h*failed \\+= farkas_run\\([+\\w]+, \""
               + "|\\h*\\{\"(?:[^\"\\\\]|\\\\.)*+\",\\s*(?=test_\\w+,\\s*farkas_)"
-              + "|\\h*@Test\\b(?s:.*?)\\bvoid )([\\w$]+)");
+              + "|\\h*@(?:Parameterized)?Test\\b(?s:.*?)\\bvoid )([\\w$]+)");
 
   private TestListing() {}
 
