@@ -197,7 +197,11 @@ final class ClassSubject implements Subject, JobOptions {
                 + " --install names those <Class>FarkasTest, so that they do not clash");
       }
       if (suite.tests().isEmpty() && !additions.apart()) {
-        notes.add("there are no tests: " + search.fitness().obstacles().explainNoTests());
+        notes.add(
+            "there are no tests: "
+                + (builder.isTrivial()
+                    ? "it has no logic with a visible effect"
+                    : search.fitness().obstacles().explainNoTests()));
       }
       return outcome(
           unit,

@@ -62,6 +62,7 @@ public final class SuiteBuilder {
 
   private Additions additions = Additions.NONE;
   private boolean accessorTests;
+  private boolean trivial;
 
   /** With {@code allCalls}, the tests assert every call of a fake. */
   public SuiteBuilder(Catalog catalog, Goals goals, Launcher launcher, boolean allCalls) {
@@ -87,6 +88,11 @@ public final class SuiteBuilder {
   /** The inputs of the tests that it has built, by their titles. */
   public Map<String, Additions.Origin> origins() {
     return origins;
+  }
+
+  /** Whether the class has no targets, and none of its tests was worth keeping. */
+  public boolean isTrivial() {
+    return trivial;
   }
 
   /** What the user should know about tests that were lost, and faults that none shows. */
@@ -132,7 +138,9 @@ public final class SuiteBuilder {
           new TestSelection(tools, budget)
               .choose(archive, goals).stream().map(test -> oracle.assertions(test, jvm)).toList();
       again = stable.apply(recordedAgain(fitness, oracle, jvm));
-      plain = TellingTests.of(catalog, goals, stable.apply(chosen), accessorTests);
+      List<TestCase> repeatable = stable.apply(chosen);
+      plain = TellingTests.of(catalog, goals, repeatable, accessorTests);
+      trivial = plain.isEmpty() && !repeatable.isEmpty() && goals.targets().isEmpty();
       tests =
           strengthening
               .filter(_ -> !budget.cancelled())

@@ -182,7 +182,10 @@ public record CallChecks(
         && stub.type().parameters().size() == 1
         && calls.size() < test.calls().size()
         && calls.stream()
-            .map(call -> call.values().get(0)).allMatch(argument -> argument != null
+            .map(call -> call.values().get(0))
+            .allMatch(
+                argument ->
+                    argument != null
                         && argument.value().targetAt(0)
                             instanceof PointerTarget.Into(int id, long offset)
                         && offset == 0
