@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.farkas.job.board.Board;
 import org.jspecify.annotations.NullMarked;
@@ -30,11 +31,12 @@ public final class Generator {
   }
 
   /** Runs {@code farkas generate} with just these arguments, as a user types it in the folder. */
-  public Command asTyped(Path folder, Duration limit, List<String> arguments, Path log)
+  public Command asTyped(
+      Path folder, Duration limit, List<String> arguments, Path log, Map<String, String> variables)
       throws IOException {
     List<String> words = new ArrayList<>(List.of(launcher + "", "generate"));
     words.addAll(arguments);
-    return logged(folder, limit, words, log);
+    return logged(folder, limit, words, log, variables);
   }
 
   public static boolean finished(Command run) {
@@ -75,7 +77,13 @@ public final class Generator {
 
   private static Command logged(Path folder, Duration limit, List<String> words, Path log)
       throws IOException {
-    Command run = Command.run(folder, limit, words);
+    return logged(folder, limit, words, log, Map.of());
+  }
+
+  private static Command logged(
+      Path folder, Duration limit, List<String> words, Path log, Map<String, String> variables)
+      throws IOException {
+    Command run = Command.run(folder, limit, variables, words);
     Files.writeString(log, String.join(" ", words) + "\n" + run.output());
     return run;
   }

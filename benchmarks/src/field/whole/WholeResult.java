@@ -3,6 +3,7 @@ package field.whole;
 import field.Command;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored result of one code base.
@@ -14,7 +15,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record WholeResult(
-    String commit, List<String> sources, int status, double seconds, SuiteCoverage coverage) {
+    String commit,
+    List<String> sources,
+    int status,
+    double seconds,
+    SuiteCoverage coverage,
+    @Nullable JavaEffort java) {
 
   String exitCode() {
     return status == Command.TIMED_OUT ? "cut" : Integer.toString(status);

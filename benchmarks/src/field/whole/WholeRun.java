@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the README's command in a fresh clone, and stores what the suites cover. */
@@ -36,12 +37,26 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
     if (sources instanceof JavaSources) {
       arguments.add("--install");
     }
+    Path costs = folder.resolve("costs.json");
     Command run =
-        generator.asTyped(clone, store.limit(), arguments, folder.resolve("generate.txt"));
+        generator.asTyped(
+            clone,
+            store.limit(),
+            arguments,
+            folder.resolve("generate.txt"),
+            Map.of("FARKAS_JAVA_OPTS", "-Dfarkas.costs=" + costs));
     SuiteCoverage coverage = check(sources, clone, folder);
     store.write(
         base,
-        new WholeResult(base.commit(), base.sources(), run.status(), run.seconds(), coverage));
+        new WholeResult(
+            base.commit(),
+            base.sources(),
+            run.status(),
+            run.seconds(),
+            coverage,
+            sources instanceof JavaSources java
+                ? JavaEffort.of(java, clone, costs, run.seconds())
+                : null));
   }
 
   private SuiteCoverage check(MainSources sources, Path clone, Path folder) throws IOException {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Prints stored runs as Markdown, with one table for each language and set. */
@@ -69,6 +70,9 @@ record WholeTable(RunStore store, PrintStream out) {
       result.ifPresent(results::add);
       if (result.isPresent() && !base.set().equals("blind")) {
         row(base.repository(), List.of(result.get()));
+        result
+            .map(WholeResult::java)
+            .ifPresent(it -> notes.add("* " + base.repository() + ": " + it.text()));
         result.get().coverage().remarks().stream()
             .map(each -> "* " + base.repository() + ": " + each)
             .forEach(notes::add);
@@ -77,6 +81,10 @@ record WholeTable(RunStore store, PrintStream out) {
     int missing = bases.size() - results.size();
     if (missing == 0) {
       row("sum", results);
+      results.stream()
+          .flatMap(it -> Stream.ofNullable(it.java()))
+          .reduce(JavaEffort::plus)
+          .ifPresent(it -> notes.add("* sum: " + it.text()));
       double mean =
           results.stream().mapToDouble(each -> each.coverage().branches().ratio()).sum()
               / results.size();

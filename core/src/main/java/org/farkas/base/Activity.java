@@ -15,7 +15,9 @@ public enum Activity {
   /** Preprocessors, compilers, linkers and the parser of libclang. */
   COMPILERS,
   /** The strategies, with the runs that confirm their inputs. */
-  SEARCH;
+  SEARCH,
+  /** All other work on a Java class. */
+  CLASS;
 
   private static final Map<Thread, Activity> CURRENT = new HashMap<>();
   private static final Map<Activity, Long> NANOS = new EnumMap<>(Activity.class);

@@ -72,7 +72,7 @@ public final class ChildMain {
       if (patch.isPresent()) {
         AmbientReads.activate(setup.clockShiftMillis(), SubjectLoader::isOwn);
       }
-      try (SubjectLoader loader = new SubjectLoader(setup)) {
+      try (SubjectLoader loader = SubjectLoader.next(setup)) {
         setup = serve(setup, loader, watchdog, in, out);
       }
       if (!clean.restore()) {
@@ -108,6 +108,7 @@ public final class ChildMain {
       }
       for (Record request : ((Messages.Batch) message).requests()) {
         if (Thread.activeCount() > MAX_THREADS) {
+          out.flush();
           Runtime.getRuntime().halt(THREADS_EXIT_CODE);
         }
         if (request instanceof Variation variation) {
@@ -120,8 +121,9 @@ public final class ChildMain {
                 ? runMutated(mutated, setup, loader, invoker)
                 : run(request, setup, loader, invoker).finish();
         watchdog.toggle();
-        Wire.send(out, result);
+        Wire.append(out, result);
       }
+      out.flush();
     }
   }
 

@@ -1,21 +1,19 @@
 package org.farkas.jvm.agent;
 
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TimeZone;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.container.PortableRunner;
 import org.jspecify.annotations.NullMarked;
 
 /** The state of a JVM before any code of the subject has run. Static initialisers may change it. */
 @NullMarked
 final class CleanJvm {
-  /** Threads of the JDK and of Mockito, which run no code of the subject by themselves. */
-  private static final Pattern HARMLESS =
-      Pattern.compile("ForkJoinPool\\.commonPool.*|weak-ref-cleaner.*");
 
   private final Properties properties = (Properties) System.getProperties().clone();
   private final Locale locale = Locale.getDefault();
@@ -23,9 +21,10 @@ final class CleanJvm {
   private final PrintStream out = System.out;
   private final Set<Thread> threads = threads();
 
-  /** Prepares the JVM for another class; false if threads or memory of the last one are left. */
+  /** Prepares the JVM for another class; false if busy threads or much memory are left. */
   boolean restore() {
     Probes.forget();
+    Guards.disownThreads();
     StaticState.forget();
     SubjectLoader.forget();
     MutantSwitch.activate(Messages.Mutated.ORIGINAL);
@@ -38,9 +37,10 @@ final class CleanJvm {
     if (isCrowded()) {
       System.gc();
     }
+    List<Thread> left = threads().stream().filter(it -> !threads.contains(it)).toList();
     return !isCrowded()
-        && threads().stream()
-            .allMatch(it -> threads.contains(it) || HARMLESS.matcher(it.getName()).matches());
+        && left.size() <= PortableRunner.MAX_THREADS
+        && left.stream().noneMatch(it -> it.getState() == Thread.State.RUNNABLE);
   }
 
   private static boolean isCrowded() {

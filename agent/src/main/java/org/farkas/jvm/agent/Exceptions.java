@@ -146,10 +146,13 @@ final class Exceptions {
           && cause.getCause() instanceof ClassNotFoundException missing) {
         return "needs the class %s, which is not on the class path".formatted(missing.getMessage());
       }
+      if (cause instanceof ExceptionInInitializerError) {
+        SubjectLoader.discardLibraries();
+      }
       if (cause instanceof LinkageError) {
         Throwable root = Objects.requireNonNullElse(cause.getCause(), cause);
-        return "needs a class that cannot be initialised (%s: %s)"
-            .formatted(root.getClass().getName(), message(root));
+        return StopReasons.INITIALISER
+            + " (%s: %s)".formatted(root.getClass().getName(), message(root));
       }
     }
     return null;

@@ -52,7 +52,11 @@ public final class FileGuard {
         ? !reads || operands.getFirst() != null
         : !files.stream()
             .allMatch(
-                it -> TestFiles.holds(it) || (reads && MISSING.matcher(it.toString()).matches()))) {
+                it ->
+                    TestFiles.holds(it)
+                        || (reads
+                            && (MISSING.matcher(it.toString()).matches()
+                                || SubjectLoader.isResource(it.toString()))))) {
       Guards.forbidden(reason);
     }
     OPERANDS.set(operands);

@@ -72,7 +72,8 @@ public final class ForbiddenCalls {
   private ForbiddenCalls() {}
 
   static boolean readsFiles(String owner, String name, String descriptor) {
-    return owner.startsWith("java") && READS.matcher(owner + "." + name + descriptor).matches();
+    return (owner.contains("File") || owner.equals("java/util/Scanner"))
+        && READS.matcher(owner + "." + name + descriptor).matches();
   }
 
   private static Pattern any(String... patterns) {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.farkas.jvm.agent.ambient.DecisionInstrumenter;
 import org.farkas.jvm.agent.ambient.Decisions;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +31,8 @@ final class GuardInstrumenter extends MethodVisitor {
   private static final String FAULTS = "org/farkas/jvm/agent/Faults";
   private static final String AMBIENT_READS = "org/farkas/jvm/agent/ambient/AmbientReads";
   private static final int EXTRA_STACK = 3;
+  private static final Pattern SETTING =
+      Pattern.compile("(set|register|add|init|configure|install|enable|disable).*");
 
   private final String className;
   private final boolean own;
@@ -229,6 +232,13 @@ final class GuardInstrumenter extends MethodVisitor {
         operands.addFirst(Type.getObjectType(opcode == Opcodes.INVOKESPECIAL ? className : owner));
       }
       refuse(owner, name, descriptor, operands);
+    } else if (own
+        && opcode == Opcodes.INVOKESTATIC
+        && SETTING.matcher(name).matches()
+        && descriptor.endsWith(")V")
+        && !descriptor.startsWith("(Ljava/lang/Object;")) {
+      super.visitLdcInsn(owner.replace('/', '.'));
+      guard("configures", "(Ljava/lang/String;)V");
     }
     if (owner.equals("java/net/URL")
         && descriptor.startsWith("()")

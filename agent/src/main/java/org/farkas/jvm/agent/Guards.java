@@ -33,6 +33,7 @@ public final class Guards {
 
   private static long fuel = Long.MAX_VALUE;
   private static long portion;
+  private static volatile long lastOldThread;
   private static long ticksAtStop;
   private static int refills;
   private static volatile @Nullable String stopped;
@@ -80,8 +81,22 @@ public final class Guards {
     fuel = 0;
   }
 
+  /** From now on, the threads that exist cannot stop a run. */
+  static void disownThreads() {
+    lastOldThread = new Thread(() -> {}).threadId();
+  }
+
+  /** Called before a static method of this class that may change a setting. */
+  public static void configures(String className) {
+    if (SubjectLoader.isShared(className)) {
+      SubjectLoader.discardLibraries();
+    }
+  }
+
   private static Stop stop(String reason) {
-    markStopped(reason);
+    if (Thread.currentThread() == RUNNER || Thread.currentThread().threadId() > lastOldThread) {
+      markStopped(reason);
+    }
     return new Stop();
   }
 

@@ -92,8 +92,8 @@ public final class Messages {
   }
 
   /**
-   * Several {@link Run}s, {@link RunTest}s or {@link Mutated} ones. Each is answered as soon as it
-   * ends.
+   * Several {@link Run}s, {@link RunTest}s or {@link Mutated} ones. A crash may lose the answers to
+   * earlier ones.
    */
   public record Batch(List<? extends Record> requests) {}
 

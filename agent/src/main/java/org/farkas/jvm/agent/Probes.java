@@ -2,7 +2,6 @@ package org.farkas.jvm.agent;
 
 import java.util.BitSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,8 +26,9 @@ public final class Probes {
     BitSet hit = new BitSet();
     ARRAYS.forEach(
         (name, probes) -> {
-          int offset = Objects.requireNonNull(offsets.get(name));
-          for (int i = 0; i < probes.length; i++) {
+          // A library may still call the class of an earlier setup.
+          Integer offset = offsets.get(name);
+          for (int i = 0; offset != null && i < probes.length; i++) {
             if (probes[i]) {
               hit.set(offset + i);
               probes[i] = false;

@@ -5,6 +5,7 @@ import org.jspecify.annotations.NullMarked;
 /** What a stopped run did. Each completes the sentence "The code ...". */
 @NullMarked
 public final class StopReasons {
+  public static final String INITIALISER = "needs a class that cannot be initialised";
   public static final String ENDLESS = "runs too long";
   public static final String MEMORY = "allocates a huge array";
   public static final String HEAP = "fills the heap";

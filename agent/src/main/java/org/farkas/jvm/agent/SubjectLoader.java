@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.security.CodeSigner;
@@ -19,7 +20,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.ambient.AmbientReads;
+import org.farkas.jvm.agent.container.PortableRunner;
 import org.farkas.jvm.agent.fakes.CallSites;
 import org.farkas.jvm.agent.fakes.InlineMocks;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +45,11 @@ final class SubjectLoader extends URLClassLoader {
   private static final Map<String, byte[]> GUARDED = new ConcurrentHashMap<>();
 
   private static final Map<String, Optional<URL>> FILES = new ConcurrentHashMap<>();
+  private static final @Nullable String OWN_JARS = System.getProperty(PortableRunner.OWN_JARS);
+
+  /** The libraries that the next setup may use too, because they start slowly. */
+  private static volatile @Nullable SubjectLoader warm;
+
   private static @Nullable URLClassLoader jars;
   private static ClassLoader parent = getPlatformClassLoader();
 
@@ -56,18 +64,57 @@ final class SubjectLoader extends URLClassLoader {
   /** Null if this one loads the libraries itself. */
   private final @Nullable SubjectLoader libraries;
 
+  /** Null unless this one loads only libraries, for that one and for later ones. */
+  private @Nullable SubjectLoader project;
+
   SubjectLoader(Messages.Setup setup) throws MalformedURLException {
     this(setup, null);
   }
 
   private SubjectLoader(Messages.Setup setup, @Nullable SubjectLoader libraries)
       throws MalformedURLException {
-    super(urls(setup.classPath()), parent);
+    super(Objects.requireNonNull(jars).getURLs(), parent);
     this.setup = setup;
     this.libraries = libraries;
     this.domain = new ProtectionDomain(new CodeSource(getURLs()[0], (CodeSigner[]) null), null);
-    this.opensFinals = setup.tests().isEmpty() && InlineMocks.areUsed(this);
+    this.opensFinals =
+        setup.tests().isEmpty()
+            && (libraries == null ? InlineMocks.areUsed(this) : libraries.opensFinals);
     setDefaultAssertionStatus(true);
+  }
+
+  /** The loader for the next class under test. */
+  static SubjectLoader next(Messages.Setup setup) throws MalformedURLException {
+    if (OWN_JARS == null) {
+      return new SubjectLoader(setup);
+    }
+    SubjectLoader known = warm;
+    SubjectLoader libraries = known == null ? new SubjectLoader(setup) : known;
+    warm = libraries;
+    libraries.project = new SubjectLoader(setup, libraries);
+    return libraries.project;
+  }
+
+  /** Whether a file is a resource in a folder of the class path, as it is in the user's build. */
+  static boolean isResource(String file) {
+    return !file.contains("..")
+        && Stream.of(Objects.requireNonNull(jars).getURLs())
+            .anyMatch(it -> file.startsWith(it.getPath()))
+        && new File(file).isFile();
+  }
+
+  /** Gives the next setup new libraries. */
+  static void discardLibraries() {
+    warm = null;
+  }
+
+  /** Whether a class comes from a jar that several setups share. */
+  static boolean isShared(String name) {
+    URL file = fileOf(name);
+    return file != null
+        && OWN_JARS != null
+        && !jarOf(file).isEmpty()
+        && !OWN_JARS.contains(URI.create(jarOf(file)).getPath());
   }
 
   /** A loader that loads the project's classes again, and shares the libraries with this one. */
@@ -116,6 +163,11 @@ final class SubjectLoader extends URLClassLoader {
     if (name.startsWith(HOOKS)) {
       return SubjectLoader.class.getClassLoader().loadClass(name);
     }
+    if (project != null && !isShared(name)) {
+      Class<?> type = project.loadClass(name);
+      discardLibraries(); // the JVM remembers this answer
+      return type;
+    }
     byte[] given = setup.classes().getOrDefault(name, setup.tests().get(name));
     if (given != null) {
       return guarded(name, () -> given, true, GIVEN);
@@ -127,7 +179,7 @@ final class SubjectLoader extends URLClassLoader {
     String jar = jarOf(file);
     URL top = fileOf(setup.topClass());
     boolean own = jar.isEmpty() || (top != null && jar.equals(jarOf(top)));
-    return own || libraries == null
+    return own || libraries == null || (libraries.project != null && !isShared(name))
         ? guarded(name, () -> read(file), own, GUARDED)
         : libraries.loadClass(name);
   }
@@ -157,10 +209,13 @@ final class SubjectLoader extends URLClassLoader {
         && loader.ownClasses.contains(type.getName());
   }
 
-  private @Nullable URL fileOf(String name) {
+  private static @Nullable URL fileOf(String name) {
     return FILES
         .computeIfAbsent(
-            name, _ -> Optional.ofNullable(findResource(name.replace('.', '/') + ".class")))
+            name,
+            _ ->
+                Optional.ofNullable(
+                    Objects.requireNonNull(jars).findResource(name.replace('.', '/') + ".class")))
         .orElse(null);
   }
 

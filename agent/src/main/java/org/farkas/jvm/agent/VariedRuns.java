@@ -58,11 +58,13 @@ final class VariedRuns {
     boolean reload = !statics.isEmpty() && request instanceof Messages.RunTest;
     List<Run> varied = new ArrayList<>();
     BitSet unsteady = new BitSet();
-    if (reload || plain.read().stream().anyMatch(each -> each != Source.JDK_DATA)) {
+    boolean reads = plain.read().stream().anyMatch(each -> each != Source.JDK_DATA);
+    if (reload || reads) {
       extremes = extremes.isEmpty() ? Variant.extremes() : extremes;
       for (Variant each : extremes) {
-        if (endAlike(plain, varied)) {
-          varied.add(reload ? reloaded(request, each) : run(request, each, loader));
+        boolean fresh = reload && (AmbientReads.initialiserDraws() || each.hasOtherLetters());
+        if (endAlike(plain, varied) && (fresh || reads)) {
+          varied.add(fresh ? reloaded(request, each) : run(request, each, loader));
         }
       }
       Set<Source> read = EnumSet.noneOf(Source.class);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -26,15 +27,13 @@ public final class Wire {
   private static final int MAGIC = 0xFA12CA5E;
   private static final int MAX_LENGTH = 1 << 24;
   private static final int FIRST_TYPE = 128;
+  private static final List<Messages.Kind> KINDS = List.of(Messages.Kind.values());
 
   private static final List<Class<?>> TYPES =
       List.of(
           Messages.Setup.class,
           Messages.SwitchKeys.class,
           Messages.Ready.class,
-          Messages.Kind.class,
-          Messages.Call.class,
-          Messages.Slot.class,
           Messages.Run.class,
           Messages.RunTest.class,
           Messages.Wanted.class,
@@ -66,13 +65,17 @@ public final class Wire {
   private Wire() {}
 
   public static void send(DataOutputStream out, Record message) throws IOException {
+    append(out, message);
+    out.flush();
+  }
+
+  static void append(DataOutputStream out, Record message) throws IOException {
     out.writeInt(MAGIC);
     try {
       write(out, message);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
-    out.flush();
   }
 
   /**
@@ -95,6 +98,8 @@ public final class Wire {
       throws IOException, ReflectiveOperationException {
     switch (value) {
       case null -> out.write('0');
+      case String text when isLatin(text) ->
+          bytes(out, 't', text.getBytes(StandardCharsets.ISO_8859_1));
       case String text -> {
         head(out, 's', text.length());
         byte[] bytes = new byte[2 * text.length()];
@@ -107,6 +112,13 @@ public final class Wire {
         for (Object each : list) {
           write(out, each);
         }
+      }
+      // Most of a candidate is these, and reflection is slow.
+      case Messages.Slot(int index) -> head(out, 'r', index);
+      case Messages.Call call -> {
+        head(out, 'c', KINDS.indexOf(call.kind()));
+        write(out, String.join("\0", call.owner(), call.name(), call.descriptor(), call.parts()));
+        write(out, call.arguments());
       }
       case Record message -> {
         int type = TYPES.indexOf(message.getClass());
@@ -138,6 +150,11 @@ public final class Wire {
       }
       default -> throw new IllegalArgumentException("no wire form: " + value.getClass());
     }
+  }
+
+  private static boolean isLatin(String text) {
+    return new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)
+        .equals(text);
   }
 
   private static void head(DataOutputStream out, int tag, int number) throws IOException {
@@ -173,8 +190,16 @@ public final class Wire {
       case 'S' -> (short) number;
       case 'B' -> (byte) number;
       case 's' -> ByteBuffer.wrap(in.readNBytes(2 * length(number))).asCharBuffer().toString();
+      case 't' -> new String(in.readNBytes(length(number)), StandardCharsets.ISO_8859_1);
       case 'a' -> in.readNBytes(length(number));
       case 'b' -> BitSet.valueOf(in.readNBytes(length(number)));
+      case 'r' -> new Messages.Slot(number);
+      case 'c' -> {
+        String[] texts = String.valueOf(read(in)).split("\0", 4);
+        in.skipNBytes(1);
+        yield new Messages.Call(
+            KINDS.get(number), texts[0], texts[1], texts[2], texts[3], values(in, in.readInt()));
+      }
       case 'l' -> values(in, number);
       case 'm' -> {
         Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();

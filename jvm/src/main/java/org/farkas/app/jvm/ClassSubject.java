@@ -13,6 +13,7 @@ import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.app.jvm.kept.ClassUpdate;
 import org.farkas.app.jvm.kept.KeptClass;
+import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
@@ -72,6 +73,12 @@ final class ClassSubject implements Subject, JobOptions {
 
   /** Strengthening may take this part of the time that the search and the delivery take. */
   private static final double STRENGTHENING_SHARE = 0.35;
+
+  /** The same under a total budget. */
+  private static final double HURRIED_SHARE = 0.15;
+
+  /** In less time it would only load the mutated class. */
+  private static final long MIN_STRENGTHENING_MILLIS = 200;
 
   /** The most variations for one mutant; there are more if mutants are targets. */
   private static final int ROUNDS = 400, ROUNDS_FOR_TARGETS = 1_000;
@@ -168,10 +175,13 @@ final class ClassSubject implements Subject, JobOptions {
       search.fitness().refuse(additions.deleted());
       options.samples().map(Samples::read).ifPresent(search.choices()::useSamples);
       TestSeeds seeds = subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE);
-      Map<Integer, Evaluation<Candidate>> archive =
-          search.run(
-              options.strategy(),
-              committed.map(it -> it.tests().withScenarios(seeds)).orElse(seeds));
+      Map<Integer, Evaluation<Candidate>> archive;
+      try (var _ = Activity.SEARCH.start()) {
+        archive =
+            search.run(
+                options.strategy(),
+                committed.map(it -> it.tests().withScenarios(seeds)).orElse(seeds));
+      }
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
       SuiteBuilder builder =
@@ -215,7 +225,11 @@ final class ClassSubject implements Subject, JobOptions {
 
   /** The least time of a step after the search, which a total budget may lower. */
   private long least(long usual, long inHurry) {
-    return committed.filter(Committed::hurries).isPresent() ? Math.min(usual, inHurry) : usual;
+    return hurries() ? Math.min(usual, inHurry) : usual;
+  }
+
+  private boolean hurries() {
+    return committed.filter(Committed::hurries).isPresent();
   }
 
   private boolean checks() {
@@ -291,7 +305,7 @@ final class ClassSubject implements Subject, JobOptions {
     boolean targets = subject.mutants().isPresent();
     long millis =
         (long)
-                (STRENGTHENING_SHARE
+                ((hurries() ? HURRIED_SHARE : STRENGTHENING_SHARE)
                     * (searchMillis
                         + least(
                             subject.deliveryMillis(),
@@ -303,12 +317,14 @@ final class ClassSubject implements Subject, JobOptions {
                 () -> work.withBudget(millis).budget(unit.whole()),
                 targets ? ROUNDS_FOR_TARGETS : ROUNDS,
                 progress))
-        .filter(_ -> work.strengthen());
+        .filter(
+            _ ->
+                work.strengthen() && (targets || !hurries() || millis >= MIN_STRENGTHENING_MILLIS));
   }
 
   /** The budget of a search, so that it ends in a given time together with the later steps. */
   static long searchMillis(JavaOptions options, long millis) {
-    double strengthening = options.work().strengthen() ? STRENGTHENING_SHARE : 0;
+    double strengthening = options.work().strengthen() ? HURRIED_SHARE : 0;
     double mutants = JavaOptions.hasMutants(options.criterion()) ? 1 : 0;
     return (long) (millis / (1 + strengthening + mutants));
   }

@@ -25,6 +25,8 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.SuitePolicy;
 import org.farkas.jvm.classes.ClassUnit;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.NullMarked;
 /** {@code --install}: copies the suites of a run into the test folders of their modules. */
 @NullMarked
 final class Installation {
+  private static final String LOG = ".farkas-install.log";
+
   private final JavaCode code;
   private final JavaBuild build;
   private final JavaOptions options;
@@ -123,7 +127,7 @@ final class Installation {
       }
     }
     // A plugin runs inside the build.
-    if (!written.isEmpty() && code.input().build().isEmpty()) {
+    if (!written.isEmpty() && Files.exists(log()) && code.input().build().isEmpty()) {
       try {
         status = status.and(tryInBuild(user));
       } catch (DiagnosticException e) {
@@ -137,7 +141,7 @@ final class Installation {
    * A new suite that fails in the build is removed again. An older one may hold the team's edits.
    */
   private ExitStatus tryInBuild(UserInterface user) {
-    Path log = options.out().resolve(".farkas-install.log");
+    Path log = log();
     user.status("", "running the installed suites in the project's build");
     BuildTrial trial = new BuildTrial(build, log.toAbsolutePath());
     user.finished("");
@@ -157,7 +161,22 @@ final class Installation {
     remarks.add(
         "Passed in your build: %d of %d%s"
             .formatted(passed, written.size(), passed == written.size() ? "." : "; see " + log));
+    if (ends.containsKey(BuildTrial.Outcome.NOT_RUN)) {
+      user.note(
+          "warning: your build has not run %d of the installed suites; see %s"
+              .formatted(ends.get(BuildTrial.Outcome.NOT_RUN).size(), log));
+    }
+    if (passed == written.size() && !log.toFile().delete()) {
+      DebugLog.log("cannot delete %s", log);
+    }
     return ends.containsKey(BuildTrial.Outcome.FAILED) ? ExitStatus.OPEN : ExitStatus.DECIDED;
+  }
+
+  /**
+   * It exists from the first change until all suites have passed, so a later run tries them again.
+   */
+  private Path log() {
+    return options.out().resolve(LOG);
   }
 
   private void install(BuiltModule module, ProjectReport report) {
@@ -223,12 +242,16 @@ final class Installation {
             suite,
             RecordFile.read(options.out().resolve(className).resolve(ClassFiles.RECORD)));
     counts.merge(effect, 1, Integer::sum);
-    if (effect == TestFolder.Effect.ADDED || effect == TestFolder.Effect.REPLACED) {
-      written.add(new Written(folder, className, effect == TestFolder.Effect.ADDED));
+    if ((effect == TestFolder.Effect.ADDED || effect == TestFolder.Effect.REPLACED)
+        && code.input().build().isEmpty()) {
+      new OutputFolder(options.out(), "", true).store(OutputFile.text(LOG, "", false));
     }
     Path file = folder.file(className);
     switch (effect) {
-      case ADDED, REPLACED, UNCHANGED -> folders.add(folder.module().testFolder());
+      case ADDED, REPLACED, UNCHANGED -> {
+        folders.add(folder.module().testFolder());
+        written.add(new Written(folder, className, effect == TestFolder.Effect.ADDED));
+      }
       case REMOVED -> remarks.add("%s: removed, because %s".formatted(file, whyNone));
       case KEPT_EDITED ->
           remarks.add(

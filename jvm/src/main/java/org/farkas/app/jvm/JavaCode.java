@@ -17,6 +17,7 @@ import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.app.jvm.install.JUnitSetup;
+import org.farkas.base.Activity;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -81,7 +82,9 @@ final class JavaCode implements AutoCloseable {
 
     /** Its claim to a total budget; 1 if it has no branches. */
     long weight() {
-      return 1 + 4 * ClassUnit.branches(classPath, name);
+      // The parsers that a build generates would take most of the time.
+      double power = source.toString().matches("(.*/)?(target|build)/generated.*") ? 0.5 : 0.85;
+      return 1 + Math.round(8 * Math.pow((double) ClassUnit.branches(classPath, name), power));
     }
   }
 
@@ -222,7 +225,7 @@ final class JavaCode implements AutoCloseable {
   private void build(
       ModuleFolder module, Path path, boolean required, Builder builder, Consumer<String> notes) {
     JavaBuild built;
-    try {
+    try (var _ = Activity.COMPILERS.start()) {
       built = builder.build(module, scratch.path());
     } catch (DiagnosticException e) {
       if (required

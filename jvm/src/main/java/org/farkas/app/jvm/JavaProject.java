@@ -14,6 +14,7 @@ import org.farkas.app.jvm.existing.MeasuredClass;
 import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -294,7 +295,11 @@ final class JavaProject implements Project {
           Done done =
               file.call(
                   Rank.SWEEP,
-                  () -> run.run(subject.orElseGet(run::open), fingerprint, sameCode, file));
+                  () -> {
+                    try (var _ = Activity.CLASS.start()) {
+                      return run.run(subject.orElseGet(run::open), fingerprint, sameCode, file);
+                    }
+                  });
           done.report().ifPresent(it -> finished.accept(entry, it));
           return done;
         }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -47,6 +48,9 @@ public final class ClassPath implements AutoCloseable {
   private @Nullable List<String> testResources;
   private @Nullable Boolean assertJ;
   private final URLClassLoader loader;
+  private final Map<String, Optional<Path>> holders = new ConcurrentHashMap<>();
+  private final Map<Path, List<Path>> companions = new ConcurrentHashMap<>();
+  private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
   private final Map<Path, List<String>> names = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> deprecated = new ConcurrentHashMap<>();
   private final Map<Path, TypeIndex> indexes = new ConcurrentHashMap<>();
@@ -153,9 +157,32 @@ public final class ClassPath implements AutoCloseable {
 
   /** The first entry that holds a class. */
   public Optional<Path> entryOf(String name) {
-    return entries.stream()
-        .filter(each -> Collections.binarySearch(classesIn(each), name) >= 0)
-        .findFirst();
+    return holders.computeIfAbsent(
+        name,
+        _ ->
+            entries.stream()
+                .filter(each -> Collections.binarySearch(classesIn(each), name) >= 0)
+                .findFirst());
+  }
+
+  /** The jars that need the loader of a class and of the folders, because they share a package. */
+  public List<Path> jarsLoadedWith(String name) {
+    return companions.computeIfAbsent(
+        entryOf(name).orElseThrow(),
+        own -> {
+          Set<String> packages =
+              entries.stream()
+                  .filter(it -> it.equals(own) || Files.isDirectory(it))
+                  .flatMap(this::packagesIn)
+                  .collect(Collectors.toSet());
+          return entries.stream()
+              .filter(it -> Files.isRegularFile(it) && packagesIn(it).anyMatch(packages::contains))
+              .toList();
+        });
+  }
+
+  private Stream<String> packagesIn(Path entry) {
+    return classesIn(entry).stream().map(it -> it.substring(0, it.lastIndexOf('.') + 1));
   }
 
   /** Whether it has Mockito 2 or later. */
@@ -235,6 +262,10 @@ public final class ClassPath implements AutoCloseable {
 
   /** The class, if it and the types of its members can be loaded. */
   public Optional<Class<?>> find(String name) {
+    return found.computeIfAbsent(name, this::linked);
+  }
+
+  private Optional<Class<?>> linked(String name) {
     try {
       return Optional.of(link(name));
     } catch (ClassNotFoundException | LinkageError | SecurityException _) {

@@ -25,6 +25,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** What the static analyses know of one method of the classes under test. */
 @NullMarked
@@ -34,6 +35,7 @@ public final class MethodFacts {
   private final MethodNode node;
   private final Expressions expressions;
   private final ProbeFlow flow;
+  private final boolean onlyMoves;
   private final List<Object> constants = new ArrayList<>();
   private final SequencedSet<String> types = new LinkedHashSet<>();
   private final SequencedSet<Call> calls = new LinkedHashSet<>();
@@ -51,6 +53,7 @@ public final class MethodFacts {
     this.owner = owner;
     this.code = code;
     this.node = code.node();
+    this.onlyMoves = Stream.of(node.instructions.toArray()).allMatch(MethodFacts::isMove);
     for (AbstractInsnNode each : node.instructions) {
       switch (each) {
         case LineNumberNode line -> lines.add(line.line);
@@ -163,6 +166,20 @@ public final class MethodFacts {
 
   public Set<String> read() {
     return read;
+  }
+
+  /** Whether it is a plain getter, setter or constructor. */
+  public boolean onlyMovesFields() {
+    return onlyMoves && (name().equals("<init>") || read.size() + modified.size() > 0);
+  }
+
+  private static boolean isMove(AbstractInsnNode it) {
+    return it.getOpcode() < 0
+        || it instanceof VarInsnNode
+        || it.getOpcode() == Opcodes.GETFIELD
+        || it.getOpcode() == Opcodes.PUTFIELD
+        || (it.getOpcode() >= Opcodes.IRETURN && it.getOpcode() <= Opcodes.RETURN)
+        || (it instanceof MethodInsnNode call && call.name.equals("<init>"));
   }
 
   /** Its source lines; none without debug information. */

@@ -368,16 +368,17 @@ public final class GuidedChoices implements Choices {
 
   private double share(Family family, Operation means, List<Operation> all) {
     if (family != Family.FAKE) {
-      return family.share;
+      // The getter of another object is a detour, which may load a whole framework.
+      return family == Family.EXTERNAL && !stalled ? family.share / 10 : family.share;
     }
     if (catalog.fakesData(means)) {
       return stalled ? 0.3 : allFail(all) ? 1 : 0;
     }
     if (catalog.collaborators().roleOf(means.owner()) == Collaborators.Role.RESOURCE) {
-      return 5;
+      return stalled ? 5 : 500;
     }
     // The implementations of a library's interface often belong to its framework.
-    return means.isMock() && catalog.isOfLibrary(means.owner()) ? 1 : family.share;
+    return means.isMock() && catalog.isOfLibrary(means.owner()) ? (stalled ? 1 : 20) : family.share;
   }
 
   /** Whether the real means have been tried often, and none has given an object. */

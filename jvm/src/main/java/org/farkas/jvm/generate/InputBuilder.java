@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.inputs.Inputs;
@@ -46,7 +47,8 @@ record InputBuilder(Catalog catalog, Choices choices, SequenceBuilder builder) {
     if (type == byte[].class) {
       return bytes();
     }
-    return Visibility.isJdk(type) && (choices.isComplete() || choices.chance(0.5))
+    return Visibility.isJdk(type)
+            && (choices.isComplete() || choices.chance(type == Pattern.class ? 0.9 : 0.5))
         ? Optional.ofNullable(plain(type))
         : Optional.empty();
   }
@@ -122,6 +124,8 @@ record InputBuilder(Catalog catalog, Choices choices, SequenceBuilder builder) {
           call(type, "parse(Ljava/lang/CharSequence;)", time.toString());
       case "java.time.LocalDate" -> call(type, "of(III)", year, 1, 15);
       case "java.time.LocalDateTime" -> call(type, "of(IIIII)", year, 1, 15, 10, 30);
+      case "java.util.regex.Pattern" ->
+          call(type, "compile(Ljava/lang/String;)", choices.any(List.of(".*", "[a-z]+", "[0-9]+")));
       case "java.math.BigDecimal" -> call(type, "<init>(I)", choices.literal(int.class));
       default -> null;
     };

@@ -53,7 +53,7 @@ final class PartBuilder {
   /** A new step with all its dependencies, and with the answers and properties that may be read. */
   Step completed(Step bare, int depth) {
     Step step = bare;
-    if (step.isFake() && nesting < MAX_NESTING) {
+    if (step.isFake() && nesting < (builder.isLong() ? MAX_NESTING - 1 : MAX_NESTING)) {
       boolean few =
           step.operation().fakedMethods().size() <= FEW_METHODS
               && !catalog.collaborators().includes(step.type().raw());
@@ -91,7 +91,7 @@ final class PartBuilder {
       boolean simple =
           JdkTypes.isAtomic(each.propertyType()) || depth < (choices.isComplete() ? 2 : 3);
       if ((step.parts().size() < MAX_PROPERTIES || (choices.isComplete() && isWanted(each)))
-          && choices.chance(isWanted(each) ? read : simple ? other : 0)) {
+          && choices.chance(isWanted(each) ? read : simple && !builder.isLong() ? other : 0)) {
         step = withProperty(step, each, depth);
       }
     }

@@ -221,10 +221,15 @@ public final class SequenceBuilder {
     return MAX_DEPTH + (choices.isComplete() ? 2 : 0);
   }
 
+  /** Whether the test is so long that objects should get only what the code reads. */
+  boolean isLong() {
+    return steps.size() > MAX_STEPS / 5;
+  }
+
   /** Makes a new object. */
   public Optional<Step> instance(JavaType type, int depth) {
     Class<?> raw = type.raw();
-    if (depth > maxDepth() || steps.size() > MAX_STEPS) {
+    if (depth > maxDepth() || steps.size() > MAX_STEPS * (depth <= 1 ? 2 : 1)) {
       return Optional.empty();
     }
     if (raw == Class.class || raw == java.lang.reflect.Type.class) {

@@ -25,12 +25,15 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
  */
 @NullMarked
 public final class Accidents {
-  /** What {@code Object.toString} prints, and what the JDK's exceptions say. */
+  /**
+   * What {@code Object.toString} prints, the list of a class folder, and what the JDK's exceptions
+   * say.
+   */
   private static final Pattern FOREIGN_TEXT =
       Pattern.compile(
-          "[\\w;]@\\p{XDigit}{4,8}\\b(?!\\.\\w)|\\$\\$Lambda|Fake\\d|javax?\\.[\\w.]+(Exception|Error):"
-              + " |For input string|Cannot invoke \"|out of bounds for length|cannot be cast to"
-              + " class");
+          "[\\w;]@\\p{XDigit}{4,8}\\b(?!\\.\\w)|\\$\\$Lambda|Fake\\d|\\.class\\n"
+              + "|javax?\\.[\\w.]+(Exception|Error): |For input string|Cannot invoke \"|out of"
+              + " bounds for length|cannot be cast to class");
 
   private static final Pattern HASH = Pattern.compile("(get)?[hH]ash|.*[hH]ashCode");
   private static final Pattern TIME =

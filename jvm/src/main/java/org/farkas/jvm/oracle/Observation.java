@@ -3,10 +3,13 @@ package org.farkas.jvm.oracle;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -86,13 +89,17 @@ public final class Observation {
     List<Probe> roots = roots(test, first, setUp);
     List<Probe> open = List.copyOf(roots);
     roots.addAll(expander.staticState());
-    List<Probe> known = new ArrayList<>();
+    Set<Probe> known = new HashSet<>();
     for (int round = 0; round < MAX_DEPTH_OF_CALLS; round++) {
+      Map<List<Object>, Integer> counts = new HashMap<>();
+      Consumer<Probe> count = it -> counts.merge(List.of(it.source, it.changed()), 1, Integer::sum);
+      roots.stream().flatMap(Probe::all).forEach(count);
       for (Probe each : open) {
         if (each.children.isEmpty()
             && (round < MAX_DEPTH || each.source == Source.CALL)
-            && hasRoom(each, roots)) {
+            && hasRoom(each, counts)) {
           expander.expand(each);
+          each.all().skip(1).forEach(count);
         }
       }
       List<Probe> all = roots.stream().flatMap(Probe::all).filter(each -> each.depth > 0).toList();
@@ -111,14 +118,10 @@ public final class Observation {
     return new Result(checked(test, first, roots, chosen, runs), spare);
   }
 
-  private static boolean hasRoom(Probe probe, List<Probe> roots) {
+  private static boolean hasRoom(Probe probe, Map<List<Object>, Integer> counts) {
     return View.CALLS.is(probe.step)
         || probe.step.operation().kind() == Messages.Kind.FAKE
-        || roots.stream()
-                .flatMap(Probe::all)
-                .filter(each -> each.source == probe.source && each.changed() == probe.changed())
-                .count()
-            < MAX_PROBES;
+        || counts.getOrDefault(List.of(probe.source, probe.changed()), 0) < MAX_PROBES;
   }
 
   /**

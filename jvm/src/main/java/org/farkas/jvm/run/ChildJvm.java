@@ -40,6 +40,7 @@ public final class ChildJvm implements AutoCloseable {
   private Connection connection;
   private BitSet wanted = new BitSet();
   private @Nullable Result initialisation;
+  private boolean retried;
 
   private static final class Connection implements Closeable {
     final Process process;
@@ -154,6 +155,16 @@ public final class ChildJvm implements AutoCloseable {
     } catch (IOException _) {
       int code = exitCode();
       DebugLog.log("a run has ended JVM %d with %d", connection.process.pid(), code);
+      if (code != ChildMain.THREADS_EXIT_CODE
+          && connection.halted == null
+          && requests.size() > results.size() + 1) {
+        restart();
+        Connection fresh = connection;
+        while (results.size() < requests.size() && fresh.equals(connection)) {
+          results.add(run(requests.get(results.size())));
+        }
+        return results;
+      }
       if (code != ChildMain.THREADS_EXIT_CODE) {
         results.add(Objects.requireNonNullElse(connection.halted, lost(code)));
       }
@@ -219,6 +230,15 @@ public final class ChildJvm implements AutoCloseable {
       }
     } catch (IOException _) {
       initialisation = lost(exitCode());
+    }
+    // A library may refuse a second registration. The JVM has discarded its libraries now.
+    if (connection.used
+        && initialisation != null
+        && initialisation.end() != End.RETURNED
+        && !retried) {
+      retried = true;
+      reload();
+      prepare();
     }
   }
 

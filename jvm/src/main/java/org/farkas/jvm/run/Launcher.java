@@ -19,6 +19,7 @@ import org.farkas.base.OwnSession;
 import org.farkas.jvm.agent.ChildMain;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.TestLibraries;
+import org.farkas.jvm.agent.container.PortableRunner;
 import org.farkas.jvm.classes.ClassUnit;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,6 +51,10 @@ public final class Launcher {
 
   /** Lets a Byte Buddy that is older than Farkas's JDK read the classes of that JDK. */
   private static final String NEWER_CLASS_FILES = "-Dnet.bytebuddy.experimental=true";
+
+  /** Log4j would read its configuration again for each class loader. */
+  private static final String ONE_LOG_CONTEXT =
+      "-DLog4jContextSelector=org.apache.logging.log4j.core.selector.BasicContextSelector";
 
   private final ClassUnit unit;
   private final Path scratch;
@@ -83,6 +88,24 @@ public final class Launcher {
     tools = shared;
   }
 
+  /** The same with new JVMs; empty if this one has no others. */
+  public Optional<Launcher> cold() {
+    return tools.equals(WarmTools.NONE)
+        ? Optional.empty()
+        : Optional.of(new Launcher(unit, exceptions, scratch, allowUncontained, platform));
+  }
+
+  private List<String> sharing() {
+    return tools.equals(WarmTools.NONE)
+        ? List.of()
+        : List.of(
+            ONE_LOG_CONTEXT,
+            "-D"
+                + PortableRunner.OWN_JARS
+                + "="
+                + joined(unit.classPath().jarsLoadedWith(unit.name()).stream()));
+  }
+
   public WarmTools tools() {
     return tools;
   }
@@ -94,6 +117,7 @@ public final class Launcher {
         unit.classPath().entries(),
         platform,
         libraries(tests),
+        sharing(),
         TestLibraries.packagesFor(unit.name()));
   }
 
@@ -185,6 +209,11 @@ public final class Launcher {
       Path folder = Files.createTempDirectory(scratch, "jvm");
       List<String> options = new ArrayList<>(options(environment, folder));
       options.addAll(OWN_JDK_OPTIONS);
+      if (tests.isEmpty() || environment == Environment.WEST) {
+        // Verifying is much of the time to load a class. Another JVM of the trial still does it.
+        options.addAll(
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+      }
       List<JdkPatch> patches = environment.patches();
       if (!patches.isEmpty()) {
         options.addAll(JdkPatch.options(JdkPatch.folder(scratch, patches), patches));
@@ -212,6 +241,7 @@ public final class Launcher {
             platform.settings().options(),
             OPTIONS,
             environment.options(),
+            sharing(),
             List.of("-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder))
         .flatMap(List::stream)
         .toList();

@@ -1,6 +1,7 @@
 package org.farkas.jvm.search;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ final class Barriers {
 
   private final Catalog catalog;
   private final Map<Messages.Frame, Messages.Thrown> thrown = new LinkedHashMap<>();
+
+  /** By a method and a depth. Reasons are asked for only after the search. */
+  private final Map<List<Object>, Optional<OpenReason>> ofCallers = new HashMap<>();
 
   Barriers(Catalog catalog) {
     this.catalog = catalog;
@@ -69,7 +73,8 @@ final class Barriers {
         thrown.entrySet().stream()
             .filter(
                 each ->
-                    catalog.unit().methodAt(each.getKey()).equals(Optional.of(method))
+                    each.getKey().method().equals(method.name())
+                        && catalog.unit().methodAt(each.getKey()).equals(Optional.of(method))
                         && each.getKey().line() >= passed
                         && each.getKey().line() <= line)
             .max(Comparator.comparingInt(each -> each.getKey().line()))
@@ -80,7 +85,19 @@ final class Barriers {
     if (own.isPresent() || passed >= 0 || depth == MAX_CALLERS) {
       return own;
     }
+    List<Object> key = List.of(method, depth);
+    Optional<OpenReason> known = ofCallers.get(key);
+    if (known == null) {
+      known = inCallers(method, reached, depth);
+      ofCallers.put(key, known);
+    }
+    return known;
+  }
+
+  private Optional<OpenReason> inCallers(
+      MethodFacts method, Predicate<Integer> reached, int depth) {
     return catalog.unit().methods().stream()
+        .filter(it -> it.calls().stream().anyMatch(call -> call.name().equals(method.name())))
         .flatMap(
             caller ->
                 Stream.of(caller.code().node().instructions.toArray())

@@ -31,6 +31,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   /** Added to the cost of a test that ends in a fault. */
   static final int FAULT_COST = 1_000_000;
 
+  private static final int MIN_BATCH = 4, MAX_BATCH = 64;
   private static final int DETOUR_COST = 10;
   private static final int UNANSWERED_COST = 40;
   private static final int EMPTY_OBJECT_COST = 60;
@@ -48,6 +49,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   private final Goals goals;
   private final ChildJvm jvm;
   private final Findings findings;
+  private final MainPaths mainPaths;
   private final GoalObstacles obstacles;
   private final Map<Operation, Long> wastedNanos = new HashMap<>();
   private final BiConsumer<Sequence, Messages.Result> learner;
@@ -60,6 +62,12 @@ public final class ClassFitness implements Fitness<Candidate> {
   private long runs;
   private int exhaustedInRow;
 
+  /** Small at first and after a slow run, because the budget is checked only between batches. */
+  private int batch = MIN_BATCH;
+
+  /** What one operation may waste at the start. */
+  private final long wasteNanos;
+
   ClassFitness(
       Catalog catalog,
       Goals goals,
@@ -67,11 +75,14 @@ public final class ClassFitness implements Fitness<Candidate> {
       Budget budget,
       BiConsumer<Sequence, Messages.Result> learner) {
     this.learner = learner;
+    this.wasteNanos =
+        Math.min(NANOS_PER_RESTART / 1_000_000, budget.remainingMillis() / 10) * 1_000_000;
     this.catalog = catalog;
     this.goals = goals;
     this.jvm = jvm;
     this.budget = budget;
     this.findings = new Findings(catalog);
+    this.mainPaths = new MainPaths(catalog);
     this.obstacles = new GoalObstacles(catalog, goals);
   }
 
@@ -100,18 +111,27 @@ public final class ClassFitness implements Fitness<Candidate> {
       chains.ifPresent(each -> edges.or(each.aimAt(open)));
       jvm.want(edges);
     }
-    List<Evaluation<Candidate>> all =
-        run(
-            tests.stream()
-                .map(each -> isWasteful(each.sequence()) ? Sequence.EMPTY : each.sequence())
-                .toList());
-    all.forEach(this::learn);
+    List<Evaluation<Candidate>> all = new ArrayList<>();
+    while (all.size() < tests.size()) {
+      boolean late = budget.exhausted() && !all.isEmpty();
+      List<Sequence> some =
+          tests.stream()
+              .skip(all.size())
+              .limit(batch)
+              .map(each -> late || isWasteful(each.sequence()) ? Sequence.EMPTY : each.sequence())
+              .toList();
+      batch = Math.min(2 * batch, MAX_BATCH);
+      List<Evaluation<Candidate>> done = run(some);
+      done.forEach(this::learn);
+      all.addAll(done);
+    }
     return all;
   }
 
   private void learn(Evaluation<Candidate> run) {
     if (!showsNothing(run.test())) {
       findings.offer(run.test());
+      mainPaths.offer(run);
     }
     Messages.Result result = run.test().result();
     if (result != null && run.test().sequence().size() > 0) {
@@ -126,7 +146,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   }
 
   private boolean isWasteful(Sequence test) {
-    long allowed = NANOS_PER_RESTART + workNanos / 20;
+    long allowed = wasteNanos + workNanos / 20;
     return !wastedNanos.isEmpty()
         && test.steps().stream()
             .anyMatch(step -> wastedNanos.getOrDefault(step.operation(), 0L) > allowed);
@@ -272,6 +292,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   }
 
   private void waste(Sequence test, long nanos) {
+    batch = nanos >= NANOS_PER_STALL ? MIN_BATCH : batch;
     wastedNanos.merge(test.steps().getLast().operation(), nanos, Long::sum);
     spend(nanos);
   }
@@ -301,6 +322,10 @@ public final class ClassFitness implements Fitness<Candidate> {
 
   public Catalog catalog() {
     return catalog;
+  }
+
+  public MainPaths mainPaths() {
+    return mainPaths;
   }
 
   public Findings findings() {

@@ -32,6 +32,7 @@ public final class ClassSearch {
   private static final int SEED_SHARE = 3;
   private static final int JTEXPERT_SHARE = 20;
   private static final int JTEXPERT_ROUNDS = 3;
+  private static final long JTEXPERT_MILLIS = 3_000;
 
   /**
    * The search gives up after this many runs without progress for each open target, and one more.
@@ -152,15 +153,15 @@ public final class ClassSearch {
         strategy.fitness().map(each -> new ChainFitness(goals, models, each, budget));
     chains.ifPresent(fitness::guideBy);
     Variation<Candidate> variation = variation(new Mutator(catalog, choices), chains);
-    int patience = strategy.startsWithJtExpert() ? OFFSPRING_UNTIL_STALLED : 0;
+    int patience = strategy.usesJtExpert() ? OFFSPRING_UNTIL_STALLED : 0;
     HybridVariation hybrid =
         new HybridVariation(variation, strategy.hybrid(), patience, models, choices, budget);
     DynaMosa<Candidate> evolution = new DynaMosa<>(fitness, hybrid, archive, random);
     runSeeds(seeds, evolution);
     long millis = budget.remainingMillis();
-    if (strategy.startsWithJtExpert()) {
+    if (strategy.usesJtExpert() && !strategy.evolves()) {
       runJtExpert(strategy, evolution);
-    } else {
+    } else if (!strategy.usesJtExpert()) {
       populate(evolution, hybrid);
     }
     if (strategy.evolves()) {
@@ -170,6 +171,10 @@ public final class ClassSearch {
           evolution.generation();
           if (!proofsTried && fitness.runs() - runsAtProgress > RUNS_UNTIL_PROOFS) {
             prove(strategy, evolution, variation);
+            // It builds real objects of any kind, whose classes would use up a short budget.
+            if (strategy.usesJtExpert() && budget.remainingMillis() > JTEXPERT_MILLIS) {
+              runJtExpert(strategy, evolution);
+            }
           }
         }
         if (part != budget && !budget.exhausted() && fitness.runs() > RUNS_UNTIL_RECHECK) {
@@ -223,7 +228,7 @@ public final class ClassSearch {
     BitSet open = (BitSet) archive.open().clone();
     archive.tests().keySet().forEach(open::clear);
     Budget share = budget.slice(budget.remainingMillis() / PROOF_SHARE);
-    if (strategy.startsWithJtExpert() || strategy.hybrid().populates()) {
+    if (strategy.usesJtExpert() || strategy.hybrid().populates()) {
       List<Candidate> solved =
           new SolvedCalls(catalog, goals, variation).of(dead.proveOrSolve(open, share));
       evolution.add(solved);

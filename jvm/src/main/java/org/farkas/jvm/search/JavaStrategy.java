@@ -24,7 +24,7 @@ public record JavaStrategy(
   public static final String EVOLVE = "evolve";
   public static final List<String> NAMES = List.of(PORTFOLIO, JTEXPERT, EVOLVE);
 
-  /** A short phase of JTExpert, then DynaMOSA; the hybrid is only for goals that stall. */
+  /** DynaMOSA; a short phase of JTExpert and the hybrid are only for goals that stall. */
   public static JavaStrategy portfolio(Hybrid hybrid) {
     return new JavaStrategy(PORTFOLIO, EnumSet.allOf(Component.class), Optional.empty(), hybrid);
   }
@@ -33,7 +33,7 @@ public record JavaStrategy(
     return !name.equals(JTEXPERT);
   }
 
-  boolean startsWithJtExpert() {
+  boolean usesJtExpert() {
     return !name.equals(EVOLVE);
   }
 }

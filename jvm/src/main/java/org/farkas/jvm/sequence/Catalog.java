@@ -246,7 +246,8 @@ public final class Catalog {
     if (type.isEnum() && visibility.allows(type)) {
       return own(type, type).filter(each -> each.kind() == Messages.Kind.GET_FIELD).toList();
     }
-    if (type != Object.class && (!Visibility.isJdk(type) || found.isEmpty())) {
+    boolean madeByJdk = !found.isEmpty();
+    if (type != Object.class && !madeByJdk) {
       subtypesOf(type).forEach(each -> own(each, type).forEach(found::add));
       external(type).forEach(found::add);
     }
@@ -257,7 +258,7 @@ public final class Catalog {
       }
     }
     if (!Visibility.isJdk(type)
-        || (type.isInterface() && (found.isEmpty() || type == Comparator.class))) {
+        || (type.isInterface() && (!madeByJdk || type == Comparator.class))) {
       fakesOf(type).stream()
           .filter(
               each ->

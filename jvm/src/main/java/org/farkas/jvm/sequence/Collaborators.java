@@ -132,12 +132,17 @@ public final class Collaborators {
     }
     boolean collaborator =
         Visibility.isJdk(type)
-            ? OF_JDK.matcher(type.getName()).matches() && held.contains(type)
+            ? OF_JDK.matcher(type.getName()).matches()
+                && (held.contains(type) || (type.isInterface() && type.getName().contains(".sql.")))
             : injected.contains(type) || isBean(type) || (held.contains(type) && isService(type));
     Role role =
         collaborator
             ? Role.COLLABORATOR
-            : held.contains(type) && isResource(type, 0) ? Role.RESOURCE : Role.DATA;
+            : (held.contains(type)
+                        || (!catalog.isOfLibrary(type) && catalog.unit().classPath().hasMockito()))
+                    && isResource(type, 0)
+                ? Role.RESOURCE
+                : Role.DATA;
     return role == Role.DATA || catalog.fakesOf(type).isEmpty() ? Role.DATA : role;
   }
 

@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.criteria.MutantRun;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.MutationTrial;
@@ -28,8 +30,8 @@ import org.objectweb.asm.tree.ClassNode;
 /**
  * Compiles a suite at the subject's release and runs it under JaCoCo's probes with freshly loaded
  * classes in two JVMs, with opposite orders and different time zones, locales and clocks. The
- * second one varies what a test reads of these. If the project has another JDK, the suite runs on
- * that too.
+ * second one varies what a test reads of these. If the project has another JDK, the first JVM is of
+ * that one.
  */
 @NullMarked
 public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
@@ -37,10 +39,32 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
 
   /** Runs a stored suite. */
   public Suite of(Map<String, String> sources) {
-    return of(sources, sources.values().stream().anyMatch(each -> each.contains(Suite.VARIED)));
+    return of(
+        sources,
+        sources.values().stream().anyMatch(each -> each.contains(Suite.VARIED)),
+        _ -> true);
   }
 
-  Suite of(Map<String, String> sources, boolean varied) {
+  Suite ofNew(Map<String, String> sources) {
+    return of(
+        sources,
+        true,
+        it ->
+            it.failure().contains("Initializer")
+                || it.result().detail().startsWith(StopReasons.INITIALISER));
+  }
+
+  /** Uses new JVMs after a failure that may come from what other suites have left in a library. */
+  private Suite of(Map<String, String> sources, boolean varied, Predicate<Suite.Test> doubtful) {
+    Suite suite = of(sources, varied);
+    return launcher
+        .cold()
+        .filter(_ -> suite.tests().stream().filter(Suite.Test::failed).anyMatch(doubtful))
+        .map(it -> new JunitTrial(unit, goals, it).of(sources, varied))
+        .orElse(suite);
+  }
+
+  private Suite of(Map<String, String> sources, boolean varied) {
     if (sources.isEmpty()) {
       return Suite.EMPTY;
     }
@@ -58,14 +82,14 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
             .toList();
     List<Messages.RunTest> enabled = all.stream().filter(each -> !disabled.contains(each)).toList();
     Map<String, byte[]> portable = JdkSpecificLines.without(compiled.classes(), sources);
-    List<Suite.Test> tests = new ArrayList<>(run(enabled, portable, varied));
+
     // Where the project's JDK is missing or has changed, the marked assertions are not checked.
-    launcher
-        .onProjectJdk(
+    Optional<ProjectJvm> own =
+        launcher.onProjectJdk(
             JdkSpecificLines.areFor(launcher.platform().jdk().release(), sources)
                 ? compiled.classes()
-                : portable)
-        .ifPresent(jvm -> confirm(tests, jvm));
+                : portable);
+    List<Suite.Test> tests = run(enabled, portable, varied, own);
     disabled.forEach(
         each ->
             tests.add(
@@ -78,40 +102,62 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     return new Suite(sources, List.of(), tests);
   }
 
+  /** The project's JDK takes the place of the eastern JVM, unless a failure there needs a cause. */
   private List<Suite.Test> run(
-      List<Messages.RunTest> methods, Map<String, byte[]> classes, boolean varied) {
-    try (ChildJvm east = launcher.forTests(Environment.EAST, classes);
+      List<Messages.RunTest> methods,
+      Map<String, byte[]> classes,
+      boolean varied,
+      Optional<ProjectJvm> own) {
+    List<List<Messages.Result>> later;
+    try (ChildJvm east = own.isEmpty() ? launcher.forTests(Environment.EAST, classes) : null;
         ChildJvm west = launcher.forTests(Environment.WEST, classes)) {
-      List<Messages.Result> first = east.runAll(methods);
-      List<List<Messages.Result>> later =
+      later =
           methods.reversed().stream()
               .map(each -> varied ? west.vary(each).results() : List.of(west.run(each)))
               .toList()
               .reversed();
-      BitSet inAll = covered(first);
-      inAll.and(covered(later.stream().map(List::getFirst).toList()));
-      inAll.andNot(neverSteady(later));
-      List<Suite.Test> tests = new ArrayList<>();
-      for (int i = 0; i < methods.size(); i++) {
-        Messages.Result result =
-            later.get(i).stream()
-                .filter(each -> each.end() != Messages.End.RETURNED)
-                .findFirst()
-                .orElse(first.get(i));
-        BitSet covered =
-            result.end() == Messages.End.RETURNED ? goals.coveredBy(result) : new BitSet();
-        covered.and(inAll);
-        covered.andNot(unsteady(later.get(i)));
-        tests.add(
-            new Suite.Test(
-                methods.get(i).className(),
-                methods.get(i).method(),
-                result,
-                covered,
-                Optional.empty()));
+      if (east != null) {
+        return compared(methods, east.runAll(methods), later);
       }
-      return tests;
     }
+    List<Suite.Test> tests = compared(methods, later.stream().map(List::getFirst).toList(), later);
+    confirm(tests, own.orElseThrow());
+    if (tests.stream().anyMatch(it -> it.onProjectJdk().isPresent())) {
+      try (ChildJvm east = launcher.forTests(Environment.EAST, classes)) {
+        tests = compared(methods, east.runAll(methods), later);
+      }
+      confirm(tests, own.orElseThrow());
+    }
+    return tests;
+  }
+
+  private List<Suite.Test> compared(
+      List<Messages.RunTest> methods,
+      List<Messages.Result> first,
+      List<List<Messages.Result>> later) {
+    BitSet inAll = covered(first);
+    inAll.and(covered(later.stream().map(List::getFirst).toList()));
+    inAll.andNot(neverSteady(later));
+    List<Suite.Test> tests = new ArrayList<>();
+    for (int i = 0; i < methods.size(); i++) {
+      Messages.Result result =
+          later.get(i).stream()
+              .filter(each -> each.end() != Messages.End.RETURNED)
+              .findFirst()
+              .orElse(first.get(i));
+      BitSet covered =
+          result.end() == Messages.End.RETURNED ? goals.coveredBy(result) : new BitSet();
+      covered.and(inAll);
+      covered.andNot(unsteady(later.get(i)));
+      tests.add(
+          new Suite.Test(
+              methods.get(i).className(),
+              methods.get(i).method(),
+              result,
+              covered,
+              Optional.empty()));
+    }
+    return tests;
   }
 
   /**

@@ -136,7 +136,9 @@ public final class SuiteBuilder {
               new LibraryObjects(catalog, archive.values()));
       List<TestCase> chosen =
           new TestSelection(tools, budget)
-              .choose(archive, goals).stream().map(test -> oracle.assertions(test, jvm)).toList();
+              .choose(archive, goals, accessorTests).stream()
+                  .map(test -> oracle.assertions(test, jvm))
+                  .toList();
       again = stable.apply(recordedAgain(fitness, oracle, jvm));
       List<TestCase> repeatable = stable.apply(chosen);
       plain = TellingTests.of(catalog, goals, repeatable, accessorTests);
@@ -316,7 +318,7 @@ public final class SuiteBuilder {
       }
       Map<String, String> sources = new TreeMap<>();
       classes.forEach((path, source) -> sources.put(path, text(source)));
-      Suite suite = trial.of(sources, true);
+      Suite suite = trial.ofNew(sources);
       DebugLog.log("suite trial of %d tests; compile errors: %s", tests.size(), suite.problems());
       if (suite.problems().isEmpty() && suite.tests().stream().noneMatch(Suite.Test::failed)) {
         for (Suite.Test each : suite.tests()) {

@@ -5,17 +5,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Drops tests that assert nothing, of generated members, and of getters that other tests assert.
@@ -49,25 +44,12 @@ final class TellingTests {
     return kept;
   }
 
-  /** Whether it ends with a plain getter or setter, and runs no other logic of the class. */
+  /** Whether it ends with a plain getter or setter, and calls no other method of the class. */
   static boolean onlyAccesses(Catalog catalog, TestCase test) {
     return test.last().operation().kind() == Messages.Kind.METHOD
         && test.run().sequence().steps().stream()
             .flatMap(it -> catalog.entryPoints().body(it.operation()).stream())
-            .allMatch(TellingTests::onlyMovesFields);
-  }
-
-  private static boolean onlyMovesFields(MethodFacts method) {
-    return Stream.of(method.code().node().instructions.toArray())
-            .allMatch(
-                it ->
-                    it.getOpcode() < 0
-                        || it instanceof VarInsnNode
-                        || it.getOpcode() == Opcodes.GETFIELD
-                        || it.getOpcode() == Opcodes.PUTFIELD
-                        || (it.getOpcode() >= Opcodes.IRETURN && it.getOpcode() <= Opcodes.RETURN)
-                        || (it instanceof MethodInsnNode call && call.name.equals("<init>")))
-        && (method.name().equals("<init>") || method.read().size() + method.modified().size() > 0);
+            .allMatch(it -> it.onlyMovesFields() || it.name().equals("<init>"));
   }
 
   /** Whether it only shows that a getter of a new object returns null. */

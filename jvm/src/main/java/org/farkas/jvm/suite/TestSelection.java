@@ -8,21 +8,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.ranking.FaultNeeds;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.search.MainPaths;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Chooses a small suite from a search's archive: one short test for each goal that no other test
- * covers.
+ * Chooses a small suite from a search's archive: the main path of each method, and one short test
+ * for each goal that no other test covers.
  */
 @NullMarked
 final class TestSelection {
@@ -47,7 +50,8 @@ final class TestSelection {
   /**
    * The regular tests, then a test for each finding, then those for targets that only faults reach.
    */
-  List<TestCase> choose(Map<Integer, Evaluation<Candidate>> archive, Goals goals) {
+  List<TestCase> choose(
+      Map<Integer, Evaluation<Candidate>> archive, Goals goals, boolean accessors) {
     BitSet targets = goals.targets();
     if (goals.isGap()) {
       covered.set(0, goals.size());
@@ -57,13 +61,25 @@ final class TestSelection {
         .filter(each -> each.test().sequence().size() == 0)
         .forEach(each -> covered.or(each.covered()));
     BitSet initialised = (BitSet) covered.clone();
+    MainPaths paths = tools.fitness().mainPaths();
+    if (!goals.isGap()) {
+      paths
+          .tests()
+          .forEach(
+              main ->
+                  shrunk(main, it -> paths.isAlike(main, it))
+                      .filter(_ -> !budget.exhausted())
+                      .ifPresent(this::add));
+    }
+    int mainPaths = chosen.size();
     archive.forEach(
         (goal, test) -> {
-          if (!findings.isFault(test.test())) {
+          if (!findings.isFault(test.test())
+              && (accessors || targets.get(goal) || !isAccessor(goals.method(goal)))) {
             cover(goal, test);
           }
         });
-    dropRedundant(initialised);
+    dropRedundant(initialised, mainPaths);
     addLucky();
     if (goals.isGap() && chosen.isEmpty() && initialised.intersects(targets)) {
       // Any test of the class runs its static initialiser.
@@ -132,6 +148,17 @@ final class TestSelection {
     if (covered.get(goal)) {
       return;
     }
+    shrunk(test, it -> it.covered().get(goal) && severity(it) <= severity(test))
+        .ifPresentOrElse(this::add, () -> lucky.add(test));
+  }
+
+  private static boolean isAccessor(MethodFacts method) {
+    return method.onlyMovesFields() && !method.name().equals("<init>");
+  }
+
+  /** Empty if a second run does not do the same. */
+  private Optional<Evaluation<Candidate>> shrunk(
+      Evaluation<Candidate> test, Predicate<Evaluation<Candidate>> acceptable) {
     AtomicBoolean repeats = new AtomicBoolean();
     Evaluation<Candidate> shrunk =
         Shrinker.shrink(
@@ -139,15 +166,11 @@ final class TestSelection {
             budget,
             test,
             smaller -> {
-              boolean holds = smaller.covered().get(goal) && severity(smaller) <= severity(test);
+              boolean holds = acceptable.test(smaller);
               repeats.compareAndSet(false, holds);
               return holds;
             });
-    if (repeats.get() || budget.exhausted()) {
-      add(shrunk);
-    } else {
-      lucky.add(test);
-    }
+    return Optional.of(shrunk).filter(_ -> repeats.get() || budget.exhausted());
   }
 
   private void addLucky() {
@@ -169,12 +192,12 @@ final class TestSelection {
   }
 
   /** The longest tests go first. */
-  private void dropRedundant(BitSet initialised) {
+  private void dropRedundant(BitSet initialised, int kept) {
     Map<Integer, Integer> counts = new HashMap<>();
     chosen.forEach(
         test -> test.covered().stream().forEach(goal -> counts.merge(goal, 1, Integer::sum)));
     for (Evaluation<Candidate> test :
-        chosen.stream().sorted(Comparator.comparingInt(each -> -each.cost())).toList()) {
+        chosen.stream().skip(kept).sorted(Comparator.comparingInt(each -> -each.cost())).toList()) {
       if (test.covered().stream()
           .allMatch(goal -> initialised.get(goal) || counts.getOrDefault(goal, 0) > 1)) {
         chosen.remove(test);

@@ -29,6 +29,8 @@ public final class ProjectQueue {
   /** The part of a total budget that is not kept for the reports. */
   private static final double FILES_SHARE = 0.96;
 
+  private static final double LEAST_SHARE = 0.6;
+
   /** So long a run without a total budget does not give up a function that makes no progress. */
   private static final long PATIENCE_MILLIS = 10_000;
 
@@ -214,6 +216,14 @@ public final class ProjectQueue {
             * shared.processors()
             * (double) file.weight
             / (double) Math.max(file.weight + 1, all));
+  }
+
+  /**
+   * What a file gets even if earlier ones have overrun: a run without searches is worth nothing.
+   */
+  long leastShare(QueuedFile file) {
+    double part = Math.min(0.5, shared.processors() * (double) file.weight / (double) totalWeight);
+    return hasDeadline() ? (long) (LEAST_SHARE * part * (double) totalMillis.getAsLong()) : 0;
   }
 
   private long leftMillis() {

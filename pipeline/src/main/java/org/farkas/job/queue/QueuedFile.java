@@ -121,7 +121,7 @@ public final class QueuedFile {
   /** Its part of a total budget, for a file that is searched once and on one processor. */
   public long shareMillis() {
     queue.allow(this, 0);
-    return Math.min(queue.searchShare(this), spareMillis());
+    return Math.max(queue.leastShare(this), Math.min(queue.searchShare(this), spareMillis()));
   }
 
   /** The processor time that its sweeps may plan with. */

@@ -12,6 +12,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.spi.LocaleServiceProvider;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.hooks.JdkHook;
 import org.jspecify.annotations.NullMarked;
@@ -44,6 +45,14 @@ public final class AmbientReads extends JdkHook {
               + "|(org\\.mockito|net\\.bytebuddy)\\..*"
               + "|java\\.lang\\.(ClassLoader|invoke\\.MethodHandleNatives)");
 
+  private static final ClassValue<Boolean> HAS_NO_EFFECT =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return WITHOUT_EFFECT.matcher(type.getName()).matches();
+        }
+      };
+
   /** English formats have stayed the same since Java 8, unlike those of other languages. */
   private static final List<Locale> STABLE_LOCALES =
       List.of(Locale.ROOT, Locale.ENGLISH, Locale.US);
@@ -68,6 +77,7 @@ public final class AmbientReads extends JdkHook {
   private final AtomicInteger draws = new AtomicInteger();
 
   private boolean active;
+  private boolean initialiserDraws;
   private Predicate<Class<?>> isOwn = _ -> false;
   private long clockShiftMillis;
   private volatile @Nullable Variant variant;
@@ -86,6 +96,7 @@ public final class AmbientReads extends JdkHook {
     HOOK.clockShiftMillis = clockShiftMillis;
     HOOK.active = true;
     HOOK.readByInitialisers.clear();
+    HOOK.initialiserDraws = false;
     install(HOOK);
   }
 
@@ -111,6 +122,11 @@ public final class AmbientReads extends JdkHook {
   /** What the static initialisers of the project have read in any run. */
   public static Set<Source> readByInitialisers() {
     return copy(HOOK.readByInitialisers);
+  }
+
+  /** Whether one of them has read the clock or a random source, and not through a library. */
+  public static boolean initialiserDraws() {
+    return HOOK.initialiserDraws;
   }
 
   private static Set<Source> copy(Set<Source> sources) {
@@ -219,6 +235,10 @@ public final class AmbientReads extends JdkHook {
   }
 
   private void note(Source source) {
+    // Of a varied run it matters only whether it needs a sweep.
+    if (variant != null && source != Source.CLOCK && source != Source.RANDOM) {
+      return;
+    }
     if (walks++ < MAX_WALKS || !read.contains(source)) {
       STACK.walk(frames -> attribute(source, frames));
     }
@@ -230,14 +250,23 @@ public final class AmbientReads extends JdkHook {
    */
   private boolean attribute(Source source, Stream<StackWalker.StackFrame> frames) {
     boolean inProject = false;
+    boolean direct = true;
     for (Iterator<StackWalker.StackFrame> all = frames.iterator(); all.hasNext(); ) {
       StackWalker.StackFrame frame = all.next();
+      if (source == Source.ORDER && frame.getDeclaringClass() == LocaleServiceProvider.class) {
+        return false; // each new calendar looks through all locales
+      }
       boolean own = isOwn.test(frame.getDeclaringClass());
       inProject |= own;
       if (frame.getMethodName().equals("<clinit>")) {
+        initialiserDraws |= own && direct && (source == Source.CLOCK || source == Source.RANDOM);
         return own && readByInitialisers.add(source);
       }
-      if (!inProject && WITHOUT_EFFECT.matcher(frame.getClassName()).matches()) {
+      direct &=
+          inProject
+              || frame.getDeclaringClass().getModule().isNamed()
+              || frame.getDeclaringClass() == AmbientReads.class;
+      if (!inProject && HAS_NO_EFFECT.get(frame.getDeclaringClass())) {
         return false;
       }
     }

@@ -68,6 +68,11 @@ public record Variant(
     return Instant.ofEpochMilli(System.currentTimeMillis()).atOffset(ZoneOffset.UTC).getYear() - 1;
   }
 
+  /** Whether its locale changes letter cases or digits. */
+  public boolean hasOtherLetters() {
+    return List.of("tr", "ar").contains(locale.getLanguage());
+  }
+
   /** A few variants that differ in everything, with the extremes. */
   public static List<Variant> extremes() {
     List<Variant> all = new ArrayList<>();

@@ -45,12 +45,23 @@ public final class PortableRunner extends URLClassLoader {
   /** A value in a row of {@code @CsvSource} that needs no quotes. */
   public static final String CELL = "(?![# ])[ -~&&[^,'\"\\\\]]{1,40}(?<! )";
 
-  /** With more, a suite has left threads behind, and the JVM takes no other. */
-  private static final int MAX_THREADS = 4;
+  /** A JVM in which more threads are left takes no other class. */
+  public static final int MAX_THREADS = 32;
+
+  /**
+   * If this system property is set, all jars but those that it lists stay loaded for later classes.
+   */
+  public static final String OWN_JARS = "farkas.ownJars";
 
   private static final Map<String, boolean[]> PROBES = new TreeMap<>();
 
+  /** The loader of the libraries that the next suite may use too. */
+  private static @Nullable PortableRunner warm;
+
   private final String shared;
+
+  /** The loader of a suite and that of its libraries know each other. */
+  private @Nullable PortableRunner libraries, suite;
 
   /**
    * A loader for one suite.
@@ -72,7 +83,14 @@ public final class PortableRunner extends URLClassLoader {
     try {
       return getParent().getParent().loadClass(name);
     } catch (ClassNotFoundException e) {
-      return findClass(name);
+      String file = name.replace('.', '/').concat(".class");
+      if (suite != null && suite.findResource(file) != null) {
+        warm = null; // the JVM remembers this answer
+        return suite.loadClass(name);
+      }
+      return libraries != null && findResource(file) == null
+          ? libraries.loadClass(name)
+          : findClass(name);
     }
   }
 
@@ -108,13 +126,7 @@ public final class PortableRunner extends URLClassLoader {
     TimeZone zone = TimeZone.getDefault();
     try {
       while (Thread.activeCount() <= MAX_THREADS) {
-        List<URL> urls = new ArrayList<>();
-        urls.add(new File(in.readUTF()).toURI().toURL());
-        for (String each :
-            properties.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-          urls.add(new File(each).toURI().toURL());
-        }
-        try (PortableRunner loader = new PortableRunner(urls.toArray(new URL[0]), arguments[0])) {
+        try (PortableRunner loader = forSuite(new File(in.readUTF()), arguments[0])) {
           loader.runSuite(in, out);
         }
         PROBES.clear();
@@ -125,6 +137,22 @@ public final class PortableRunner extends URLClassLoader {
     } finally {
       Runtime.getRuntime().halt(0);
     }
+  }
+
+  private static PortableRunner forSuite(File folder, String shared) throws IOException {
+    String ownJars = System.getProperty(OWN_JARS);
+    List<URL> own = new ArrayList<>(Collections.singleton(folder.toURI().toURL()));
+    List<URL> jars = new ArrayList<>();
+    for (String each : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      File entry = new File(each);
+      (ownJars == null || ownJars.contains(each) || entry.isDirectory() ? own : jars)
+          .add(entry.toURI().toURL());
+    }
+    PortableRunner loader = new PortableRunner(own.toArray(new URL[0]), shared);
+    warm = warm == null ? new PortableRunner(jars.toArray(new URL[0]), shared) : warm;
+    warm.suite = loader;
+    loader.libraries = warm;
+    return loader;
   }
 
   private void runSuite(DataInputStream in, DataOutputStream out) throws IOException {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record BuildRun(Path scratch, Path log, Consumer<String> notes, Map<String, String> environment) {
-  private static final long TIMEOUT_MILLIS = 30 * 60_000;
+
   private static final Pattern JDK_TOO_OLD =
       Pattern.compile("invalid (source|target) release|release version \\d+ not supported");
 
@@ -29,13 +29,11 @@ record BuildRun(Path scratch, Path log, Consumer<String> notes, Map<String, Stri
    * @param withoutTests the argument that skips their compilation
    */
   ToolRun compile(List<String> command, Path folder, Pattern testsFailed, String withoutTests) {
-    // In the C locale, a JDK before 18 reads sources and file names as ASCII.
-    List<String> line = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
-    line.addAll(command);
+    List<String> line = new ArrayList<>(command);
     ToolRun run = run(line, folder);
     if (failedWith(run, JDK_TOO_OLD)) {
       environment.put("JAVA_HOME", System.getProperty("java.home"));
-      line.add(1, "JAVA_HOME=" + System.getProperty("java.home"));
+
       run = run(line, folder);
     }
     if (failedWith(run, testsFailed)) {
@@ -47,8 +45,7 @@ record BuildRun(Path scratch, Path log, Consumer<String> notes, Map<String, Stri
   }
 
   private ToolRun run(List<String> line, Path folder) {
-    ToolRun run = ToolRun.run(line, folder, Path.of("/dev/null"), log, TIMEOUT_MILLIS);
-    return new ToolRun(run.exitCode(), run.output().replaceAll("\u001b\\[[0-9;]*m", ""));
+    return new TestCommand(folder, line, environment).run(log);
   }
 
   private static boolean failedWith(ToolRun run, Pattern message) {

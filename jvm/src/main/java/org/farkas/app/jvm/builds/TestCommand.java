@@ -1,8 +1,10 @@
 package org.farkas.app.jvm.builds;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,4 +15,23 @@ import org.jspecify.annotations.NullMarked;
  * @param environment what the compilation has needed
  */
 @NullMarked
-public record TestCommand(Path root, List<String> words, Map<String, String> environment) {}
+public record TestCommand(Path root, List<String> words, Map<String, String> environment) {
+  private static final long TIMEOUT_MILLIS = 30 * 60_000;
+
+  /** Runs it, and keeps its output in a file. */
+  public ToolRun run(Path log) {
+    // In the C locale, a JDK before 18 reads sources and file names as ASCII. The optimising
+    // compiler only delays a short build.
+    List<String> line =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "LC_ALL=C.UTF-8",
+                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 "
+                    + System.getenv().getOrDefault("MAVEN_OPTS", "")));
+    environment.forEach((name, value) -> line.add(name + "=" + value));
+    line.addAll(words);
+    ToolRun run = ToolRun.run(line, root, Path.of("/dev/null"), log, TIMEOUT_MILLIS);
+    return new ToolRun(run.exitCode(), run.output().replaceAll("\u001b\\[[0-9;]*m", ""));
+  }
+}

@@ -14,14 +14,13 @@ import javax.xml.stream.XMLStreamReader;
 import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.builds.TestCommand;
 import org.farkas.base.DebugLog;
-import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
 /** One run of the installed suites by the project's own build. */
 @NullMarked
 public final class BuildTrial {
-  private static final long TIMEOUT_MILLIS = 30 * 60_000;
 
   /** How the suite of a class has ended. */
   public enum Outcome {
@@ -35,9 +34,7 @@ public final class BuildTrial {
 
   /** Runs the build, and keeps its output in a file. */
   public BuildTrial(JavaBuild build, Path log) {
-    List<String> line = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
-    build.tests().environment().forEach((name, value) -> line.add(name + "=" + value));
-    line.addAll(build.tests().words());
+    List<String> line = new ArrayList<>(build.tests().words());
     String pattern = "*" + InstalledSuite.SUFFIX;
     line.addAll(
         line.indexOf("test") + 1,
@@ -49,7 +46,8 @@ public final class BuildTrial {
                 "-DfailIfNoTests=false",
                 "-Dmaven.test.failure.ignore=true"));
     errors =
-        ToolRun.run(line, build.tests().root(), Path.of("/dev/null"), log, TIMEOUT_MILLIS)
+        new TestCommand(build.tests().root(), line, build.tests().environment())
+            .run(log)
             .output()
             .lines()
             .filter(it -> it.matches(".*(ERROR.*\\.java:\\[\\d+,|\\.java:\\d+: error:).*"))

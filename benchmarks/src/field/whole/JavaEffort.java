@@ -1,0 +1,79 @@
+package field.whole;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import field.ClassFiles;
+import field.Share;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a Java run has done besides covering branches.
+ *
+ * @param searched of the classes with branches
+ * @param searchMillis of the time after the project's first build
+ * @param passed of the installed suites, by the reports of Surefire
+ */
+@NullMarked
+record JavaEffort(Share searched, Share searchMillis, Share passed) {
+  static JavaEffort of(JavaSources sources, Path clone, Path costs, double seconds)
+      throws IOException {
+    Share searched = Share.NONE;
+    for (String name : sources.classes().topLevelNames()) {
+      Map<String, byte[]> own = new HashMap<>(sources.classes().bytes());
+      own.keySet().removeIf(it -> !(it + "$").startsWith(name + "$"));
+      if (new ClassFiles(own).branchCount() > 0) {
+        searched =
+            searched.plus(one(Files.exists(clone.resolve("farkas-out", name, "result.json"))));
+      }
+    }
+    JsonNode time =
+        new ObjectMapper().readTree(Files.exists(costs) ? Files.readString(costs) : "{}");
+    long passed = 0;
+    for (Path report : files(clone, "FarkasTest.txt")) {
+      passed += Files.readString(report).contains("Failures: 0, Errors: 0") ? 1 : 0;
+    }
+    // A suite that has failed has a report, but is installed no longer.
+    long installed =
+        Math.max(files(clone, "FarkasTest.java").size(), files(clone, "FarkasTest.txt").size());
+    return new JavaEffort(
+        searched,
+        new Share(
+            time.path("searchMillis").asLong(),
+            (long) (1000 * seconds) - time.path("compilerMillis").asLong()),
+        new Share(passed, installed));
+  }
+
+  private static Share one(boolean counts) {
+    return new Share(counts ? 1 : 0, 1);
+  }
+
+  private static List<Path> files(Path folder, String ending) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(it -> it.toString().endsWith(ending)).toList();
+    }
+  }
+
+  JavaEffort plus(JavaEffort other) {
+    return new JavaEffort(
+        searched.plus(other.searched),
+        searchMillis.plus(other.searchMillis),
+        passed.plus(other.passed));
+  }
+
+  String text() {
+    return "%d of %d classes with branches searched; search is %d %% of the time; %d of %d installed suites pass in the build"
+        .formatted(
+            searched.part(),
+            searched.whole(),
+            (int) (100 * searchMillis.ratio()),
+            passed.part(),
+            passed.whole());
+  }
+}
