@@ -264,7 +264,7 @@ class JavaClassTest extends JavaFixture {
         path);
     refused("names none.jar, which does not exist", "--class", "a.Sub", "--class-path", "none.jar");
     refused(
-        "Java has no criterion 'mcdc'",
+        "the criterion mcdc needs the source of a.Sub",
         "--class",
         "a.Sub",
         "--class-path",

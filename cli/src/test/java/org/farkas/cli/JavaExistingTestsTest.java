@@ -70,6 +70,20 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void mcdcCountsOnlyTheConditionsThatDecide() throws IOException {
+    file(
+        "src/main/java/t/Gate.java",
+        "package t; class Gate { static boolean of(boolean a, boolean b) { return a && b; } }");
+    test("ATest", "@Test public void shut() { Gate.of(true, false); }");
+    compile();
+    measure("--criterion=mcdc");
+    assertThat(notCovered(result(output(), "t.Gate")))
+        .as(said())
+        .containsExactly("a true open", "a false open", "b true open");
+  }
+
+  @Test
   void aFixtureCountsOnlyIfItsClassHasAPassingTest() throws IOException {
     test(
         "ATest",

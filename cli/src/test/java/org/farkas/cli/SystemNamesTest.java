@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,9 +19,11 @@ import org.farkas.job.options.PublishedSystem;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
-class SystemNamesTest extends CommandLineFixture {
+class SystemNamesTest extends JavaFixture {
   private static Settings named(String name, Setting... more) {
     return new Settings(List.of(new Setting(Options.STRATEGY, name)))
         .overriddenBy(new Settings(List.of(more)));
@@ -69,6 +72,47 @@ class SystemNamesTest extends CommandLineFixture {
     generate("int unit(int x) { return x > 3 ? 1 : 2; }", "--function=unit", "--strategy=ARC");
     assertThat(result("unit").get("strategy").asText()).isEqualTo("refine");
     assertThat(result("unit").get("criterion").asText()).isEqualTo("branch");
+  }
+
+  @Test
+  void csbProvesDeadBranchesAndCbFfLeavesItsRange() throws IOException {
+    String unit = "int unit(int a) { return a == 90210 ? (a < 9 ? 1 : 2) : 3; }";
+    generate(unit, "--function=unit", "--strategy=csb-stdg", "--budget=3s");
+    assertThat(notCovered(result("unit"))).containsExactly("a < 9 true infeasible");
+    generate(unit, "--function=unit", "--strategy=cb-ff", "--budget=2s");
+    assertThat(notCovered(result("unit"))).containsExactly("a < 9 true open");
+    generate(
+        unit,
+        "--function=unit",
+        "--strategy=cb-ff",
+        "--evaluations=3000",
+        "--disable=seeding,deep-cooling");
+    assertThat(notCovered(result("unit"))).contains("a == 90210 true open");
+  }
+
+  @Test
+  void jtExpertSetsInheritedStateAndGetsNoCreditForStrengthening() throws IOException {
+    java(
+        "Base",
+        "class Base { boolean on; void start() { set(); } private void set() { on = true; } }");
+    Path file =
+        java(
+            "Lamp",
+            "class Lamp extends Base { int f(String s) { return s == null ? 3 : on ? 5 : 8; } }");
+    generateFor(file, "--strategy=jtexpert", "--without=seeding", "--strengthen=on", "--budget=1s");
+    assertThat(notCovered(result("Lamp"))).containsExactly("s == null true open");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void thePlainGeneticSearchNeedsTheSolverForEqualities() throws IOException {
+    Path file =
+        java(
+            "Pin",
+            "class Pin { static int f(int a, int b) { return a == 4711 && b == 815 ? 1 : 2; } }");
+    assertThat(generateFor(file, "--strategy=csb-stdg", "--hybrid=none", "--budget=1s"))
+        .isEqualTo(1);
+    assertThat(generateFor(file, "--strategy=csb-stdg", "--budget=1s")).isZero();
   }
 
   @Test

@@ -33,9 +33,9 @@ public final class FileGuard {
   /**
    * Ends the run unless all files of the call are the test's own.
    *
-   * @param named whether a string as the first operand is the name of a file
+   * @param method the name of the method; a constructor may take the name of a file first
    */
-  public static void check(String reason, boolean named) {
+  public static void check(String reason, String method) {
     List<@Nullable Object> operands = OPERANDS.get();
     OPERANDS.remove();
     List<Object> files = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class FileGuard {
       Object each = operands.get(i);
       if (each instanceof Path
           || each instanceof File
-          || (each instanceof String && named && i == 0)) {
+          || (each instanceof String && method.equals("<init>") && i == 0)) {
         files.add(each);
       }
     }
@@ -57,6 +57,11 @@ public final class FileGuard {
                         || (reads
                             && (MISSING.matcher(it.toString()).matches()
                                 || SubjectLoader.isResource(it.toString()))))) {
+      Guards.forbidden(reason);
+    }
+    // The size of a folder depends on the file system.
+    if ((method.equals("length") || method.equals("size"))
+        && files.stream().anyMatch(it -> new File(it.toString()).isDirectory())) {
       Guards.forbidden(reason);
     }
     OPERANDS.set(operands);

@@ -111,9 +111,13 @@ final class GuardInstrumenter extends MethodVisitor {
             Opcodes.INVOKESTATIC, FILE_GUARD, "hold", "(Ljava/lang/Object;)V", false);
       }
       code.push(reason.orElse(StopReasons.FILE_SYSTEM));
-      code.push(name.equals("<init>"));
+      code.push(name);
       code.visitMethodInsn(
-          Opcodes.INVOKESTATIC, FILE_GUARD, "check", "(Ljava/lang/String;Z)V", false);
+          Opcodes.INVOKESTATIC,
+          FILE_GUARD,
+          "check",
+          "(Ljava/lang/String;Ljava/lang/String;)V",
+          false);
       for (Type each : operands) {
         code.visitMethodInsn(
             Opcodes.INVOKESTATIC, FILE_GUARD, "next", "()Ljava/lang/Object;", false);

@@ -41,6 +41,9 @@ final class VariedRuns {
   private List<Variant> extremes = List.of();
   private List<Variant> sweep = List.of();
 
+  /** Whether the project has compared something that differs between those. */
+  private boolean compares;
+
   private record Run(Result result, List<Decisions.Part> parts, Set<Source> read) {}
 
   VariedRuns(
@@ -58,13 +61,11 @@ final class VariedRuns {
     boolean reload = !statics.isEmpty() && request instanceof Messages.RunTest;
     List<Run> varied = new ArrayList<>();
     BitSet unsteady = new BitSet();
-    boolean reads = plain.read().stream().anyMatch(each -> each != Source.JDK_DATA);
-    if (reload || reads) {
-      extremes = extremes.isEmpty() ? Variant.extremes() : extremes;
-      for (Variant each : extremes) {
-        boolean fresh = reload && (AmbientReads.initialiserDraws() || each.hasOtherLetters());
-        if (endAlike(plain, varied) && (fresh || reads)) {
-          varied.add(fresh ? reloaded(request, each) : run(request, each, loader));
+    List<Run> fresh = reload ? reloaded(request, plain) : List.of();
+    if (endAlike(plain, fresh) && plain.read().stream().anyMatch(each -> each != Source.JDK_DATA)) {
+      for (Variant each : extremes()) {
+        if (endAlike(plain, varied)) {
+          varied.add(run(request, each, loader));
         }
       }
       Set<Source> read = EnumSet.noneOf(Source.class);
@@ -80,7 +81,7 @@ final class VariedRuns {
       }
     }
     return new Variation.Outcome(
-        Stream.concat(Stream.of(plain), varied.stream()).map(Run::result).toList(),
+        Stream.of(List.of(plain), fresh, varied).flatMap(List::stream).map(Run::result).toList(),
         unsteady,
         parts(plain, Decisions.Part::readsJdkData),
         jdkStatics);
@@ -162,6 +163,27 @@ final class VariedRuns {
       found.set(i, wanted.test(run.parts().get(i)));
     }
     return found;
+  }
+
+  private List<Variant> extremes() {
+    extremes = extremes.isEmpty() ? Variant.extremes() : extremes;
+    return extremes;
+  }
+
+  /** Loading is slow, so a few variants must do for a time that is only stored. */
+  private List<Run> reloaded(Record request, Run plain) throws IOException {
+    List<Run> fresh = new ArrayList<>();
+    for (boolean far : List.of(true, false)) {
+      for (Variant each : extremes()) {
+        if (each.isFar() == far
+            && endAlike(plain, fresh)
+            && (far || compares || AmbientReads.initialiserDraws())) {
+          fresh.add(reloaded(request, each));
+        }
+      }
+      compares |= !differing(fresh, Decisions.Part::operands).isEmpty();
+    }
+    return fresh;
   }
 
   /** A class that registers itself with a library may refuse to be initialised twice. */

@@ -18,6 +18,6 @@ public final class CbFfSystem {
 
   /** The system; its name stands for the published options, where the user gives no others. */
   public static Strategy strategy(EvolutionOptions options) {
-    return EvolveSearch.strategy(options);
+    return EvolveSearch.strategy(options, 10_000);
   }
 }

@@ -2,6 +2,8 @@ package org.farkas.systems;
 
 import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.search.spi.LateSearch;
+import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,6 +20,7 @@ public final class CsbStdgSystem {
 
   /** The system; its name stands for the published options, where the user gives no others. */
   public static Strategy strategy(EvolutionOptions options) {
-    return EvolveSearch.strategy(options);
+    return EvolveSearch.strategy(
+        options, 20_000, LateSearch.after(100, ConstraintSearch.proofs(CpaStdgSystem.PROVERS)));
   }
 }

@@ -16,6 +16,7 @@ import org.farkas.job.options.Values;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.levelling.LevellingOptions;
+import org.farkas.systems.ArcSystem;
 import org.farkas.systems.CbFfSystem;
 import org.farkas.systems.CpaStdgSystem;
 import org.farkas.systems.CsbStdgSystem;
@@ -48,7 +49,10 @@ public final class StrategyArguments {
             .toList();
     for (Strategy each : known) {
       if (each.name().equals(name)) {
-        return Strategies.withCoarsening(each, settings.get(Options.COARSENING));
+        Strategy chosen = Strategies.withCoarsening(each, settings.get(Options.COARSENING));
+        return settings.system().isPresent() && name.equals(ArcSystem.NAME)
+            ? ArcSystem.published(chosen)
+            : chosen;
       }
       // The combinations are for benchmarks, so messages do not list them.
       if (name.equals(Strategies.DEFAULT + "+" + each.name())) {

@@ -21,6 +21,11 @@ public enum Adaptation {
    * steps of any order of magnitude too.
    */
   EXTRA_STEPS,
+  /**
+   * Not in the thesis: annealing cools from 1 to 1e-9, and restarts. Otherwise it cools once, from
+   * 10 to 1.
+   */
+  DEEP_COOLING,
   /** Not in the thesis: populations hold small values, constants and variants of a known test. */
   SEEDING;
 

@@ -10,7 +10,17 @@ public record EvolutionOptions(
     Optional<String> algorithm,
     Optional<FitnessFunction> fitness,
     Optional<Hybrid> hybrid,
-    Set<Adaptation> disabled) {
+    Set<Adaptation> disabled,
+    Optional<Integer> evaluations) {
   public static final EvolutionOptions DEFAULT =
       new EvolutionOptions(Optional.empty(), Optional.empty(), Optional.empty(), Set.of());
+
+  /** Without a limit on the evaluations for a target. */
+  public EvolutionOptions(
+      Optional<String> algorithm,
+      Optional<FitnessFunction> fitness,
+      Optional<Hybrid> hybrid,
+      Set<Adaptation> disabled) {
+    this(algorithm, fitness, hybrid, disabled, Optional.empty());
+  }
 }

@@ -10,7 +10,6 @@ import java.util.SequencedMap;
 import org.farkas.app.certify.CertificateSolver;
 import org.farkas.app.certify.CertifyResult;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
 import org.farkas.jvm.classes.ClassModel;
@@ -56,8 +55,7 @@ record ClaimsOfClass(ClassUnit unit, CertificateSolver solver) {
     }
     SequencedMap<String, Term> queries = new LinkedHashMap<>();
     queries.put(LOOP_FACTS, formula.get().brokenFact());
-    branches.forEach(
-        (claim, goal) -> queries.put(claim.target(), formula.get().taken(goal.edges())));
+    branches.forEach((claim, goal) -> queries.put(claim.target(), formula.get().covered(goal)));
     Map<String, Boolean> unrefuted = solver.unrefuted(folder, certificate.id(), queries);
 
     List<CertifyResult.Claim> shown = new ArrayList<>();
@@ -84,10 +82,9 @@ record ClaimsOfClass(ClassUnit unit, CertificateSolver solver) {
     ClassModel model = new ClassModel(unit, Path.of(certificate.file()));
 
     Map<JavaCertificate.Claim, Goal> branches = new LinkedHashMap<>();
-    for (Target target : new BranchCriterion().targets(model, model.functionNames())) {
+    for (Target target : JavaOptions.provable(unit).targets(model, model.functionNames())) {
       Goal goal = unit.goals().get(model.goalOf(target));
-      if (goal.isBranch()
-          && !goal.edges().isEmpty()
+      if (goal.isProvable()
           && JavaCertificate.nameOf(goal.method()).equals(certificate.relaxation().method())) {
         branches.put(JavaCertificate.Claim.of(target), goal);
       }

@@ -99,7 +99,13 @@ record ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
         id,
         subject.model().file().toString(),
         unit.function(),
-        new JavaCertificate.Basis(Version.text(), subject.unit().hash(), classPath()),
+        new JavaCertificate.Basis(
+            Version.text(),
+            subject.unit().hash(),
+            classPath(),
+            subject.unit().hasSourceDecisions()
+                ? StoredClass.stored(subject.source(), unit.folder().path())
+                : ""),
         targets.stream().map(JavaCertificate.Claim::of).toList(),
         JavaCertificate.assumptionsOf(method).stream().map(Assumption::toString).toList(),
         new JavaCertificate.Relaxation(JavaCertificate.nameOf(method), facts));

@@ -94,6 +94,7 @@ final class ClassReports {
   }
 
   private static boolean isBranch(Report.Item item) {
-    return item.kind() != Target.Kind.EXCEPTION && item.kind() != Target.Kind.MUTANT;
+    return item.kind() != Target.Kind.EXCEPTION
+        && item.criteria().contains(ExceptionsCriterion.NAME);
   }
 }

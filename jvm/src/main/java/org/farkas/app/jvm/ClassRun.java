@@ -83,6 +83,7 @@ final class ClassRun {
     return whole.with(
         ClassGap.of(
             whole.model(),
+            JavaOptions.coverage(options.criterion()),
             tests.coverageOf(whole.unit()),
             () -> seeds(whole, tests),
             project.onlyMeasures()));

@@ -41,6 +41,7 @@ import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.suite.Additions;
 import org.farkas.jvm.suite.Suite;
@@ -172,6 +173,9 @@ final class ClassSubject implements Subject, JobOptions {
       Goals goals = goals(additions, jvm);
       ClassSearch search =
           new ClassSearch(subject.catalog(), goals, jvm, budget, work().seed(), progress);
+      if (hurries() && !goals.targets().isEmpty()) {
+        search.allowOvertime(() -> work.budget(unit.whole()));
+      }
       search.fitness().refuse(additions.deleted());
       options.samples().map(Samples::read).ifPresent(search.choices()::useSamples);
       TestSeeds seeds = subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE);
@@ -316,6 +320,7 @@ final class ClassSubject implements Subject, JobOptions {
                 () -> subject.mutants().orElseGet(() -> new ClassMutants(subject.unit(), file())),
                 () -> work.withBudget(millis).budget(unit.whole()),
                 targets ? ROUNDS_FOR_TARGETS : ROUNDS,
+                options.strategy().name().equals(JavaStrategy.PORTFOLIO),
                 progress))
         .filter(
             _ ->

@@ -1,5 +1,6 @@
 package org.farkas.app.jvm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +46,9 @@ record JavaCertificate(
    * The code that the proof is about.
    *
    * @param classPath as in {@link StoredClass}; empty if Farkas compiled the sources itself
+   * @param source named in the same way; empty unless the targets are those of its decisions
    */
-  record Basis(String version, String classHash, List<String> classPath) {}
+  record Basis(String version, String classHash, List<String> classPath, String source) {}
 
   /** An infeasible target. */
   record Claim(String target, String at, int line, String text, String outcome) {
@@ -106,7 +108,11 @@ record JavaCertificate(
 
   /** Empty if the file is missing, damaged or of another format. Does not check the digest. */
   static Optional<JavaCertificate> read(Path file) {
-    return RecordJson.tree(file) instanceof ObjectNode members
+    JsonNode tree = RecordJson.tree(file);
+    if (tree.path("basis") instanceof ObjectNode basis && !basis.has("source")) {
+      basis.put("source", "");
+    }
+    return tree instanceof ObjectNode members
         ? RecordJson.read(
                 members.<ObjectNode>without(List.of("digest", "checked")), JavaCertificate.class)
             .filter(each -> each.format() == FORMAT && each.isComplete())

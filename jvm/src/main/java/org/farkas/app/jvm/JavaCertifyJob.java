@@ -143,7 +143,12 @@ public final class JavaCertifyJob {
               + (recorded.isEmpty() ? "" : " in " + recorded.getFirst() + "; build it again"),
           "");
     }
-    return new ClassUnit(classPath, certificate.function());
+    return new ClassUnit(
+        classPath,
+        certificate.function(),
+        Optional.of(certificate.basis().source())
+            .filter(it -> !it.isEmpty())
+            .map(it -> SourceBuild.read(StoredClass.resolved(it, folder))));
   }
 
   private ClassPath compiled(JavaInput input) {

@@ -143,6 +143,11 @@ final class JavaCode implements AutoCloseable {
             .replaceFirst("\\.java$", "Test.java"));
   }
 
+  /** Where the source of a class is, also if its entry names it from the root. */
+  Path sourceOf(Entry entry) {
+    return sourceOfClass.getOrDefault(entry.name(), root().resolve(entry.source()));
+  }
+
   List<Entry> classes() {
     return classes;
   }

@@ -5,12 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.criteria.BranchCriterion;
+import org.farkas.criteria.ConditionCriterion;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.MaskingMcdcCriterion;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
 import org.farkas.job.options.Samples;
+import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.systems.ExceptionJtExpertSystem;
@@ -33,10 +37,15 @@ public record JavaOptions(
     Path out,
     boolean force,
     boolean allowUncontained) {
+  /** The criteria that need the decisions of the source. */
+  static final List<Criterion> OF_SOURCE =
+      List.of(new ConditionCriterion(), new MaskingMcdcCriterion());
+
   /** The criterion of this name, if Java has it. Exceptional exits include the branches. */
   public static Optional<Criterion> criterion(String names) {
     Set<String> parts = Set.copyOf(List.of(names.split("\\s*,\\s*", -1)));
-    if (!Set.of("branch", ExceptionsCriterion.NAME, MutationCriterion.NAME).containsAll(parts)) {
+    if (!Set.of("branch", "condition", "mcdc", ExceptionsCriterion.NAME, MutationCriterion.NAME)
+        .containsAll(parts)) {
       return Optional.empty();
     }
     List<Criterion> chosen = new ArrayList<>();
@@ -45,20 +54,30 @@ public record JavaOptions(
     } else if (parts.contains("branch")) {
       chosen.add(new BranchCriterion());
     }
+    OF_SOURCE.stream().filter(it -> parts.contains(it.name())).forEach(chosen::add);
     if (parts.contains(MutationCriterion.NAME)) {
       chosen.add(new MutationCriterion());
     }
     return Optional.of(Criterion.union(chosen));
   }
 
-  /**
-   * The targets that a run with this criterion searches for: branches, or also exceptional exits.
-   */
+  /** The targets that a run with this criterion searches for. */
   static Criterion coverage(Criterion criterion) {
-    return criterion.parts().stream()
-        .filter(Criterion::showsTargets)
-        .findFirst()
-        .orElseGet(BranchCriterion::new);
+    List<Criterion> parts = criterion.parts().stream().filter(Criterion::showsTargets).toList();
+    return parts.isEmpty() ? new BranchCriterion() : Criterion.union(parts);
+  }
+
+  static boolean needsSource(Criterion criterion) {
+    return criterion.parts().stream().anyMatch(OF_SOURCE::contains);
+  }
+
+  /** Has every target that a proof about a unit can claim. */
+  static Criterion provable(ClassUnit unit) {
+    return Criterion.union(
+        Stream.concat(
+                Stream.of(new BranchCriterion()),
+                OF_SOURCE.stream().filter(_ -> unit.hasSourceDecisions()))
+            .toList());
   }
 
   static boolean hasMutants(Criterion criterion) {

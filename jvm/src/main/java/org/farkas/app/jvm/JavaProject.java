@@ -105,7 +105,8 @@ final class JavaProject implements Project {
                     new MeasuredClass(
                         it.name(),
                         it.classPath(),
-                        ProjectFiles.real(code.root().resolve(code.fromRoot(it.source())))))
+                        ProjectFiles.real(code.root().resolve(code.fromRoot(it.source()))),
+                        () -> OpenClass.read(it, code.sourceOf(it), options.criterion())))
             .toList();
     return new ProjectTests(build, classes, project, options.criterion(), user, whole);
   }

@@ -81,7 +81,7 @@ public final class JavaSettings {
             () ->
                 bad(
                     "Java has no criterion '" + names.replaceFirst("^branch,", "") + "'",
-                    "the choices are branch, exceptions and mutation"));
+                    "the choices are branch, condition, mcdc, exceptions and mutation"));
   }
 
   private static JavaStrategy strategy(Settings settings) {
@@ -110,7 +110,10 @@ public final class JavaSettings {
     }
     return switch (name) {
       case JavaStrategy.JTEXPERT -> JtExpertSystem.strategy(components);
-      case JavaStrategy.EVOLVE -> JavaCsbStdgSystem.strategy(options);
+      case JavaStrategy.EVOLVE ->
+          settings.system().isPresent()
+              ? JavaCsbStdgSystem.published(options)
+              : JavaCsbStdgSystem.strategy(options);
       default -> JavaStrategy.portfolio(Hybrid.NONE);
     };
   }

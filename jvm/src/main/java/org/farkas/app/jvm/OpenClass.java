@@ -1,5 +1,8 @@
 package org.farkas.app.jvm;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +11,7 @@ import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.criteria.MutantRun;
+import org.farkas.job.options.Values;
 import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.mutants.ClassMutants;
@@ -29,6 +33,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record OpenClass(
     ClassUnit unit,
+    Path source,
     ClassModel model,
     Catalog catalog,
     Goals goals,
@@ -49,30 +54,47 @@ record OpenClass(
       Criterion criterion,
       Optional<JUnit> framework,
       boolean allowUncontained) {
-    ClassUnit unit = new ClassUnit(entry.classPath(), entry.name());
+    Path source = code.sourceOf(entry);
+    ClassUnit unit = read(entry, source, criterion);
     Catalog catalog = new Catalog(unit);
-    boolean exceptions = JavaOptions.coverage(criterion) instanceof ExceptionsCriterion;
+    boolean exceptions = criterion.parts().stream().anyMatch(ExceptionsCriterion.class::isInstance);
     Optional<ClassMutants> mutants =
         JavaOptions.hasMutants(criterion)
             ? Optional.of(new ClassMutants(unit, entry.source()))
             : Optional.empty();
+    ClassModel model =
+        new ClassModel(unit, entry.source(), mutants.map(ClassMutants::all).orElse(List.of()));
+    BitSet targets =
+        model.goalsOf(JavaOptions.coverage(criterion).targets(model, model.functionNames()));
     return new OpenClass(
         unit,
-        new ClassModel(unit, entry.source(), mutants.map(ClassMutants::all).orElse(List.of())),
+        source,
+        model,
         catalog,
-        new Goals(catalog, exceptions),
+        new Goals(catalog, exceptions, targets::get),
         new Launcher(unit, exceptions, code.scratch(), allowUncontained, entry.platform(framework)),
         mutants,
         Optional.empty());
+  }
+
+  static ClassUnit read(JavaCode.Entry entry, Path source, Criterion criterion) {
+    Optional<Path> needed = Optional.of(source).filter(_ -> JavaOptions.needsSource(criterion));
+    if (needed.isPresent() && !Files.isRegularFile(source)) {
+      throw Values.bad(
+          "the criterion %s needs the source of %s".formatted(criterion.name(), entry.name()),
+          "name its source file or project, or use --criterion branch");
+    }
+    return new ClassUnit(entry.classPath(), entry.name(), needed.map(SourceBuild::read));
   }
 
   /** The same class with only the targets that existing tests miss. */
   OpenClass with(ClassGap left) {
     return new OpenClass(
         unit,
+        source,
         model,
         catalog,
-        Goals.ofGap(catalog, left.goals()),
+        goals.only(left.goals()),
         launcher,
         mutants,
         Optional.of(left));

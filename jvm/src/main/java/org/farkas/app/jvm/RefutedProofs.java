@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.base.ProjectFiles;
-import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Contradiction;
 import org.farkas.criteria.Ledger;
 import org.farkas.job.ExitStatus;
@@ -22,7 +21,9 @@ final class RefutedProofs {
   /** Reports the contradictions. Call it before a search replaces the certificates. */
   static ExitStatus report(OpenClass subject, Path folder, UserInterface user) {
     ExistingCoverage tests = subject.gap().map(ClassGap::coverage).orElseThrow();
-    Ledger all = Ledger.of(subject.model(), new BranchCriterion(), subject.model().functionNames());
+    Ledger all =
+        Ledger.of(
+            subject.model(), JavaOptions.provable(subject.unit()), subject.model().functionNames());
     List<Contradiction> found =
         ProjectFiles.below(folder.resolve(JavaCertificate.FOLDER), ".json").stream()
             .flatMap(file -> JavaCertificate.read(file).stream())

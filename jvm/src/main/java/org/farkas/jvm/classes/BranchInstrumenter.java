@@ -12,6 +12,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.jvm.agent.Distances;
 import org.farkas.jvm.agent.ObjectDistance;
 import org.farkas.jvm.agent.Probes;
+import org.farkas.jvm.decisions.RowProbes;
 import org.jacoco.core.instr.Instrumenter;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
@@ -35,22 +36,23 @@ final class BranchInstrumenter {
 
   private BranchInstrumenter() {}
 
-  static byte[] withProbes(String name, byte[] bytes) {
+  static byte[] withProbes(String name, byte[] bytes, RowProbes rows) {
     try {
-      return new Instrumenter(
-              (_, className, count, code) -> {
-                code.visitLdcInsn(className);
-                code.visitLdcInsn(count);
-                code.visitMethodInsn(
-                    Opcodes.INVOKESTATIC,
-                    Type.getInternalName(Probes.class),
-                    "of",
-                    "(Ljava/lang/String;I)[Z",
-                    false);
-                return 2;
-              })
-          .instrument(bytes, name);
-    } catch (IOException e) {
+      return rows.addTo(
+          new Instrumenter(
+                  (_, className, _, code) -> {
+                    code.visitLdcInsn(className);
+                    code.visitLdcInsn(rows.count());
+                    code.visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        Type.getInternalName(Probes.class),
+                        "of",
+                        "(Ljava/lang/String;I)[Z",
+                        false);
+                    return 2;
+                  })
+              .instrument(bytes, name));
+    } catch (IOException | IndexOutOfBoundsException e) {
       throw DiagnosticException.user(
           "class-damaged",
           "JaCoCo cannot instrument %s: %s"

@@ -11,8 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
@@ -26,13 +28,15 @@ import org.farkas.model.Evaluation;
 import org.farkas.model.Mutant;
 import org.farkas.model.SourceFunction;
 import org.farkas.model.SwitchInfo;
+import org.farkas.trace.ConditionValue;
+import org.farkas.trace.DecisionRow;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceWord;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A class as the ledger sees it. Each conditional jump is a decision of one condition. The class
- * itself is a function too, which stands for the unit.
+ * A class as the ledger sees it. Without the decisions of the source, each conditional jump is a
+ * decision of one condition. The class itself is a function too, which stands for the unit.
  */
 @NullMarked
 public final class ClassModel implements DecisionModel {
@@ -71,6 +75,7 @@ public final class ClassModel implements DecisionModel {
     this.file = file;
     this.unit = unit;
     functions.put(unit.name(), new Member(unit.name(), at(0), false, true, false));
+    unit.decisions().ifPresent(this::adopt);
     List<Goal> all = unit.goals();
     for (int i = 0; i < all.size(); i++) {
       Goal goal = all.get(i);
@@ -80,6 +85,9 @@ public final class ClassModel implements DecisionModel {
       boolean first = i == 0 || all.get(i - 1).site() != goal.site();
       switch (goal.kind()) {
         case JUMP -> {
+          if (unit.hasSourceDecisions()) {
+            continue;
+          }
           if (first) {
             addDecision(goal, Decision.Kind.IF);
           }
@@ -89,15 +97,15 @@ public final class ClassModel implements DecisionModel {
         }
         case THROW, ESCAPE -> {
           addDecision(goal, Decision.Kind.EXCEPTION);
-          words.put(i, new int[] {TraceWord.condition(decisions.size() - 1, true)});
-          goals.put(new Label.ConditionOutcome(decisions.size() - 1, true, false), i);
+          words.put(i, new int[] {TraceWord.condition(conditions.size() - 1, true)});
+          goals.put(new Label.ConditionOutcome(conditions.size() - 1, true, false), i);
         }
         case CASE -> {
           if (first) {
             addSwitch(all, i);
           }
         }
-        case RETURN, FAULT -> {}
+        case RETURN, FAULT, LABEL, UNMATCHED -> {}
       }
     }
     for (Mutant each : mutants) {
@@ -106,13 +114,56 @@ public final class ClassModel implements DecisionModel {
     }
   }
 
+  private void adopt(DecisionGoals source) {
+    UnaryOperator<SourceSpan> placed =
+        it -> new SourceSpan(file.toString(), it.line(), it.column());
+    for (Decision it : source.decisions) {
+      decisions.add(
+          new Decision(
+              it.id(),
+              it.function(),
+              it.kind(),
+              placed.apply(it.where()),
+              it.text(),
+              it.tree(),
+              it.conditions(),
+              false,
+              it.probe(),
+              it.evaluation()));
+    }
+    source.conditions.forEach(
+        it ->
+            conditions.add(
+                new Condition(
+                    it.id(), it.decision(), placed.apply(it.where()), it.text(), it.constant())));
+    goals.putAll(source.labels);
+    source.rows.forEach((goal, row) -> words.put(goal, wordsOf(row)));
+  }
+
+  private int[] wordsOf(DecisionRow row) {
+    List<Integer> own = decisions.get(row.decision()).conditions();
+    IntStream values =
+        IntStream.range(0, own.size())
+            .filter(i -> row.values().get(i).evaluated())
+            .map(i -> TraceWord.condition(own.get(i), row.values().get(i) == ConditionValue.TRUE));
+    return own.size() == 1
+        ? values.toArray()
+        : Stream.of(
+                IntStream.of(TraceWord.begin(row.decision())),
+                values,
+                IntStream.of(TraceWord.end(row.decision(), row.outcome())))
+            .flatMapToInt(it -> it)
+            .toArray();
+  }
+
   private void addBranch(Goal goal, EdgeLabel label, String text) {
     goal.edges().forEach(edge -> branches.put(edge, new MethodFlow.Branch(label, text)));
   }
 
   private void addDecision(Goal goal, Decision.Kind kind) {
     int id = decisions.size();
-    conditions.add(new Condition(id, id, at(goal.line()), goal.text(), Optional.empty()));
+    int condition = conditions.size();
+    conditions.add(new Condition(condition, id, at(goal.line()), goal.text(), Optional.empty()));
     decisions.add(
         new Decision(
             id,
@@ -120,8 +171,8 @@ public final class ClassModel implements DecisionModel {
             kind,
             at(goal.line()),
             goal.text(),
-            new DecisionTree.Leaf(id),
-            List.of(id),
+            new DecisionTree.Leaf(condition),
+            List.of(condition),
             false,
             Optional.empty(),
             Evaluation.RUN_TIME));
@@ -168,6 +219,12 @@ public final class ClassModel implements DecisionModel {
         false);
   }
 
+  public BitSet goalsOf(List<Target> targets) {
+    BitSet all = new BitSet();
+    targets.forEach(it -> all.set(goalOf(it)));
+    return all;
+  }
+
   /** The number of the goal that stands for a target. */
   public int goalOf(Target target) {
     return Objects.requireNonNull(goals.get(target.label()));
@@ -210,7 +267,9 @@ public final class ClassModel implements DecisionModel {
 
   @Override
   public Optional<ControlFlow> controlFlow(String function) {
-    return unit.flow(function).map(flow -> flow.graph(branches));
+    return unit.flow(function)
+        .filter(_ -> !unit.hasSourceDecisions())
+        .map(flow -> flow.graph(branches));
   }
 
   /** The names of the unit and of its methods. */

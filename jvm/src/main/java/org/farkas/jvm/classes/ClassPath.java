@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.jvm.agent.fakes.InlineMocks;
@@ -48,6 +49,7 @@ public final class ClassPath implements AutoCloseable {
   private @Nullable List<String> testResources;
   private @Nullable Boolean assertJ;
   private final URLClassLoader loader;
+  private final Map<String, List<MethodFacts>> methods = new ConcurrentHashMap<>();
   private final Map<String, Optional<Path>> holders = new ConcurrentHashMap<>();
   private final Map<Path, List<Path>> companions = new ConcurrentHashMap<>();
   private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
@@ -252,6 +254,21 @@ public final class ClassPath implements AutoCloseable {
           node.methods.forEach(each -> flags.put(each.name + each.desc, each.access));
           flags.values().removeIf(access -> (access & Opcodes.ACC_DEPRECATED) == 0);
           return flags.keySet();
+        });
+  }
+
+  /** The methods that a class declares; none if it cannot be analysed. */
+  public List<MethodFacts> methodsOf(String name) {
+    return methods.computeIfAbsent(
+        name,
+        _ -> {
+          try {
+            return new ClassUnit(this, name)
+                .methods().stream().filter(it -> it.owner().equals(name)).toList();
+          } catch (DiagnosticException e) {
+            DebugLog.failure("cannot analyse " + name, e);
+            return List.of();
+          }
         });
   }
 

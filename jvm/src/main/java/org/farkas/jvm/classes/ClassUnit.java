@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.decisions.ParsedSource;
+import org.farkas.jvm.decisions.RowProbes;
+import org.farkas.model.Decision;
 import org.jacoco.core.analysis.Analyzer;
 import org.jacoco.core.analysis.CoverageBuilder;
 import org.jacoco.core.data.ExecutionData;
@@ -48,6 +51,7 @@ public final class ClassUnit {
 
   private final ClassPath classPath;
   private final ClassNode top;
+  private final Optional<DecisionGoals> decisions;
   private final SequencedMap<String, Part> parts = new LinkedHashMap<>();
   private final List<MethodFacts> methods = new ArrayList<>();
   private final Map<String, MethodFlow> flows = new HashMap<>();
@@ -63,6 +67,7 @@ public final class ClassUnit {
       byte[] bytes,
       int firstProbe,
       int probes,
+      RowProbes rows,
       Map<String, List<Integer>> sites,
       Map<String, List<Map<Fault, Integer>>> faultSites) {}
 
@@ -72,6 +77,18 @@ public final class ClassUnit {
    * @throws DiagnosticException if one is damaged or too new
    */
   public ClassUnit(ClassPath classPath, String name) {
+    this(classPath, name, Optional.empty());
+  }
+
+  /** With the text of its source, it also has the goals for the criteria about conditions. */
+  public ClassUnit(ClassPath classPath, String name, Optional<String> source) {
+    this.decisions =
+        source.map(
+            it ->
+                new DecisionGoals(
+                    ParsedSource.bodies(
+                        it, name.substring(name.lastIndexOf('.') + 1), classPath.entries()),
+                    goals));
     this.classPath = classPath;
     this.top = classPath.read(name);
     analyse(name, top);
@@ -83,6 +100,7 @@ public final class ClassUnit {
         }
       }
     }
+    decisions.ifPresent(it -> it.finish(methods));
   }
 
   public static boolean isNested(ClassNode node) {
@@ -162,7 +180,14 @@ public final class ClassUnit {
           name + " cannot be analysed: " + e.getMessage(),
           "give the class as the compiler wrote it");
     }
-    parts.put(name, new Part(bytes, firstProbe, probes - firstProbe, sites, faultSites));
+    RowProbes rows = new RowProbes(probes - firstProbe, sites);
+    parts.put(name, new Part(bytes, firstProbe, rows.count(), rows, sites, faultSites));
+    decisions.ifPresent(
+        it ->
+            methods.stream()
+                .filter(method -> method.owner().equals(name))
+                .forEach(method -> it.add(method, rows, firstProbe)));
+    probes = firstProbe + rows.count();
   }
 
   private List<Integer> addMethod(
@@ -241,6 +266,18 @@ public final class ClassUnit {
     return Objects.requireNonNull(parts.get(className)).firstProbe();
   }
 
+  public RowProbes rowProbes(String className) {
+    return Objects.requireNonNull(parts.get(className)).rows();
+  }
+
+  Optional<DecisionGoals> decisions() {
+    return decisions;
+  }
+
+  public boolean hasSourceDecisions() {
+    return decisions.isPresent();
+  }
+
   /** The path of its source from the source root, such as {@code com/acme/Account.java}. */
   public static String sourceFile(ClassNode top) {
     int slash = top.name.lastIndexOf('/') + 1;
@@ -256,6 +293,8 @@ public final class ClassUnit {
   public String hash() {
     ContentHash hash = new ContentHash();
     parts.values().forEach(each -> hash.add(each.bytes()));
+    decisions.ifPresent(
+        it -> hash.add("decisions " + it.decisions.stream().map(Decision::text).toList()));
     return hash.toString();
   }
 
@@ -290,7 +329,7 @@ public final class ClassUnit {
     Map<String, Integer> offsets = new HashMap<>();
     parts.forEach(
         (name, part) -> {
-          byte[] probed = BranchInstrumenter.withProbes(name, part.bytes());
+          byte[] probed = BranchInstrumenter.withProbes(name, part.bytes(), part.rows());
           byte[] code =
               tests.isEmpty() ? BranchInstrumenter.withDistances(probed, part.sites()) : probed;
           classes.put(

@@ -20,6 +20,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * @param outcome {@code true}, {@code false} or a switch label; the cause of a fault; else empty
  * @param probes JaCoCo's probes, any one of which covers it
  * @param edges for a branch or an exception, the edges whose distances guide the search
+ * @param paths any one of which covers it; a run takes one edge of each step of a path
  * @param guards the edges on which it is control dependent
  * @param inHandler whether only an exception leads to it
  */
@@ -33,6 +34,7 @@ public record Goal(
     String outcome,
     BitSet probes,
     List<Integer> edges,
+    List<List<List<Integer>>> paths,
     List<Integer> guards,
     boolean inHandler) {
 
@@ -45,7 +47,11 @@ public record Goal(
     /** An operation of a branch raises an exception. */
     ESCAPE,
     /** One operation fails for one cause; it is no target, but guides the search. */
-    FAULT
+    FAULT,
+    /** An entry, or some rows of a decision of the source. */
+    LABEL,
+    /** A label of a decision that is not found in the bytecode. */
+    UNMATCHED
   }
 
   /** Whether its condition compares two constants, as the compiler writes for some patterns. */
@@ -90,6 +96,17 @@ public record Goal(
   /** Whether an exception on any of its edges covers it. */
   public boolean isFailure() {
     return kind == Kind.ESCAPE || kind == Kind.FAULT;
+  }
+
+  public boolean isOfSource() {
+    return kind == Kind.LABEL || kind == Kind.UNMATCHED;
+  }
+
+  /** Whether it is infeasible if no call takes one of its paths. */
+  public boolean isProvable() {
+    return kind == Kind.LABEL
+        ? !paths.contains(List.<List<Integer>>of())
+        : isBranch() && !edges.isEmpty();
   }
 
   public boolean isBranch() {

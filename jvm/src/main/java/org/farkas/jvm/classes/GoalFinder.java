@@ -215,6 +215,7 @@ final class GoalFinder {
             outcome,
             probes,
             edges,
+            List.of(List.of(edges)),
             guards(index),
             !reachable.get(index)));
   }

@@ -21,7 +21,6 @@ import org.objectweb.asm.Type;
 public final class RecordedProbes implements IProbeArrayStrategy {
   private final int slot;
   private final byte[] bytes;
-  private int count;
 
   /**
    * Instruments a class.
@@ -44,10 +43,6 @@ public final class RecordedProbes implements IProbeArrayStrategy {
     return bytes;
   }
 
-  public int count() {
-    return count;
-  }
-
   @Override
   public int storeInstance(MethodVisitor code, boolean initialiser, int variable) {
     InstrSupport.push(code, slot);
@@ -58,7 +53,5 @@ public final class RecordedProbes implements IProbeArrayStrategy {
   }
 
   @Override
-  public void addMembers(ClassVisitor visitor, int probeCount) {
-    count = probeCount;
-  }
+  public void addMembers(ClassVisitor visitor, int probeCount) {}
 }

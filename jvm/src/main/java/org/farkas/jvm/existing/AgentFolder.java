@@ -17,6 +17,7 @@ import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import org.farkas.jvm.agent.existing.MeterAgent;
 import org.farkas.jvm.classes.RecordedProbes;
+import org.farkas.jvm.decisions.RowProbes;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -46,17 +47,17 @@ public final class AgentFolder {
    *
    * @return empty if it cannot take probes
    */
-  public OptionalInt add(String className, byte[] bytes) throws IOException {
+  public OptionalInt add(String className, byte[] bytes, RowProbes rows) throws IOException {
     int slot = index.size();
-    RecordedProbes probed;
+    byte[] probed;
     try {
-      probed = new RecordedProbes(bytes, slot);
+      probed = rows.addTo(new RecordedProbes(bytes, slot).bytes());
     } catch (IndexOutOfBoundsException | IllegalStateException _) {
       return OptionalInt.empty();
     }
     Files.write(folder.resolve(slot + MeterAgent.ORIGINAL), bytes);
-    Files.write(folder.resolve(slot + MeterAgent.PROBED), probed.bytes());
-    index.add(className.replace('.', '/') + "\t" + probed.count());
+    Files.write(folder.resolve(slot + MeterAgent.PROBED), probed);
+    index.add(className.replace('.', '/') + "\t" + rows.count());
     return OptionalInt.of(slot);
   }
 

@@ -12,6 +12,7 @@ import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Signatures;
+import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -61,7 +62,7 @@ public final class DomainVectors {
     return builder.sequence();
   }
 
-  /** By field, its state modifiers. The fields of the enclosing classes come first. */
+  /** By field, its state modifiers. The fields of enclosing classes and superclasses come first. */
   List<List<Operation>> modifiers(Class<?> owner) {
     return modifiers.computeIfAbsent(
         owner,
@@ -70,6 +71,14 @@ public final class DomainVectors {
                 .toList()
                 .reversed()
                 .stream()
+                .flatMap(
+                    each ->
+                        Stream.<Class<?>>iterate(
+                            each, it -> it != null && !Visibility.isJdk(it), Class::getSuperclass)
+                            .toList()
+                            .reversed()
+                            .stream())
+                .filter(each -> catalog.find(each.getName()).isPresent())
                 .flatMap(each -> Stream.of(each.getDeclaredFields()))
                 .map(
                     field ->

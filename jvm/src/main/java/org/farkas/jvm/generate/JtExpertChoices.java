@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.farkas.jvm.agent.Messages;
@@ -30,6 +31,7 @@ public final class JtExpertChoices implements Choices {
   private final Catalog catalog;
   private final Set<Component> components;
   private final RandomGenerator random;
+  private LongSupplier integers;
   private final Map<Class<?>, List<Object>> constants = new HashMap<>();
   private final Map<Operation, Double> penalties = new HashMap<>();
   private final Map<Operation, Double> diversityCosts = new HashMap<>();
@@ -38,11 +40,20 @@ public final class JtExpertChoices implements Choices {
     this.catalog = catalog;
     this.components = components;
     this.random = random;
+    this.integers = random::nextLong;
     catalog
         .unit()
         .constants()
         .forEach(
             each -> constants.computeIfAbsent(each.getClass(), _ -> new ArrayList<>()).add(each));
+  }
+
+  /** Without constants, and with integers up to a magnitude. */
+  static JtExpertChoices uniform(Catalog catalog, int bound, RandomGenerator random) {
+    JtExpertChoices choices = new JtExpertChoices(catalog, Set.of(), random);
+    choices.constants.clear();
+    choices.integers = () -> random.nextInt(-bound, bound + 1);
+    return choices;
   }
 
   @Override
@@ -73,7 +84,7 @@ public final class JtExpertChoices implements Choices {
         ? (Object) Double.longBitsToDouble(random.nextLong())
         : box == Float.class
             ? (Object) Float.intBitsToFloat(random.nextInt())
-            : Numbers.as(box, random.nextLong());
+            : Numbers.as(box, integers.getAsLong());
   }
 
   double seedingRate(int occurrences) {

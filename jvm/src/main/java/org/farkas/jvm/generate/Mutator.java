@@ -264,7 +264,7 @@ public final class Mutator {
   private List<Operation> modifiersFor(MethodFacts method) {
     EntryPoints entries = catalog.entryPoints();
     return Stream.concat(entries.reachedFrom(method).stream(), entries.nearestBodies(method))
-        .flatMap(each -> each.read().stream().sorted())
+        .flatMap(entries::readBy)
         .distinct()
         .flatMap(field -> entries.modifiersOf(field).stream())
         .filter(each -> each.kind() == Messages.Kind.METHOD)

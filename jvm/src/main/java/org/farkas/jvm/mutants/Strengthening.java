@@ -10,8 +10,13 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param budget starts when it is asked for
  * @param rounds the most variations that are tried for one mutant
+ * @param mayCover whether it may cover further targets, which would count for the strategy
  * @param progress is told of a failure
  */
 @NullMarked
 public record Strengthening(
-    Supplier<ClassMutants> mutants, Supplier<Budget> budget, int rounds, Progress progress) {}
+    Supplier<ClassMutants> mutants,
+    Supplier<Budget> budget,
+    int rounds,
+    boolean mayCover,
+    Progress progress) {}

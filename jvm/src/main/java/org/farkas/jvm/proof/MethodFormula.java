@@ -12,6 +12,7 @@ import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
+import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.LoopFact;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
@@ -77,6 +78,15 @@ public final class MethodFormula {
   /** That an iteration ends with a loop fact false. */
   public Term brokenFact() {
     return brokenFact;
+  }
+
+  /** That one of a goal's paths is taken. */
+  public Term covered(Goal goal) {
+    Term any = terms.bool(false);
+    for (List<List<Integer>> path : goal.paths()) {
+      any = terms.or(any, path.stream().map(this::taken).reduce(terms.bool(true), terms::and));
+    }
+    return any;
   }
 
   /** That one of these edges is taken. */

@@ -15,6 +15,7 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.Terms;
 import org.farkas.expr.eval.Evaluator;
+import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.LoopFact;
 import org.farkas.jvm.relaxed.OverApproximation.Guess;
 import org.farkas.solve.Answer;
@@ -55,9 +56,8 @@ final class BranchProver {
     this.limits = limits;
   }
 
-  /** Decides the branch that any one of these edges covers. */
-  Result decide(List<Integer> edges) {
-    Term taken = model.taken(edges);
+  Result decide(Goal goal) {
+    Term taken = model.covered(goal);
     Answer answer = check(taken);
     List<Guess> used = List.of();
     if (answer instanceof Answer.Sat && !invariants().isEmpty()) {
@@ -94,15 +94,16 @@ final class BranchProver {
     return terms.all(guesses.stream().map(Guess::assumed).toList());
   }
 
-  /** Solves for a branch that depends on the text of string parameters; printable text first. */
-  Optional<Arguments> arguments(List<Integer> edges) {
-    Term taken = model.taken(edges);
+  /** Solves for a branch that depends on integer or string parameters; printable text first. */
+  Optional<Arguments> arguments(Goal goal) {
+    Term taken = model.covered(goal);
     Set<Term> used = Terms.reachable(List.of(taken), Term::operands);
     Map<Integer, Reference> strings = new TreeMap<>(model.stringParameters());
     strings
         .values()
         .removeIf(each -> Terms.variables(each.length()).stream().noneMatch(used::contains));
-    if (strings.isEmpty()) {
+    if (strings.isEmpty()
+        && model.parameters().stream().noneMatch(it -> used.contains(it.variable()))) {
       return Optional.empty();
     }
     Term exact = taken;

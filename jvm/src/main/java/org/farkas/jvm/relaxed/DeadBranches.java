@@ -59,14 +59,14 @@ public final class DeadBranches {
     examine(open, budget, (_, _) -> {});
   }
 
-  /** The same; also returns arguments for the other branches, if they depend on strings. */
+  /** The same; also returns arguments for the other branches, if they depend on any. */
   public Map<Integer, Arguments> proveOrSolve(BitSet open, Budget budget) {
     Map<Integer, Arguments> solved = new TreeMap<>();
     examine(
         open,
         budget,
         (prover, goal) ->
-            prover.arguments(goals.get(goal).edges()).ifPresent(each -> solved.put(goal, each)));
+            prover.arguments(goals.get(goal)).ifPresent(each -> solved.put(goal, each)));
     return solved;
   }
 
@@ -74,7 +74,7 @@ public final class DeadBranches {
     Map<MethodFacts, List<Integer>> byMethod =
         open.stream()
             .filter(goal -> goal < goals.size() && !decided.get(goal))
-            .filter(goal -> goals.get(goal).isBranch() && !goals.get(goal).edges().isEmpty())
+            .filter(goal -> goals.get(goal).isProvable())
             .boxed()
             .collect(
                 Collectors.groupingBy(
@@ -103,7 +103,7 @@ public final class DeadBranches {
     BranchProver prover =
         new BranchProver(model, () -> budget.work(budget.remainingMillis() / QUERY_SHARE));
     for (int goal : branches) {
-      switch (prover.decide(goals.get(goal).edges())) {
+      switch (prover.decide(goals.get(goal))) {
         case BranchProver.Dead dead -> {
           decided.set(goal);
           proved.put(goal, dead.facts());

@@ -17,6 +17,7 @@ import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
+import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.LoopFact;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
@@ -83,6 +84,14 @@ final class OverApproximation {
 
   TermContext terms() {
     return terms;
+  }
+
+  /** The condition for taking one of a goal's paths. The edges of a path lie in one iteration. */
+  Term covered(Goal goal) {
+    return terms.any(
+        goal.paths().stream()
+            .map(path -> terms.all(path.stream().map(this::taken).toList()))
+            .toList());
   }
 
   /** The condition for taking one of these edges. */

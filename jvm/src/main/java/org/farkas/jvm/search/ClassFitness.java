@@ -34,7 +34,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   private static final int MIN_BATCH = 4, MAX_BATCH = 64;
   private static final int DETOUR_COST = 10;
   private static final int UNANSWERED_COST = 40;
-  private static final int EMPTY_OBJECT_COST = 60;
+  private static final int EMPTY_OBJECT_COST = 150;
   private static final int MOCKED_DATA_COST = 200;
   private static final long FIRST_FUEL = 300_000;
   private static final long MAX_FUEL = 100 * FIRST_FUEL;
@@ -76,7 +76,10 @@ public final class ClassFitness implements Fitness<Candidate> {
       BiConsumer<Sequence, Messages.Result> learner) {
     this.learner = learner;
     this.wasteNanos =
-        Math.min(NANOS_PER_RESTART / 1_000_000, budget.remainingMillis() / 10) * 1_000_000;
+        Math.min(
+                NANOS_PER_RESTART / 1_000_000,
+                budget.remainingMillis() / Math.clamp(catalog.entryPoints().all().size(), 2, 10))
+            * 1_000_000;
     this.catalog = catalog;
     this.goals = goals;
     this.jvm = jvm;
@@ -238,6 +241,7 @@ public final class ClassFitness implements Fitness<Candidate> {
     distances.keySet().stream()
         .filter(goals::isEscape)
         .forEach(goal -> fitness.putIfAbsent(goal, distances.get(goal)));
+    fitness.putAll(goals.labelDistances(result, lastOpen));
     // An edge that is taken is not yet covered if an exception comes before the next probe.
     fitness.replaceAll((_, value) -> value + Double.MIN_NORMAL);
     int ending = findings.isFault(candidate) ? FAULT_COST : result.end() == End.THREW ? 8 : 0;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -17,6 +18,7 @@ import org.farkas.evolve.Variation;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.GuidedChoices;
 import org.farkas.jvm.generate.Mutator;
+import org.farkas.jvm.generate.PlainOperators;
 import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
@@ -55,6 +57,7 @@ public final class ClassSearch {
 
   private static final int TESTS_TO_LOAD_CLASSES = 20;
   private static final long MIN_RUNS_PER_GOAL = 40;
+  private static final long MIN_RUNS = 500;
   private static final long RUNS_UNTIL_RECHECK = 10_000;
 
   private final Catalog catalog;
@@ -68,6 +71,7 @@ public final class ClassSearch {
   private final ClassFitness fitness;
   private final Archive<Candidate> archive;
   private final DeadBranches dead;
+  private Supplier<Budget> overtime = () -> Budget.ofMillis(0);
   private boolean proofsTried;
   private int lastOpen = -1;
   private long runsAtProgress;
@@ -106,6 +110,11 @@ public final class ClassSearch {
   private void learn(Sequence test, Messages.Result result) {
     choices.learn(test, result);
     failed.note(new Candidate(test, result));
+  }
+
+  /** Lets it go on if the loading of classes has left it only a few runs. */
+  public void allowOvertime(Supplier<Budget> more) {
+    overtime = more;
   }
 
   public ClassFitness fitness() {
@@ -161,6 +170,15 @@ public final class ClassSearch {
     long millis = budget.remainingMillis();
     if (strategy.usesJtExpert() && !strategy.evolves()) {
       runJtExpert(strategy, evolution);
+    } else if (strategy.isPlain()) {
+      PlainOperators operators = new PlainOperators(catalog, random);
+      PlainGenetic plain =
+          new PlainGenetic(goals, operators, new Mutator(catalog, choices), evolution::add);
+      HybridVariation solving =
+          new HybridVariation(plain, strategy.hybrid(), 0, models, operators.choices(), budget);
+      while (!budget.exhausted() && !done()) {
+        plain.round(archive.open(), solving, budget::exhausted);
+      }
     } else if (!strategy.usesJtExpert()) {
       populate(evolution, hybrid);
     }
@@ -181,6 +199,12 @@ public final class ClassSearch {
           recheck();
         }
       }
+      Budget extra = overtime.get();
+      fitness.chargeTo(extra);
+      while (fitness.runs() < MIN_RUNS && !extra.exhausted() && !done()) {
+        evolution.generation();
+      }
+      fitness.chargeTo(budget);
       choices.setStalled(false);
       lookForFaults(evolution, variation);
     }
@@ -221,7 +245,7 @@ public final class ClassSearch {
     }
   }
 
-  /** Stops the search for dead branches, and tries the string arguments that the prover finds. */
+  /** Stops the search for dead branches, and tries the arguments that the prover finds. */
   private void prove(
       JavaStrategy strategy, DynaMosa<Candidate> evolution, Variation<Candidate> variation) {
     proofsTried = true;

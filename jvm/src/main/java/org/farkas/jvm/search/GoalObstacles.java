@@ -81,6 +81,9 @@ public final class GoalObstacles {
           .filter(goal -> !credited.get(goal))
           .forEach(goal -> thrownAfter.put(goal, thrown));
     }
+    BitSet unseen = (BitSet) goals.targets().clone();
+    unseen.andNot(compared);
+    goals.labelDistances(result, unseen).keySet().forEach(compared::set);
     for (Messages.Comparison each : result.comparisons()) {
       for (int goal : goals.onEdge(each.edge())) {
         compared.set(goal);
@@ -114,6 +117,10 @@ public final class GoalObstacles {
   public OpenReason explain(int number) {
     Goal goal = goals.ofUnit(number).orElseThrow();
     List<Operation> entries = catalog.entryPoints().nearest(goal.method());
+    if (goal.kind() == Goal.Kind.UNMATCHED) {
+      return new OpenReason.Unsupported(
+          "Farkas cannot match this decision with the bytecode; see the limits for Java");
+    }
     if (!initialisation.isEmpty()) {
       return new OpenReason.Unsupported("the static initialiser " + initialisation);
     }

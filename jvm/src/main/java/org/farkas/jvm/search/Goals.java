@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import org.farkas.base.Reachable;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.Goal;
@@ -30,10 +31,28 @@ public final class Goals {
   private final boolean exceptions;
   private final List<List<Integer>> parents = new ArrayList<>();
   private final BitSet targets = new BitSet();
+  private final BitSet labels = new BitSet();
+
+  /** Rows, and the labels of other criteria. They need no tests. */
+  private final BitSet unwanted = new BitSet();
+
   private boolean gap;
 
   /** The goals of a unit; with {@code exceptions}, its exceptional exits are targets too. */
   public Goals(Catalog catalog, boolean exceptions) {
+    this(
+        catalog,
+        exceptions,
+        i ->
+            switch (catalog.unit().goals().get(i).kind()) {
+              case JUMP, CASE -> true;
+              case THROW, ESCAPE -> exceptions;
+              default -> false;
+            });
+  }
+
+  /** The same with chosen targets. */
+  public Goals(Catalog catalog, boolean exceptions, IntPredicate isTarget) {
     this.catalog = catalog;
     this.exceptions = exceptions;
     this.ofUnit = catalog.unit().goals();
@@ -48,8 +67,9 @@ public final class Goals {
         goal.edges()
             .forEach(edge -> byEdge.computeIfAbsent(edge, _ -> new ArrayList<>()).add(number));
       }
-      boolean exit = goal.kind() == Goal.Kind.THROW || goal.kind() == Goal.Kind.ESCAPE;
-      targets.set(i, goal.isBranch() || (exceptions && exit));
+      targets.set(i, isTarget.test(i));
+      unwanted.set(i, goal.isOfSource() && !targets.get(i));
+      labels.set(i, goal.kind() == Goal.Kind.LABEL);
     }
     ofUnit.forEach(
         goal ->
@@ -57,18 +77,11 @@ public final class Goals {
                 goal.guards().stream().flatMap(edge -> onEdge(edge).stream()).distinct().toList()));
   }
 
-  /** The goals of a unit whose other targets are covered by existing tests. */
-  public static Goals ofGap(Catalog catalog, BitSet missed) {
-    Goals goals = new Goals(catalog, false);
-    goals.targets.and(missed);
-    goals.gap = true;
-    return goals;
-  }
-
-  /** The same for a class with a committed suite. The calls of methods may be targets too. */
+  /**
+   * The goals of a unit whose other targets have tests. The calls of methods may be targets too.
+   */
   public Goals only(BitSet missed) {
-    Goals goals = new Goals(catalog, exceptions);
-    goals.targets.clear();
+    Goals goals = new Goals(catalog, exceptions, missed::get);
     goals.targets.or(missed);
     goals.gap = true;
     return goals;
@@ -100,12 +113,14 @@ public final class Goals {
       MethodFacts method = method(i);
       all.set(
           i,
-          !catalog.entryPoints().nearest(method).isEmpty()
+          !unwanted.get(i)
+              && !catalog.entryPoints().nearest(method).isEmpty()
               && (exceptions || !isEscape(i))
               && ofUnit(i)
                   .filter(
                       each ->
                           each.isConstant()
+                              || each.kind() == Goal.Kind.UNMATCHED
                               || each.isDefaultOfFullSwitch(catalog.unit().classPath()))
                   .isEmpty());
     }
@@ -150,14 +165,36 @@ public final class Goals {
 
   /** The first comparison of a run on an edge of a goal. */
   Optional<Messages.Comparison> comparison(Candidate run, int goal) {
+    if (labels.get(goal) && run.result() != null) {
+      return new PathDistances(run.result()).obstacle(ofUnit.get(goal));
+    }
     return Optional.ofNullable(run.result()).stream()
         .flatMap(result -> result.comparisons().stream())
         .filter(each -> onEdge(each.edge()).contains(goal))
         .findFirst();
   }
 
-  /** The goals of the unit that a run covers. */
+  /** How close a run has come to the labels among some goals. */
+  Map<Integer, Double> labelDistances(Messages.Result result, BitSet open) {
+    Map<Integer, Double> distances = new HashMap<>();
+    if (labels.intersects(open)) {
+      PathDistances run = new PathDistances(result);
+      open.stream()
+          .filter(labels::get)
+          .forEach(goal -> run.to(ofUnit.get(goal)).ifPresent(it -> distances.put(goal, it)));
+    }
+    return distances;
+  }
+
+  /** The goals of the unit that a run covers, and that deserve a test. */
   public BitSet coveredBy(Messages.Result result) {
+    BitSet covered = shownBy(result);
+    covered.andNot(unwanted);
+    return covered;
+  }
+
+  /** All that it covers, as the ledger needs them. */
+  public BitSet shownBy(Messages.Result result) {
     BitSet covered = new BitSet();
     result.probes().stream()
         .forEach(probe -> byProbe.getOrDefault(probe, List.of()).forEach(covered::set));

@@ -30,7 +30,14 @@ public record JavaStrategy(
   }
 
   boolean evolves() {
-    return !name.equals(JTEXPERT);
+    return !name.equals(JTEXPERT) && !isPlain();
+  }
+
+  /**
+   * Whether it is {@code evolve} with the search of eToc, which has no fitness function to choose.
+   */
+  boolean isPlain() {
+    return name.equals(EVOLVE) && fitness.isEmpty();
   }
 
   boolean usesJtExpert() {

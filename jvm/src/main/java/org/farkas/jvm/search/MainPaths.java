@@ -17,14 +17,17 @@ import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Part;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Usage;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps for each method the successful call that does most, with no null argument. */
 @NullMarked
 public final class MainPaths {
-  private static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString");
+  private static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString", "<init>");
 
   private final Catalog catalog;
   private final Map<MethodFacts, BitSet> ownGoals = new HashMap<>();
@@ -50,6 +53,7 @@ public final class MainPaths {
           BinaryOperator.maxBy(
               Comparator.comparingLong(this::fakeCalls)
                   .thenComparingInt(it -> branches(it).cardinality())
+                  .thenComparingLong(this::readProperties)
                   .thenComparingInt(it -> -it.cost())));
     }
   }
@@ -63,7 +67,8 @@ public final class MainPaths {
     return succeeds(other)
         && called(other) == called(main)
         && branches(other).equals(branches(main))
-        && fakeCalls(other) >= fakeCalls(main);
+        && fakeCalls(other) >= fakeCalls(main)
+        && readProperties(other) >= readProperties(main);
   }
 
   private boolean succeeds(Evaluation<Candidate> run) {
@@ -80,10 +85,15 @@ public final class MainPaths {
             .filter(it -> !it.onlyMovesFields() && !OF_OBJECT.contains(it.name()))
             .isPresent()
         && steps.stream()
-                .filter(it -> it.operation() == called(run) || catalog.fakesData(it.operation()))
+                .filter(
+                    it ->
+                        it.operation() == called(run)
+                            || catalog.fakesData(it.operation())
+                            || catalog.leavesObjectEmpty(it.operation()))
                 .count()
             == 1
-        && !steps.getLast().arguments().contains(Value.NULL);
+        && !steps.getLast().arguments().contains(Value.NULL)
+        && steps.getLast().uses().distinct().count() == steps.getLast().uses().count();
   }
 
   private static Operation called(Evaluation<Candidate> run) {
@@ -95,6 +105,19 @@ public final class MainPaths {
     own.and(
         ownGoals.getOrDefault(catalog.entryPoints().body(called(run)).orElseThrow(), new BitSet()));
     return own;
+  }
+
+  /** The properties that a test sets and its method reads. */
+  private long readProperties(Evaluation<Candidate> run) {
+    Usage usage = catalog.usageAround(catalog.entryPoints().body(called(run)).orElseThrow());
+    Sequence test = run.test().sequence();
+    return test.retaining(it -> it.operation() == called(run)).steps().stream()
+        .flatMap(it -> it.parts().stream())
+        .filter(it -> !it.kind().isAnswer())
+        .map(Part::property)
+        .distinct()
+        .filter(usage::reads)
+        .count();
   }
 
   /** The methods of collaborators that the last call uses. */

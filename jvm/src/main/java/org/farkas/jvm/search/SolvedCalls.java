@@ -8,7 +8,7 @@ import org.farkas.jvm.relaxed.Arguments;
 import org.farkas.jvm.sequence.Catalog;
 import org.jspecify.annotations.NullMarked;
 
-/** Makes tests of the arguments that the relaxation of strings suggests. */
+/** Makes tests of the arguments that the prover suggests. */
 @NullMarked
 record SolvedCalls(Catalog catalog, Goals goals, Variation<Candidate> variation) {
   /** The receiver and the other arguments are random, so each solution gets several tests. */

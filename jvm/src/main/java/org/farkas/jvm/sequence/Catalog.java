@@ -258,7 +258,11 @@ public final class Catalog {
       }
     }
     if (!Visibility.isJdk(type)
-        || (type.isInterface() && (!madeByJdk || type == Comparator.class))) {
+        || type == Comparator.class
+        || (!madeByJdk
+            && (type.isInterface()
+                || (unit.classPath().hasMockito()
+                    && !type.getPackageName().equals("java.lang"))))) {
       fakesOf(type).stream()
           .filter(
               each ->

@@ -1,6 +1,7 @@
 package org.farkas.jvm.sequence;
 
 import java.lang.reflect.Modifier;
+import java.net.Socket;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -132,8 +133,10 @@ public final class Collaborators {
     }
     boolean collaborator =
         Visibility.isJdk(type)
-            ? OF_JDK.matcher(type.getName()).matches()
-                && (held.contains(type) || (type.isInterface() && type.getName().contains(".sql.")))
+            ? type == Socket.class
+                || (OF_JDK.matcher(type.getName()).matches()
+                    && (held.contains(type)
+                        || (type.isInterface() && type.getName().contains(".sql."))))
             : injected.contains(type) || isBean(type) || (held.contains(type) && isService(type));
     Role role =
         collaborator

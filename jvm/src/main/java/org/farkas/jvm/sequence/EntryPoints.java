@@ -30,6 +30,7 @@ public final class EntryPoints {
   private final Map<MethodFacts, List<Operation>> nearest = new HashMap<>();
   private final Map<MethodFacts, List<MethodFacts>> reached = new HashMap<>();
   private final List<MethodFacts> methods;
+  private final InheritedMethods inherited;
 
   EntryPoints(
       ClassUnit unit,
@@ -40,6 +41,7 @@ public final class EntryPoints {
     this.methods = unit.methods();
     unit.classNames()
         .forEach(name -> unit.classPath().find(name).ifPresent(type -> classes.put(name, type)));
+    this.inherited = new InheritedMethods(unit, operations);
     Map<String, List<MethodFacts>> bySignature =
         methods.stream().collect(Collectors.groupingBy(each -> each.name() + each.descriptor()));
     for (MethodFacts caller : methods) {
@@ -158,11 +160,18 @@ public final class EntryPoints {
    * ones.
    */
   public List<Operation> modifiersOf(String field) {
-    return methods.stream()
-        .filter(each -> each.modified().contains(field))
-        .flatMap(each -> nearest(each).stream())
+    return Stream.concat(
+            methods.stream()
+                .filter(each -> each.modified().contains(field))
+                .flatMap(each -> nearest(each).stream()),
+            inherited.modifiersOf(field))
         .distinct()
         .toList();
+  }
+
+  /** The fields that a method reads, also through inherited methods. */
+  public Stream<String> readBy(MethodFacts method) {
+    return Stream.concat(method.read().stream().sorted(), inherited.readThrough(method));
   }
 
   /** The operations whose result may be an instance of a class of the unit, under another type. */

@@ -2,6 +2,7 @@ package org.farkas.jvm.sequence;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.Socket;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,8 @@ final class Fakes {
         || type.isAnnotation()
         || !visibility.allows(type)
         || (type.isMemberClass() && !Modifier.isStatic(type.getModifiers()))
-        || (!Modifier.isAbstract(type.getModifiers()) && (underTest || Visibility.isJdk(type)))) {
+        || (!Modifier.isAbstract(type.getModifiers())
+            && (underTest || (Visibility.isJdk(type) && type != Socket.class)))) {
       return List.of();
     }
     List<Method> all =
@@ -77,7 +79,12 @@ final class Fakes {
     List<Method> overridden =
         Modifier.isAbstract(type.getModifiers())
             ? missing
-            : open.stream().filter(each -> usage.calls(type, each)).toList();
+            : open.stream()
+                .filter(
+                    each ->
+                        usage.calls(type, each)
+                            || (type == Socket.class && each.getName().endsWith("putStream")))
+                .toList();
     if (!writable || overridden.size() > MAX_OF_CLASS) {
       return List.of();
     }
@@ -85,7 +92,8 @@ final class Fakes {
         .filter(
             each ->
                 operations.isUsable(each)
-                    || (Modifier.isProtected(each.getModifiers()) && each.getParameterCount() == 0))
+                    || ((Modifier.isProtected(each.getModifiers()) || type == Socket.class)
+                        && each.getParameterCount() == 0))
         .map(each -> Operation.faking(type, each, Style.SUBCLASS, overridden))
         .toList();
   }

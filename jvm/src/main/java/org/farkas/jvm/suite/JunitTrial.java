@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,6 +38,8 @@ import org.objectweb.asm.tree.ClassNode;
 @NullMarked
 public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
   private static final long FUEL = 200_000_000;
+  private static final Comparator<Messages.RunTest> FINDINGS_LAST =
+      Comparator.comparing(each -> each.className().endsWith(Suite.FINDINGS_SUFFIX));
 
   /** Runs a stored suite. */
   public Suite of(Map<String, String> sources) {
@@ -111,11 +115,14 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     List<List<Messages.Result>> later;
     try (ChildJvm east = own.isEmpty() ? launcher.forTests(Environment.EAST, classes) : null;
         ChildJvm west = launcher.forTests(Environment.WEST, classes)) {
-      later =
-          methods.reversed().stream()
-              .map(each -> varied ? west.vary(each).results() : List.of(west.run(each)))
-              .toList()
-              .reversed();
+      // The findings stay last, so that a regular test gets what the static initialisers cover.
+      Map<Messages.RunTest, List<Messages.Result>> results = new HashMap<>();
+      methods.reversed().stream()
+          .sorted(FINDINGS_LAST)
+          .forEachOrdered(
+              each ->
+                  results.put(each, varied ? west.vary(each).results() : List.of(west.run(each))));
+      later = methods.stream().map(each -> Objects.requireNonNull(results.get(each))).toList();
       if (east != null) {
         return compared(methods, east.runAll(methods), later);
       }
@@ -145,8 +152,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
               .filter(each -> each.end() != Messages.End.RETURNED)
               .findFirst()
               .orElse(first.get(i));
-      BitSet covered =
-          result.end() == Messages.End.RETURNED ? goals.coveredBy(result) : new BitSet();
+      BitSet covered = result.end() == Messages.End.RETURNED ? goals.shownBy(result) : new BitSet();
       covered.and(inAll);
       covered.andNot(unsteady(later.get(i)));
       tests.add(
@@ -165,7 +171,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
    * count, because only that one runs the static initialisers.
    */
   private BitSet unsteady(List<Messages.Result> runs) {
-    List<BitSet> covered = runs.stream().skip(1).map(goals::coveredBy).toList();
+    List<BitSet> covered = runs.stream().skip(1).map(goals::shownBy).toList();
     BitSet unsteady = new BitSet();
     for (BitSet each : covered) {
       BitSet difference = (BitSet) each.clone();
@@ -181,7 +187,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     BitSet steady = new BitSet();
     for (List<Messages.Result> runs : tests) {
       BitSet own = unsteady(runs);
-      BitSet covered = goals.coveredBy(runs.getLast());
+      BitSet covered = goals.shownBy(runs.getLast());
       covered.andNot(own);
       steady.or(covered);
       unsteady.or(own);
@@ -207,7 +213,10 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
                 goal ->
                     goals
                         .ofUnit(goal)
-                        .filter(each -> each.isBranch() && !each.probes().intersects(probes))
+                        .filter(
+                            each ->
+                                (each.isBranch() || each.isOfSource())
+                                    && !each.probes().intersects(probes))
                         .isEmpty())
             .forEach(covered::set);
       }
@@ -256,7 +265,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     BitSet covered = new BitSet();
     for (Messages.Result each : results) {
       probes.or(each.probes());
-      covered.or(goals.coveredBy(each));
+      covered.or(goals.shownBy(each));
     }
     unit.checkAgainstJacoco(probes);
     return covered;
@@ -282,7 +291,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
                           .anyMatch(each -> each.desc.matches("L" + annotation + ";")))
               .forEach(method -> found.add(new Messages.RunTest(name, method.name, FUEL)));
         });
-    found.sort(Comparator.comparing(each -> each.className().endsWith(Suite.FINDINGS_SUFFIX)));
+    found.sort(FINDINGS_LAST);
     return found;
   }
 }

@@ -223,10 +223,14 @@ public final class SuiteBuilder {
     if (goals.isGap()) {
       strong = withoutRedundant(strong);
     }
+    if (!how.mayCover()) {
+      strong = new ArrayList<>(strong);
+      strong.removeAll(needed(strong, plain.stream().map(this::covered)));
+    }
     if (!accessorTests) {
       strong =
           strong.stream()
-              .filter(it -> plain.contains(it) || !TellingTests.onlyAccesses(catalog, it))
+              .filter(it -> plain.contains(it) || !TellingTests.hasNoLogic(catalog, it))
               .toList();
     }
     return Stream.of(

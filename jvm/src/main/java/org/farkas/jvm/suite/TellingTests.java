@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.search.Goals;
@@ -29,7 +30,7 @@ final class TellingTests {
           && (test.assertsNothing()
               || catalog.generated().contains(test.last().operation())
               || getsNull(test)
-              || (!accessors && onlyAccesses(catalog, test))
+              || (!accessors && hasNoLogic(catalog, test))
               || repeatsObserver(catalog, test, kept))) {
         BitSet own = covered.apply(test);
         own.and(goals.targets());
@@ -44,8 +45,16 @@ final class TellingTests {
     return kept;
   }
 
-  /** Whether it ends with a plain getter or setter, and calls no other method of the class. */
-  static boolean onlyAccesses(Catalog catalog, TestCase test) {
+  /** Whether it tests a plain getter or setter, or a method that wires the beans of a container. */
+  static boolean hasNoLogic(Catalog catalog, TestCase test) {
+    return onlyAccesses(catalog, test)
+        || catalog.entryPoints().body(test.last().operation()).stream()
+            .flatMap(it -> Stream.ofNullable(it.code().node().visibleAnnotations))
+            .flatMap(List::stream)
+            .anyMatch(it -> it.desc.matches(".*(/Bean|/Provides|/inject/Produces);"));
+  }
+
+  private static boolean onlyAccesses(Catalog catalog, TestCase test) {
     return test.last().operation().kind() == Messages.Kind.METHOD
         && test.run().sequence().steps().stream()
             .flatMap(it -> catalog.entryPoints().body(it.operation()).stream())

@@ -151,7 +151,10 @@ record TestCase(
     return written().steps().stream()
         .filter(step -> step.id() != last().id() || run.thrown().isEmpty())
         .flatMap(
-            step -> View.of(step).isEmpty() ? step.declaredExceptions() : ofVerification(step));
+            step ->
+                View.of(step).isEmpty() || View.FUTURE_VALUE.is(step) || View.FILE_TEXT.is(step)
+                    ? step.declaredExceptions()
+                    : ofVerification(step));
   }
 
   private Stream<Class<?>> ofVerification(Step view) {

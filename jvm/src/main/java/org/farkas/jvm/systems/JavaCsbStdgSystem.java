@@ -18,6 +18,12 @@ import org.jspecify.annotations.NullMarked;
 public final class JavaCsbStdgSystem {
   private JavaCsbStdgSystem() {}
 
+  /** As published, with the search of eToc. A fitness function asks for DynaMOSA instead. */
+  public static JavaStrategy published(EvolutionOptions given) {
+    return new JavaStrategy(
+        JavaStrategy.EVOLVE, Set.of(), given.fitness(), given.hybrid().orElse(Hybrid.BOTH));
+  }
+
   /** DynaMOSA from a population of its own. */
   public static JavaStrategy strategy(EvolutionOptions given) {
     return new JavaStrategy(

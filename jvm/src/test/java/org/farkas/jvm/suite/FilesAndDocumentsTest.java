@@ -3,6 +3,7 @@ package org.farkas.jvm.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
@@ -41,6 +42,55 @@ class FilesAndDocumentsTest extends SuiteFixture {
 
     assertThat(covered(suite)).isEqualTo(2);
     assertThat(text(suite)).contains("@Rule public TemporaryFolder");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void readersGetPropertiesResourcesAndTheOutputOfAWriter() throws IOException {
+    extra.add(Files.createDirectories(folder.resolve("test-classes")));
+    Files.writeString(extra.getFirst().resolve("sample.txt"), "Wikipedia");
+    unit(
+        """
+        import java.io.*;
+        public class Unit {
+          private static long sum(byte[] bytes) {
+            java.util.zip.Checksum sum = new java.util.zip.Adler32();
+            sum.update(bytes);
+            return sum.getValue();
+          }
+          static boolean isSample(byte[] bytes) { return sum(bytes) == 0x11E60398; }
+          static byte[] write() { return Double.toHexString(Math.E).getBytes(); }
+          static boolean isOwn(byte[] bytes) { return sum(bytes) == sum(write()); }
+          static boolean hasPort(String text) throws IOException {
+            java.util.Properties all = new java.util.Properties();
+            all.load(new StringReader(text));
+            return !all.getProperty("port", "").isEmpty();
+          }
+        }
+        """);
+    Suite suite = generated(TestPlatform.of(classPath));
+    assertThat(covered(suite)).as(text(suite)).isEqualTo(6);
+    assertThat(text(suite)).contains("resource(\"sample.txt\")");
+  }
+
+  @Test
+  void aMethodThatOthersCoverStillHasATestOfItsMainPath() throws IOException {
+    unit(
+        """
+        import java.util.concurrent.*;
+        public class Unit {
+          private int total;
+          public int getTotal() { return total; }
+          public Future<String> add(int amount) {
+            total += amount;
+            return CompletableFuture.completedFuture("booked");
+          }
+          public boolean isFull() { return total > 9; }
+        }
+        """);
+    assertThat(text(generated(TestPlatform.of(classPath))))
+        .contains("void add", "assertEquals(\"booked\"")
+        .doesNotContain("void getTotal");
   }
 
   @Test

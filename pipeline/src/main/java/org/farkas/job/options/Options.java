@@ -431,8 +431,11 @@ public final class Options {
   public static final Option<String> DISABLE =
       text("disable", "PART[,PART...]", TUNING, LIST, C)
           .help(
-              "For evolve: switch off seeding, extra-steps, pairwise-selection, crossover,"
-                  + " mutation-rate or mutation-value.");
+              "For evolve: switch off seeding, extra-steps, deep-cooling, pairwise-selection,"
+                  + " crossover, mutation-rate or mutation-value.");
+  public static final Option<Integer> EVALUATIONS =
+      number("evaluations", "N", TUNING, C)
+          .help("For evolve: give each target one search of N evaluations.");
   public static final Option<String> FITNESS =
       text("fitness", "NAME", TUNING)
           .help("For evolve: al, se, sel, dc, dl, dl-lexicographic or rr.");

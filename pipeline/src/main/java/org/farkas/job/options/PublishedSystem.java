@@ -7,6 +7,7 @@ import static org.farkas.job.options.Options.FITNESS;
 import static org.farkas.job.options.Options.HYBRID;
 import static org.farkas.job.options.Options.STRATEGY;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -78,6 +79,7 @@ public record PublishedSystem(
   /** The options as they are typed. */
   public String commandLine() {
     return options.stream()
+        .sorted(Comparator.comparing(each -> each.option().equals(Options.STRENGTHEN)))
         .map(each -> each.option().flag() + " " + each.text())
         .collect(Collectors.joining(" "));
   }
@@ -97,7 +99,7 @@ public record PublishedSystem(
         title,
         forC,
         forJava,
-        List.of(new Setting(STRATEGY, strategy)));
+        List.of(new Setting(STRATEGY, strategy), new Setting(Options.STRENGTHEN, "off")));
   }
 
   private PublishedSystem with(Option<?> option, String value) {

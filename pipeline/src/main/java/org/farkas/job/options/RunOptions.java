@@ -130,6 +130,9 @@ public final class RunOptions {
       throw bad(
           "--algorithm, --fitness and --hybrid are for --strategy evolve", "add --strategy evolve");
     }
+    if (settings.has(Options.EVALUATIONS) && !settings.get(Options.STRATEGY).equals("evolve")) {
+      throw bad("--evaluations is for --strategy evolve", "add --strategy evolve");
+    }
     Set<Adaptation> disabled = EnumSet.noneOf(Adaptation.class);
     for (String parts : settings.all(Options.DISABLE)) {
       if (!settings.get(Options.STRATEGY).equals("evolve")) {
@@ -145,7 +148,10 @@ public final class RunOptions {
         chosen(settings, Options.ALGORITHM, algorithms, each -> each),
         chosen(settings, Options.FITNESS, functions, FitnessFunction::label),
         chosen(settings, Options.HYBRID, List.of(Hybrid.values()), Hybrid::label),
-        disabled);
+        disabled,
+        settings
+            .find(Options.EVALUATIONS)
+            .map(it -> Values.between(Options.EVALUATIONS, it, 1, Integer.MAX_VALUE)));
   }
 
   private static <T> Optional<T> chosen(

@@ -124,7 +124,7 @@ public final class AmbientReads extends JdkHook {
     return copy(HOOK.readByInitialisers);
   }
 
-  /** Whether one of them has read the clock or a random source, and not through a library. */
+  /** Whether one of them has read a random source, and not through a library. */
   public static boolean initialiserDraws() {
     return HOOK.initialiserDraws;
   }
@@ -259,7 +259,7 @@ public final class AmbientReads extends JdkHook {
       boolean own = isOwn.test(frame.getDeclaringClass());
       inProject |= own;
       if (frame.getMethodName().equals("<clinit>")) {
-        initialiserDraws |= own && direct && (source == Source.CLOCK || source == Source.RANDOM);
+        initialiserDraws |= own && direct && source == Source.RANDOM;
         return own && readByInitialisers.add(source);
       }
       direct &=

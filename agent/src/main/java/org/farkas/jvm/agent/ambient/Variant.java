@@ -68,9 +68,9 @@ public record Variant(
     return Instant.ofEpochMilli(System.currentTimeMillis()).atOffset(ZoneOffset.UTC).getYear() - 1;
   }
 
-  /** Whether its locale changes letter cases or digits. */
-  public boolean hasOtherLetters() {
-    return List.of("tr", "ar").contains(locale.getLanguage());
+  /** Whether it has other letter cases, other digits, or the last year. */
+  public boolean isFar() {
+    return List.of("tr", "ar", "it").contains(locale.getLanguage());
   }
 
   /** A few variants that differ in everything, with the extremes. */

@@ -160,6 +160,7 @@ public final class UnitSearches {
                         test -> Optional.ofNullable(tasks.get(test.number())),
                         slice,
                         planner)
+                    .covering(task.options().strategy().name().equals(Strategies.DEFAULT))
                     .run(found, request))
         .orElse(found);
   }

@@ -63,6 +63,7 @@ public final class SuiteStrengthener {
   private final Module mutated;
   private final Judge judge;
   private final Suite suite;
+  private boolean mayCover = true;
 
   /**
    * Prepares the work within a task's budget. Its ledger has credited the tests.
@@ -92,6 +93,12 @@ public final class SuiteStrengthener {
         .filter(each -> scope.contains(each.function()))
         .forEach(each -> mutants.set(each.id()));
     this.suite = new Suite(judge, mutants);
+  }
+
+  /** Says whether new tests may cover further targets, which would count for the strategy. */
+  public SuiteStrengthener covering(boolean allowed) {
+    mayCover = allowed;
+    return this;
   }
 
   /** The result with the stronger tests, each with its kills. New ones are last, and credited. */
@@ -254,6 +261,11 @@ public final class SuiteStrengthener {
       Candidate candidate =
           test.candidate.withKills(test.kills.stream().mapToObj(mutants::get).toList());
       if (candidate.number() == Suite.NEW) {
+        if (!mayCover
+            && ledger.preview(candidate.usable()).newlyCovered().stream()
+                .anyMatch(it -> it.kind() != Target.Kind.MUTANT)) {
+          continue;
+        }
         ledger.credit(all.size(), candidate.usable());
         all.add(candidate.withNumber(all.size()));
       } else {

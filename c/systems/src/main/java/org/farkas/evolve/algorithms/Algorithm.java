@@ -35,7 +35,7 @@ public enum Algorithm {
             ? Neighbourhood.ALL_SCALES
             : Neighbourhood.ONE_PERCENT;
     return switch (this) {
-      case ANNEALING -> new SimulatedAnnealing(steps);
+      case ANNEALING -> new SimulatedAnnealing(steps, enabled.contains(Adaptation.DEEP_COOLING));
       case EA -> new EvolutionaryAlgorithm(steps);
       case DCS_ET -> new IslandAlgorithm(Set.of());
       case EGAF -> new IslandAlgorithm(enabled);

@@ -16,12 +16,18 @@ final class SimulatedAnnealing extends Metaheuristic {
   private static final double FIRST_TEMPERATURE = 1;
   private static final double LAST_TEMPERATURE = 1e-9;
 
+  /** The linear default schedule of opt4j, which Sakti (2014) used. */
+  private static final double FIRST_WARM = 10, LAST_WARM = 1;
+
   /** After cooling, only neighbours that are no worse are accepted, until so many batches fail. */
   private static final int IDLE_BATCHES = 250;
 
   private final Neighbourhood neighbourhood;
 
-  SimulatedAnnealing(Neighbourhood neighbourhood) {
+  private final boolean deep;
+
+  SimulatedAnnealing(Neighbourhood neighbourhood, boolean deep) {
+    this.deep = deep;
     this.neighbourhood = neighbourhood;
   }
 
@@ -35,7 +41,7 @@ final class SimulatedAnnealing extends Metaheuristic {
     // A short run must cool down too, with a third of its evaluations left.
     long batches = Math.clamp(run.maxEvaluations() / BATCH * 2 / 3, 1, COOLING_BATCHES);
     double cooling = StrictMath.pow(LAST_TEMPERATURE / FIRST_TEMPERATURE, 1.0 / batches);
-    double temperature = FIRST_TEMPERATURE;
+    double temperature = deep ? FIRST_TEMPERATURE : FIRST_WARM;
     int idle = 0;
     while (idle < IDLE_BATCHES && !run.isOver()) {
       Individual before = current;
@@ -45,7 +51,13 @@ final class SimulatedAnnealing extends Metaheuristic {
           current = next;
         }
       }
-      temperature = temperature > LAST_TEMPERATURE ? temperature * cooling : 0;
+      temperature =
+          !deep
+              ? FIRST_WARM
+                  - (FIRST_WARM - LAST_WARM)
+                      * (double) run.evaluations()
+                      / (double) run.maxEvaluations()
+              : temperature > LAST_TEMPERATURE ? temperature * cooling : 0;
       idle = temperature > 0 || current.advancesOn(before, 0.99) ? 0 : idle + 1;
     }
   }

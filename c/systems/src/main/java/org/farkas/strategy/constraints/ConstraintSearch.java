@@ -79,12 +79,38 @@ public final class ConstraintSearch implements Search {
    *     groups that run one after the other
    */
   public static Strategy strategy(List<List<Search.Factory>> provers) {
-    List<Strategy> proving =
-        provers.stream().map(each -> new Strategy(NAME, each, Strategy.RandomUse.NEVER)).toList();
+
     Search.Factory search =
-        (task, confirmer, statistics) -> new ConstraintSearch(task, confirmer, statistics, proving);
+        (task, confirmer, statistics) ->
+            new ConstraintSearch(task, confirmer, statistics, groups(provers));
     return new Strategy(
         NAME, List.of(search), Strategy.RandomUse.NEVER, Optional.of(ConstraintPaths::enumerate));
+  }
+
+  /** Only the provers, for the targets that another search has not reached. They add no tests. */
+  public static Search.Factory proofs(List<List<Search.Factory>> provers) {
+    return (task, confirmer, statistics) ->
+        new Search() {
+          private final HintedProofs hinted =
+              new HintedProofs(task, confirmer, statistics, groups(provers));
+
+          @Override
+          public boolean advance(Budget budget) {
+            hinted.offer(task.ledger().undecided());
+            return false;
+          }
+
+          @Override
+          public List<Certificate> certificates() {
+            return hinted.certificates();
+          }
+        };
+  }
+
+  private static List<Strategy> groups(List<List<Search.Factory>> provers) {
+    return provers.stream()
+        .map(each -> new Strategy(NAME, each, Strategy.RandomUse.NEVER))
+        .toList();
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.farkas.strategy.evolve;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.DistanceRunner;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ShapeOptions;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -60,10 +62,15 @@ public final class EvolveSearch implements Search {
   private final Confirmer confirmer;
   private final SolverStatistics statistics;
   private final EvolutionOptions options;
+  private final Optional<ShapeOptions.Range> range;
   private final boolean alone;
   private final SplittableRandom random;
   private final Map<Label, Integer> attempts = new HashMap<>();
   private final Map<Label, Integer> futile = new HashMap<>();
+
+  /** The goals that have had their evaluations. */
+  private final Set<Label> searched = new HashSet<>();
+
   private Predicate<Target> wanted = _ -> true;
   private @Nullable Tools tools;
   private boolean unavailable;
@@ -81,7 +88,9 @@ public final class EvolveSearch implements Search {
       Confirmer confirmer,
       SolverStatistics statistics,
       EvolutionOptions options,
+      Optional<ShapeOptions.Range> range,
       boolean alone) {
+    this.range = range;
     this.task = task;
     this.confirmer = confirmer;
     this.statistics = statistics;
@@ -92,15 +101,32 @@ public final class EvolveSearch implements Search {
 
   /** The strategy. It uses no other search, and no random inputs of the portfolio. */
   public static Strategy strategy(EvolutionOptions options) {
+    return strategy(options, Optional.empty(), List.of());
+  }
+
+  /**
+   * The same for a system that keeps integers within a bound. Every second attempt ignores that.
+   */
+  public static Strategy strategy(EvolutionOptions options, long bound, Search.Factory... provers) {
+    return strategy(
+        options, Optional.of(new ShapeOptions.Range("-" + bound, "" + bound)), List.of(provers));
+  }
+
+  private static Strategy strategy(
+      EvolutionOptions options, Optional<ShapeOptions.Range> range, List<Search.Factory> provers) {
     Search.Factory search =
         (task, confirmer, statistics) ->
-            new EvolveSearch(task, confirmer, statistics, options, true);
-    return new Strategy(NAME, List.of(search), Strategy.RandomUse.NEVER);
+            new EvolveSearch(task, confirmer, statistics, options, range, true);
+    return new Strategy(
+        NAME,
+        Stream.concat(Stream.of(search), provers.stream()).toList(),
+        Strategy.RandomUse.NEVER);
   }
 
   /** The search as a member of the portfolio. */
   public static Search assisting(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
-    return new EvolveSearch(task, confirmer, statistics, EvolutionOptions.DEFAULT, false);
+    return new EvolveSearch(
+        task, confirmer, statistics, EvolutionOptions.DEFAULT, Optional.empty(), false);
   }
 
   /** A stalled solver seldom recovers, while this search improves step by step. */
@@ -138,6 +164,7 @@ public final class EvolveSearch implements Search {
     while (!budget.exhausted()) {
       Optional<Label> next =
           goals()
+              .filter(each -> !searched.contains(each))
               .filter(each -> alone || futile.getOrDefault(each, 0) < MAX_FUTILE)
               .min(Comparator.comparingInt(each -> attempts.getOrDefault(each, 0)));
       Optional<Tools> ready = next.flatMap(_ -> tools());
@@ -198,13 +225,21 @@ public final class EvolveSearch implements Search {
 
   /** Returns whether more evaluations might help: there is a distance to lower, and no hit yet. */
   private boolean attempt(Tools ready, Label goal, int number) {
-    Budget budget = task.budget().slice(ATTEMPT_MILLIS << Math.min(number / 2, MAX_DOUBLINGS));
-    Genome genome = new Genome(ready.starts().next(goal, number), task.options());
+    Budget budget =
+        options.evaluations().isPresent()
+            ? task.budget()
+            : task.budget().slice(ATTEMPT_MILLIS << Math.min(number / 2, MAX_DOUBLINGS));
+    Genome genome =
+        new Genome(
+            ready.starts().next(goal, number),
+            task.options(),
+            range.filter(_ -> number % 2 == 0 || options.evaluations().isPresent()));
     List<DistanceRunner.Outcome> chain = ready.chains().to(goal);
     if (confirmer.candidates().isEmpty() || chain.isEmpty() || genome.genes().isEmpty()) {
       confirmer.confirm(genome.base());
       return false;
     }
+    options.evaluations().ifPresent(_ -> searched.add(goal));
     NativeProblem problem =
         new NativeProblem(
             ready.runner(), genome, chain, task.precondition().map(Precondition::name), budget);
@@ -257,7 +292,11 @@ public final class EvolveSearch implements Search {
                     : algorithm == Algorithm.ANNEALING
                         ? FitnessFunction.DIFFICULTY_LEVEL
                         : FitnessFunction.ROYAL_ROAD);
-    long evaluations = FIRST_EVALUATIONS << Math.min(number, MAX_DOUBLINGS);
+    long evaluations =
+        options
+            .evaluations()
+            .map(Integer::longValue)
+            .orElse(FIRST_EVALUATIONS << Math.min(number, MAX_DOUBLINGS));
     Optimiser.Result result =
         algorithm
             .optimiser(options.disabled())
@@ -284,8 +323,8 @@ public final class EvolveSearch implements Search {
                   ? new OpenReason.Unsupported(
                       "the program could not be built with branch distances")
                   : new OpenReason.OutOfBudget(
-                      "the search found no test, which proves nothing; try a larger --budget"
-                          + " or the default strategy"),
+                      "the search found no test, which proves nothing; try a larger --budget,"
+                          + " --range or the default strategy"),
               SourceSpan.UNKNOWN);
     }
   }

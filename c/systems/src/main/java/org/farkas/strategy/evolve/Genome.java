@@ -32,7 +32,8 @@ final class Genome {
   private final List<InputCell> scalars = new ArrayList<>();
   private final List<Gene> genes = new ArrayList<>();
 
-  Genome(InputVector base, ShapeOptions options) {
+  /** With {@code usual}, that is the range of the integers for which the user gives none. */
+  Genome(InputVector base, ShapeOptions options, Optional<ShapeOptions.Range> usual) {
     this.base = base;
     for (int id = 0; id < base.objectCount(); id++) {
       InputObject object = base.object(id);
@@ -56,7 +57,14 @@ final class Genome {
                     new DistanceRunner.Cell(
                         object.id(), cell.bitOffset() / Byte.SIZE, cell.bitWidth() / Byte.SIZE));
                 scalars.add(new InputCell(object.id(), cell));
-                genes.add(gene(cell, options.rangeAt(cell.path())));
+                genes.add(
+                    gene(
+                        cell,
+                        options
+                            .rangeAt(cell.path())
+                            .or(
+                                () ->
+                                    usual.filter(_ -> !(cell.type() instanceof CType.Floating)))));
               });
     }
   }

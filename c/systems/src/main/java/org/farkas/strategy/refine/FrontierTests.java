@@ -70,6 +70,7 @@ final class FrontierTests {
   private ShapeGuess guess;
   private InputLayout layout;
   private int candidatesSeen;
+  private boolean timeouts;
 
   FrontierTests(UnitTask task, Confirmer confirmer, FlatUnit unit, Solver solver, Model model) {
     this.task = task;
@@ -85,6 +86,13 @@ final class FrontierTests {
   private void use(ShapeGuess next) {
     guess = next;
     layout = task.layout(guess);
+  }
+
+  /** Whether a query has had no answer since the last call. */
+  boolean takeTimeouts() {
+    boolean any = timeouts;
+    timeouts = false;
+    return any;
   }
 
   Runs runs() {
@@ -172,16 +180,18 @@ final class FrontierTests {
    * @return why the edge is to be left alone; empty if a test was found, or there is none along
    *     these runs
    */
-  Optional<Blocker> tryToGenerate(Model.Edge edge, Term before) {
+  Optional<Blocker> tryToGenerate(Model.Edge edge, Term before, long millis) {
     List<Visit> visits = edge.from().visits;
     Optional<Blocker> blocker = Optional.empty();
     // The shortest run has used up least of its arrays; a longer one may have come further.
     for (Visit visit : new LinkedHashSet<>(List.of(visits.getFirst(), visits.getLast()))) {
       Term taken = terms.all(runs.there(visit, before));
-      switch (extended(visit.state().pathCondition(), visit.state().model(), taken, TEST_MILLIS)) {
+      switch (extended(visit.state().pathCondition(), visit.state().model(), taken, millis)) {
         case Answer.Unsat _ -> {}
-        case Answer.Unknown unknown ->
-            blocker = Optional.of(edge.blocker(new OpenReason.SolverUnknown(unknown.detail())));
+        case Answer.Unknown unknown -> {
+          timeouts = true;
+          blocker = Optional.of(edge.blocker(new OpenReason.SolverUnknown(unknown.detail())));
+        }
         case Answer.Sat(Assignment inputs) -> {
           Runs.Course last = mend(edge, visit, test(visit.entrance(), inputs));
           if (reached(edge.to()) || takenByTheMachine(edge, visit)) {

@@ -31,7 +31,8 @@ import org.farkas.source.Language.Trait;
 /** The main loop of abstraction refinement with coarsening; see the package comment. */
 public final class RefineSearch implements Search {
 
-  private static final long EDGE_MILLIS = 1_000;
+  /** Queries get more time only when no edge is left that needs less. */
+  private static final long FIRST_MILLIS = 100, MOST_MILLIS = 25_600;
 
   /** More nodes of one place are not made: such predicates go round in a loop. */
   private static final int MOST_NODES = 400;
@@ -59,6 +60,7 @@ public final class RefineSearch implements Search {
   /** Edges that are left alone, each with why. */
   private final Map<Model.Edge, Blocker> alone = new LinkedHashMap<>();
 
+  private long queryMillis = FIRST_MILLIS;
   private boolean exhausted;
 
   private Optional<Place> focus = Optional.empty();
@@ -149,14 +151,14 @@ public final class RefineSearch implements Search {
 
     Optional<Model.Edge> edge = frontier();
     if (edge.isEmpty()) {
-      exhausted = !grow();
+      exhausted = !grow() && !retryHardEdges();
       return;
     }
     Model.Edge frontier = edge.get();
     Term after = frontier.to().predicate(terms);
 
     Term known = at.unreachable().known(frontier.to().place());
-    if (!known.isTrue() && at.questions().refuted(terms.and(known, after), EDGE_MILLIS)) {
+    if (!known.isTrue() && at.questions().refuted(terms.and(known, after), queryMillis / 4)) {
       at.model().prune(List.of(frontier.to()));
       prune();
       return;
@@ -166,14 +168,14 @@ public final class RefineSearch implements Search {
             frontier.from().predicate(terms),
             Preimage.exact(at.unit().words(), at.unit().aliasing(), frontier.step(), after));
     Term possible = terms.and(at.unreachable().known(frontier.from().place()), before);
-    if (at.questions().refuted(possible, EDGE_MILLIS)) {
+    if (at.questions().refuted(possible, queryMillis / 4)) {
       frontier.from().disconnect(frontier.step(), frontier.to());
       if (!at.model().comesFromCovered(frontier.to())) {
         prune();
       }
       return;
     }
-    Optional<Blocker> blocker = at.tests().tryToGenerate(frontier, before);
+    Optional<Blocker> blocker = at.tests().tryToGenerate(frontier, before, queryMillis);
     if (blocker.isPresent()) {
       alone.put(frontier, blocker.get());
     } else if (!at.tests().reached(frontier.to())) {
@@ -266,6 +268,15 @@ public final class RefineSearch implements Search {
   private void conclude() {
     Progress at = progress.orElseThrow();
     at.goals().conclude(at.unreachable()::whole);
+  }
+
+  private boolean retryHardEdges() {
+    if (queryMillis >= MOST_MILLIS || !progress.orElseThrow().tests().takeTimeouts()) {
+      return false;
+    }
+    queryMillis *= 4;
+    alone.clear();
+    return true;
   }
 
   /** Goes on over larger inputs; false if that cannot help. */

@@ -2,7 +2,7 @@ package org.farkas.app.jvm.existing;
 
 import java.util.BitSet;
 import java.util.function.Supplier;
-import org.farkas.criteria.BranchCriterion;
+import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.generate.TestSeeds;
@@ -21,15 +21,14 @@ public record ClassGap(
   /** Finds the gap, and asks for the seeds if there is something to search for. */
   public static ClassGap of(
       ClassModel model,
+      Criterion criterion,
       ExistingCoverage coverage,
       Supplier<TestSeeds> fromTests,
       boolean onlyMeasured) {
 
-    BitSet goals = new BitSet();
-    Ledger.of(model, new BranchCriterion(), model.functionNames())
-        .without(coverage)
-        .targets()
-        .forEach(target -> goals.set(model.goalOf(target)));
+    BitSet goals =
+        model.goalsOf(
+            Ledger.of(model, criterion, model.functionNames()).without(coverage).targets());
     TestSeeds seeds = goals.isEmpty() || onlyMeasured ? TestSeeds.NONE : fromTests.get();
     return new ClassGap(coverage, goals, seeds, onlyMeasured);
   }

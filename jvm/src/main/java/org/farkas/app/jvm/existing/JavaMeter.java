@@ -136,14 +136,14 @@ public final class JavaMeter implements ExistingTests.Meter {
     for (MeasuredClass each : classes) {
       ClassUnit unit;
       try {
-        unit = new ClassUnit(each.classPath(), each.name());
+        unit = each.unit().get();
       } catch (DiagnosticException e) {
         skip(each, e.diagnostic().message(), into);
         continue;
       }
       for (String name : unit.classNames()) {
         agent
-            .add(name, each.classPath().bytes(name).orElseThrow())
+            .add(name, each.classPath().bytes(name).orElseThrow(), unit.rowProbes(name))
             .ifPresentOrElse(
                 slot -> slots.put(slot, new Slot(each, unit.firstProbe(name))),
                 () -> skip(each, "JaCoCo cannot instrument " + name, into));
@@ -196,7 +196,7 @@ public final class JavaMeter implements ExistingTests.Meter {
   }
 
   private static void credit(MeasuredClass measured, Map<String, BitSet> byTest, Measurement into) {
-    ClassUnit unit = new ClassUnit(measured.classPath(), measured.name());
+    ClassUnit unit = measured.unit().get();
     ClassModel model = measured.model(unit);
     TraceReader reader = new TraceReader(model);
     // The agent has compared the class files, so the copy's sources need no check.

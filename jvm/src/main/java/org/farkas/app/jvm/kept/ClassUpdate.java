@@ -164,7 +164,7 @@ public final class ClassUpdate {
         !kept.accepted.isEmpty() || added.values().stream().anyMatch(it -> !it.isEmpty());
     if (!changes) {
       lost.add(
-          "%s: the fault %s covers nothing new, so it gets no test; run with an empty --out to see it"
+          "%s: the fault %s covers nothing new, so it gets no test; to see it, run with an empty --out and without installed suites"
               .formatted(kept.files.className(), test.title()));
     }
     return changes;

@@ -1,0 +1,129 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Unstrengthened
+class JavaMcdcTest extends JavaFixture {
+  @Test
+  void generatedDecisionsHaveTheTargetsAndVerdictsOfC() throws IOException {
+    compare(1, 5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5})
+  @InTier(Tier.ALL)
+  void moreDecisions(int seed) throws IOException {
+    compare(seed, 25);
+  }
+
+  private void compare(int seed, int decisions) throws IOException {
+    Random random = new Random(seed);
+    List<String> forms = List.of("if (%s) r++;", "r += %s ? 1 : 2;", "while (%s) { r++; break; }");
+    String body =
+        Stream.generate(
+                () -> forms.get(random.nextInt(forms.size())).formatted(expression(random, 3)))
+            .limit(decisions)
+            .collect(
+                Collectors.joining(
+                    "\n", "int unit(int a, int b, int c) { int r = 0;\n", "\nreturn r; }"));
+    generate(body, "--function=unit", "--criterion=condition,mcdc", "--minimise=greedy");
+    List<String> ofC = verdicts(result("unit"));
+    generateFor(
+        java("Unit", "class Unit { static " + body + "}"),
+        "--criterion=condition,mcdc",
+        "--budget=10s");
+
+    assertThat(ofC).anyMatch(it -> it.endsWith("infeasible")).noneMatch(it -> it.endsWith("open"));
+    assertThat(verdicts(result("Unit"))).as(body).containsExactlyInAnyOrderElementsOf(ofC);
+    assertThat(farkas("certify", results().resolve("Unit").toString())).as(said()).isZero();
+  }
+
+  private static String expression(Random random, int depth) {
+    return switch (depth == 0 ? 0 : random.nextInt(8)) {
+      case 0 ->
+          "%c %s %c"
+              .formatted(
+                  "ab".charAt(random.nextInt(2)),
+                  List.of("<", "<=", ">", ">=", "==", "!=").get(random.nextInt(6)),
+                  "c0039".charAt(random.nextInt(5)));
+      case 1 -> "!(" + expression(random, depth - 1) + ")";
+      case 2 ->
+          "(%s ? %s : %s)"
+              .formatted(
+                  expression(random, 0), expression(random, depth - 1), expression(random, 0));
+      default ->
+          "(%s %s %s)"
+              .formatted(
+                  expression(random, depth - 1),
+                  random.nextBoolean() ? "&&" : "||",
+                  expression(random, depth - 1));
+    };
+  }
+
+  private static List<String> verdicts(JsonNode result) {
+    return conditionItems(result).stream()
+        .map(
+            it ->
+                Stream.of("line", "column", "text", "outcome")
+                        .map(name -> it.required(name) + " ")
+                        .collect(Collectors.joining())
+                    + it.get("id").asText().contains("value")
+                    + " "
+                    + it.get("verdict").asText())
+        .toList();
+  }
+
+  @Test
+  void rowsSurviveRecursionAndCopiesAndAnUnmatchedDecisionStaysOpen() throws IOException {
+    generateFor(
+        java(
+            "Walk",
+            """
+            class Walk {
+              static final boolean DEBUG = false;
+              static boolean odd(int n) {
+                if (DEBUG && n > 1) n = 0;
+                return n % 4 != 0 && !odd(n % 4 - 1);
+              }
+              static long sum(long[] all, Object name) {
+                long sum = 0;
+                try { for (long each : all) sum += each; }
+                finally { if (sum > 1 && name instanceof String text && text.isEmpty()) sum = 0; }
+                return sum + java.util.Arrays.stream(all).filter(it -> it > 2 || it > 5).count();
+              }
+              static int pick(int k, boolean on) {
+                return switch (k) { case 1 -> on; default -> true; } ? 1 : 2;
+              }
+            }
+            """),
+        "--criterion=mcdc",
+        "--budget=3s");
+
+    assertThat(notCovered(result("Walk")))
+        .containsExactly(
+            "it > 5 true infeasible",
+            "switch (k) { case 1 -> on; default -> true; } true open",
+            "switch (k) { case 1 -> on; default -> true; } false open");
+    assertThat(reasons(result("Walk")).get(14)).contains("cannot match");
+    assertThat(
+            result("Walk")
+                .get("decisions")
+                .valueStream()
+                .filter(it -> it.get("line").asInt() == 5)
+                .flatMap(it -> it.findValuesAsText("values").stream()))
+        .contains("TT", "TF", "F-");
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
+  }
+}
