@@ -6,20 +6,15 @@ import field.MavenJars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** {@code benchmarks/java}: repeats the experiments of Sakti (2014) on Java libraries. */
+/** {@code benchmarks/java}: the default strategy on Java libraries. */
 @NullMarked
 final class JavaClasses {
   private final Path root;
@@ -38,17 +33,8 @@ final class JavaClasses {
 
   public static void main(String[] arguments) throws Exception {
     Arguments given =
-        new Arguments(
-            "java --table=NAME --budget=TIME --jobs=N --only=NAME,... --folder=DIR --millis=N"
-                + " --seeds=N",
-            arguments);
-    JavaClasses benchmark = new JavaClasses(Arguments.ROOT, given);
-    switch (given.text("--table").orElse("components")) {
-      case "components" -> benchmark.components();
-      case "hadoop" -> benchmark.hadoop();
-      case "hybrids" -> benchmark.hybrids();
-      default -> given.refuse("--table is components, hadoop or hybrids");
-    }
+        new Arguments("java --budget=TIME --jobs=N --only=NAME,... --folder=DIR", arguments);
+    new JavaClasses(Arguments.ROOT, given).measure();
   }
 
   private static String percent(List<JavaRun> runs, ToIntFunction<JavaRun> part) {
@@ -59,78 +45,18 @@ final class JavaClasses {
                 / runs.stream().mapToInt(run -> run.targets("total")).sum());
   }
 
-  private void components() throws Exception {
-    Map<String, String> printed = new LinkedHashMap<>();
-    printed.put("", "75.2 %");
-    printed.put("sequences,seeding,diversification,anonymous", "about 61 %");
-    System.out.println("| `--without` | covered | as printed |\n|---|---|---|");
-    for (Map.Entry<String, String> variant : printed.entrySet()) {
-      List<String> without =
-          variant.getKey().isEmpty() ? List.of() : List.of("--without", variant.getKey());
-      List<JavaRun> runs =
-          generate(
-              manifest.get("libraries"),
-              "without-" + variant.getKey(),
-              "10s",
-              Stream.concat(Stream.of("--strategy", "jtexpert"), without.stream())
-                  .toArray(String[]::new));
-      System.out.printf(
-          "| %s | %s | %s |%n",
-          variant.getKey().isEmpty() ? "nothing" : variant.getKey(),
-          percent(runs, run -> run.targets("covered")),
-          variant.getValue());
-    }
-  }
-
-  private void hadoop() throws Exception {
-    List<JavaRun> runs =
-        generate(manifest.get("hadoop"), "hadoop", "10s", "--criterion", "exceptions");
-    Map<String, List<JsonNode>> byType = new TreeMap<>();
+  private void measure() throws Exception {
+    List<JavaRun> runs = generate(manifest.get("libraries"));
+    System.out.println("| class | branches | covered | infeasible |\n|---|---|---|---|");
     runs.forEach(
-        run ->
-            run.result()
-                .get("findings")
-                .forEach(
-                    each ->
-                        byType
-                            .computeIfAbsent(each.get("kind").asText(), _ -> new ArrayList<>())
-                            .add(each)));
-    System.out.println("| exception | lines | classes |\n|---|---|---|");
-    byType.entrySet().stream()
-        .sorted(Comparator.comparingInt(each -> -each.getValue().size()))
-        .forEach(
-            each ->
-                System.out.printf(
-                    "| %s | %d | %d |%n",
-                    each.getKey(),
-                    each.getValue().size(),
-                    each.getValue().stream()
-                        .map(finding -> finding.get("file"))
-                        .distinct()
-                        .count()));
+        it ->
+            System.out.printf(
+                "| %s | %d | %d | %d |%n",
+                it.name(), it.targets("total"), it.targets("covered"), it.targets("infeasible")));
     System.out.printf(
-        "%n%d classes, %d findings, %s of the targets covered; the tests of %d classes compile and"
-            + " pass%n",
-        runs.size(),
-        byType.values().stream().mapToInt(List::size).sum(),
+        "%n%s of the branches are covered; the tests of %d classes compile and pass%n",
         percent(runs, run -> run.targets("covered")),
         check(runs).stream().filter(each -> each.failure().isEmpty()).count());
-  }
-
-  private void hybrids() throws Exception {
-    Map<String, List<Path>> classes = new LinkedHashMap<>();
-    for (JsonNode library : manifest.get("hybrids")) {
-      for (String name : selected(library)) {
-        classes.put(name, jars(library));
-      }
-    }
-    String table =
-        new JavaHybrids(
-                folder.resolve("hybrids"),
-                options.number("--millis", 1000),
-                options.number("--seeds", 3))
-            .table(classes);
-    System.out.println(table);
   }
 
   /** The classes of a library that {@code --only} names, or all. */
@@ -142,22 +68,15 @@ final class JavaClasses {
   }
 
   /** Runs the classes of some libraries. */
-  private List<JavaRun> generate(JsonNode libraries, String table, String budget, String... more)
-      throws Exception {
-    List<String> arguments =
-        Stream.concat(
-                Stream.of("--budget", options.text("--budget").orElse(budget)), Stream.of(more))
-            .toList();
+  private List<JavaRun> generate(JsonNode libraries) throws Exception {
+    List<String> arguments = List.of("--budget", options.text("--budget").orElse("10s"));
     List<Callable<JavaRun>> tasks = new ArrayList<>();
     for (JsonNode library : libraries) {
       List<Path> jars = jars(library);
       selected(library)
           .forEach(
               name ->
-                  tasks.add(
-                      () ->
-                          JavaRun.of(
-                              root, name, jars, folder.resolve(Path.of(table, name)), arguments)));
+                  tasks.add(() -> JavaRun.of(root, name, jars, folder.resolve(name), arguments)));
     }
     List<JavaRun> runs = inParallel(tasks);
     runs.stream()

@@ -1,3 +1,5 @@
+package systems;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SyntheticTargets {
-  static final int PER_SHAPE = 10;
 
   private static final long SEED = 2014;
   private static final List<Relation> RELATIONS = List.of(Relation.values());

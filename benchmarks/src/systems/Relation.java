@@ -1,3 +1,5 @@
+package systems;
+
 import org.jspecify.annotations.NullMarked;
 
 /** A comparison operator of C. */

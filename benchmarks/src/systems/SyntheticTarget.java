@@ -1,4 +1,7 @@
+package systems;
+
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -36,10 +39,12 @@ record SyntheticTarget(int inputs, long bound, List<Condition> conditions) {
             IntStream.range(0, inputs)
                 .mapToObj(i -> "int x" + i)
                 .collect(Collectors.joining(", ", "int " + name + "(", ") {\n")));
+    // One decision has the chain of the nest, and no other hard target.
+    StringJoiner all = new StringJoiner(" && ", "  if (", ")\n");
     for (Condition each : conditions) {
       String right = each.right() == Condition.CONSTANT ? "" + each.constant() : "x" + each.right();
-      text.append("  if (x%d %s %s)\n".formatted(each.left(), each.relation().symbol, right));
+      all.add("x%d %s %s".formatted(each.left(), each.relation().symbol, right));
     }
-    return text.append("    return 1;\n  return 0;\n}\n").toString();
+    return text.append(all).append("    return 1;\n  return 0;\n}\n").toString();
   }
 }
