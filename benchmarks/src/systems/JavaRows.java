@@ -15,10 +15,14 @@ import org.jspecify.annotations.NullMarked;
 /** The experiments of Sakti (2014) on the classes of {@code benchmarks/java.json}. */
 @NullMarked
 record JavaRows(Runs runs) {
-  void hybrids() throws IOException {
-    for (String budget : List.of("500ms", "2s", "8s")) {
+  void hybrids(Path originals) throws IOException {
+    for (String budget : List.of("1s", "6s")) {
       for (String hybrid : List.of("none", "both")) {
-        branches("csb-stdg", "hybrids", "--budget=" + budget + " --hybrid=" + hybrid);
+        branches(
+            "csb-stdg",
+            "hybrids",
+            "--budget=" + budget + " --hybrid=" + hybrid,
+            originals.resolve("jdk"));
       }
     }
   }
@@ -49,10 +53,13 @@ record JavaRows(Runs runs) {
         .distinct();
   }
 
-  private void branches(String system, String set, String options) throws IOException {
+  private void branches(String system, String set, String options, Path... folders)
+      throws IOException {
+    List<List<String>> lines = lines(set, options);
+    Stream.of(folders).forEach(it -> lines.add(Runs.line(it, options)));
     Runs.row(
         "% of the branches with `" + options + "`",
-        Runs.spread(runs.bySeed(system, lines(set, options)), Runs.Units::percent));
+        Runs.spread(runs.bySeed(system, lines), Runs.Units::percent));
   }
 
   /** One run for the classes of each library. */

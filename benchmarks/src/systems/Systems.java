@@ -73,7 +73,7 @@ public final class Systems implements Callable<Integer> {
           case "tiwari" -> new SolverRows(runs).tiwari();
           case "tao" -> new SolverRows(runs).tao();
           case "cpa-stdg" -> new SolverRows(runs).cpa();
-          case "csb-stdg" -> new JavaRows(runs).hybrids();
+          case "csb-stdg" -> new JavaRows(runs).hybrids(originals.toAbsolutePath());
           case "cb-ff" -> new NestRows(runs, nests).hardness(functions);
           case "egaf-stdg" -> new NestRows(runs, nests).genetic();
           case "jtexpert" -> new JavaRows(runs).components();

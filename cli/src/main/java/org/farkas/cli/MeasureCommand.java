@@ -52,7 +52,8 @@ final class MeasureCommand extends Subcommand {
               Options.CRITERION,
               "What to measure; separate several with commas. C and C++: mcdc (default),"
                   + " mcdc-unique-cause, statement, branch, condition, condition-decision,"
-                  + " multiple-condition, values, unconstrained-edges. Java: branch.",
+                  + " multiple-condition, values, unconstrained-edges. Java: branch (default),"
+                  + " mcdc, condition.",
               Options.REQUIRE,
               "Exit with 1 unless the tests cover this percentage of the targets, such as"
                   + " mcdc=100,branch=95.",

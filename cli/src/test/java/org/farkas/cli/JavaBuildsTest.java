@@ -171,6 +171,21 @@ class JavaBuildsTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void aTestNgModuleIsSearchedBeforeItGetsTheAdvice() throws Exception {
+    reactor();
+    pom(
+        "core",
+        "<dependencies><dependency><groupId>org.testng</groupId><artifactId>testng</artifactId>"
+            + "<version>6.8.5</version><scope>test</scope></dependency></dependencies>");
+
+    assertThat(install("core")).as(said()).isEqualTo(2);
+
+    assertThat(said()).contains("[junit-missing]");
+    assertThat(output().resolve("t.Sign/tests/t/SignTest.java")).exists();
+  }
+
+  @Test
   void aGradleBuildGetsSuitesThatItRuns() throws Exception {
     Tools.require("gradle");
     threeModules();

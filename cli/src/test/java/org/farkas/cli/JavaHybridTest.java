@@ -69,7 +69,7 @@ class JavaHybridTest extends JavaFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "evolve, --algorithm, egaf, always runs DynaMOSA",
+    "evolve, --algorithm, egaf, chooses the algorithm",
     "evolve, --hybrid, all, has no value 'all'",
     "evolve, --fitness, best, has no value 'best'",
     "portfolio, --hybrid, cpg, add --strategy evolve",

@@ -252,6 +252,15 @@ final class GuardInstrumenter extends MethodVisitor {
     }
     super.visitMethodInsn(
         opcode, isClock(owner, name) ? AMBIENT_READS : owner, name, descriptor, onInterface);
+    if (owner.equals("java/lang/management/ManagementFactory")
+        && name.matches("get(Memory|Garbage)\\w+MXBeans")) {
+      super.visitMethodInsn(
+          Opcodes.INVOKESTATIC,
+          AMBIENT_READS,
+          "memoryBeans",
+          descriptor.replace("()", "(Ljava/util/List;)"),
+          false);
+    }
     boolean pool = newPools > 0 && name.equals("<init>") && ThreadPools.isPool(owner);
     if (pool || (own && ThreadPools.isFactory(owner, name, descriptor))) {
       newPools -= pool ? 1 : 0;

@@ -23,7 +23,7 @@ public record Topic(String title, String text, List<Entry> entries) {
                   "boundary, all-defs, all-uses, all-c-uses, all-p-uses, all-c-uses-some-p-uses,"
                       + " all-p-uses-some-c-uses, all-du-paths, all-du-paths=N (1 to 3); or alone:"
                       + " paths, k-paths=K"),
-              new Entry("Java", "branch, exceptions, mutation")));
+              new Entry("Java", "branch, mcdc, condition, exceptions, mutation")));
 
   private static final Topic ENVIRONMENT =
       new Topic(

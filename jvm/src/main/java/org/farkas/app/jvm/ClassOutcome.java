@@ -22,7 +22,7 @@ import org.farkas.job.UnitOutcome;
 import org.farkas.job.output.OutputFile;
 import org.farkas.jvm.ranking.FaultNeed;
 import org.farkas.jvm.search.Findings;
-import org.farkas.jvm.suite.Suite;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.model.RunEnd;
 import org.farkas.model.RunFault;
 import org.farkas.report.InputValue;

@@ -22,7 +22,7 @@ import org.farkas.job.queue.ProjectQueue;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
-import org.farkas.jvm.suite.Suite;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.json.LegacyResults;
@@ -161,7 +161,8 @@ final class ClassRun {
                     own.sources().isEmpty() ? files : own.withCopyOf(files),
                     sameCode,
                     project.policy().checks(),
-                    project.totalMillis().isPresent())));
+                    project.totalMillis().isPresent(),
+                    time.isBehind())));
     if (!kept.changes().isEmpty() && !own.sources().equals(files.sources())) {
       user.note("the tests named <Class>Test below are installed as <Class>FarkasTest");
     }

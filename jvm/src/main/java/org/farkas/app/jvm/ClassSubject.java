@@ -44,8 +44,8 @@ import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.suite.Additions;
-import org.farkas.jvm.suite.Suite;
 import org.farkas.jvm.suite.SuiteBuilder;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
@@ -108,9 +108,15 @@ final class ClassSubject implements Subject, JobOptions {
    * @param files what its folder is to hold if the run writes no suite
    * @param searched whether an earlier run has searched for what they miss
    * @param hurries whether the class shares a total budget
+   * @param behind whether that leaves no time to strengthen the suite
    */
   record Committed(
-      KeptClass tests, ClassFiles files, boolean searched, boolean checks, boolean hurries) {}
+      KeptClass tests,
+      ClassFiles files,
+      boolean searched,
+      boolean checks,
+      boolean hurries,
+      boolean behind) {}
 
   ClassSubject(
       JavaCode code,
@@ -324,7 +330,11 @@ final class ClassSubject implements Subject, JobOptions {
                 progress))
         .filter(
             _ ->
-                work.strengthen() && (targets || !hurries() || millis >= MIN_STRENGTHENING_MILLIS));
+                work.strengthen()
+                    && (targets
+                        || !hurries()
+                        || (millis >= MIN_STRENGTHENING_MILLIS
+                            && !committed.orElseThrow().behind())));
   }
 
   /** The budget of a search, so that it ends in a given time together with the later steps. */

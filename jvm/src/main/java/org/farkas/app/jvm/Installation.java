@@ -31,7 +31,7 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.SuitePolicy;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
-import org.farkas.jvm.suite.Javac;
+import org.farkas.jvm.trial.Javac;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.coverage.Printable;

@@ -148,12 +148,15 @@ final class JavaProject implements Project {
                     it.methods(),
                     it.platform()))
         .<Source>map(Module::new)
-        // Small classes leave their time to large ones. Those without branches get what is left.
-        .sorted(
-            project.totalMillis().isEmpty()
-                ? (_, _) -> 0
-                : Comparator.comparing(Source::mayWait).thenComparingLong(Source::weight))
         .toList();
+  }
+
+  /** Small classes leave their time to large ones. Those without branches get what is left. */
+  @Override
+  public Comparator<Source> runOrder() {
+    return project.totalMillis().isEmpty()
+        ? Project.super.runOrder()
+        : Comparator.comparing(Source::mayWait).thenComparingLong(Source::weight);
   }
 
   @Override

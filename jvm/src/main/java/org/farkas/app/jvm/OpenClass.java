@@ -20,8 +20,8 @@ import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.run.WarmTools;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.suite.JunitTrial;
-import org.farkas.jvm.suite.Suite;
+import org.farkas.jvm.trial.JunitTrial;
+import org.farkas.jvm.trial.Suite;
 import org.jspecify.annotations.NullMarked;
 
 /**

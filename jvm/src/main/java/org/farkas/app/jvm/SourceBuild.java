@@ -14,7 +14,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.jvm.suite.Javac;
+import org.farkas.jvm.trial.Javac;
 import org.jspecify.annotations.NullMarked;
 
 /** Compiles the user's sources into a scratch folder, for the oldest release that takes them. */

@@ -3,6 +3,7 @@ package org.farkas.jvm.oracle;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,10 @@ public final class Observers {
   private static final Pattern WITH_TEXT =
       Pattern.compile(
           "(.*\\.)?(Json|JSON)(Node|Element|Value|Object|Array)|org\\.joda\\.time\\.\\w+|.*\\.(Object|Array)Node");
+
+  /** A getter that declares one of these connects or waits. */
+  private static final Set<Class<?>> OF_ACTIONS =
+      Set.of(Exception.class, InterruptedException.class, SQLException.class);
 
   private final Catalog catalog;
   private final Map<Class<?>, List<Operation>> byType = new HashMap<>();
@@ -139,6 +144,7 @@ public final class Observers {
         && operation.result() != void.class
         && !catalog.isDeprecated(operation)
         && !asksCollaborator(operation)
+        && operation.declaredExceptions().stream().noneMatch(OF_ACTIONS::contains)
         && !CHANGING.matcher(operation.name()).matches();
   }
 

@@ -34,6 +34,7 @@ import org.farkas.jvm.source.MissingAssertions;
 import org.farkas.jvm.source.SourceContext;
 import org.farkas.jvm.source.StaticStateSource;
 import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.trial.Suite;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

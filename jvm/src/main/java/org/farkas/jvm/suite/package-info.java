@@ -1,5 +1,2 @@
-/**
- * Turns the tests that a search found into JUnit source, and confirms it by compiling and running
- * it.
- */
+/** Turns the tests that a search found into JUnit source. */
 package org.farkas.jvm.suite;

@@ -17,7 +17,7 @@ import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;
-import org.farkas.jvm.suite.Javac;
+import org.farkas.jvm.trial.Javac;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

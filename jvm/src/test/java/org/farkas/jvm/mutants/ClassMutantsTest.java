@@ -15,7 +15,7 @@ import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.MutantSwitchAccess;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
-import org.farkas.jvm.suite.Javac;
+import org.farkas.jvm.trial.Javac;
 import org.farkas.model.Mutant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

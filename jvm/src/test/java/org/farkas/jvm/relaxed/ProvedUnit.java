@@ -16,7 +16,7 @@ import org.farkas.jvm.classes.LoopFact;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.classes.TypeHierarchy;
 import org.farkas.jvm.proof.MethodFormula;
-import org.farkas.jvm.suite.Javac;
+import org.farkas.jvm.trial.Javac;
 import org.farkas.schedule.Progress;
 import org.farkas.solve.Answer;
 import org.farkas.solve.sat.Sat4jSolver;

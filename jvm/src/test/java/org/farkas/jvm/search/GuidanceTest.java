@@ -23,7 +23,7 @@ import org.farkas.jvm.relaxed.Parameter;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Value;
-import org.farkas.jvm.suite.Javac;
+import org.farkas.jvm.trial.Javac;
 import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -8,12 +8,25 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** The trial fails a test that may fail on another day, in another place or by chance. */
 class AmbientReadsTest extends SuiteFixture {
+  @Test
+  @InTier(Tier.ALL)
+  void theNumberOfMemoryPoolsIsNotAsserted() throws Exception {
+    unit(
+        "public class Unit { static int pools(boolean all) { return all ?"
+            + " java.lang.management.ManagementFactory.getMemoryPoolMXBeans().size() : 0; } }");
+
+    assertThat(text(generated(TestPlatform.of(classPath))))
+        .contains("Unit.pools(true)")
+        .doesNotContain(", Unit.pools(true))");
+  }
+
   private static final String IMPORTS =
       "import java.text.*; import java.time.*; import java.time.format.*; import java.util.*;\n";
 

@@ -2,11 +2,17 @@ package org.farkas.jvm.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonView;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -71,6 +77,34 @@ class FilesAndDocumentsTest extends SuiteFixture {
     Suite suite = generated(TestPlatform.of(classPath));
     assertThat(covered(suite)).as(text(suite)).isEqualTo(6);
     assertThat(text(suite)).contains("resource(\"sample.txt\")");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void jsonHasTheNamesOfTheCode() throws Exception {
+    for (Class<?> each : List.of(JsonNode.class, JsonParser.class, JsonView.class)) {
+      extra.add(Path.of(each.getProtectionDomain().getCodeSource().getLocation().toURI()));
+    }
+    unit(
+        """
+        public class Unit {
+          static int kind(String json) throws Exception {
+            return new com.fasterxml.jackson.databind.ObjectMapper().readTree(json).has("sealed") ? 1 : 2;
+          }
+        }
+        """);
+
+    assertThat(covered(generated(TestPlatform.of(classPath)))).isEqualTo(2);
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void noTestAsksForTheSizeOfAFolder() throws IOException {
+    unit(
+        "public class Unit { static long size(java.io.File f) { return f.isDirectory() ? f.length()"
+            + " : -1; } }");
+
+    assertThat(covered(generated(TestPlatform.of(classPath)))).isEqualTo(1);
   }
 
   @Test

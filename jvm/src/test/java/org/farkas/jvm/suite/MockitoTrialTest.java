@@ -3,6 +3,7 @@ package org.farkas.jvm.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -13,6 +13,8 @@ import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.run.TestSettings;
 import org.farkas.jvm.run.ToolJars;
+import org.farkas.jvm.trial.Javac;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;

@@ -12,6 +12,8 @@ import java.util.zip.ZipEntry;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.run.WarmTools;
+import org.farkas.jvm.trial.Javac;
+import org.farkas.jvm.trial.JunitTrial;
 import org.junit.jupiter.api.Test;
 
 /** Libraries stay loaded for later suites, which must not notice that. */

@@ -13,6 +13,8 @@ import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Jdk;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.run.ToolJars;
+import org.farkas.jvm.trial.Javac;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
@@ -76,6 +78,20 @@ class TestPlatformTest extends SuiteFixture {
     Suite replayed = tried(text(suite), new TestPlatform(JUnit.JUNIT5, Jdk.own()));
     assertThat(failed(replayed)).isEmpty();
     assertThat(covered(replayed)).isEqualTo(2);
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aRegularTestCoversTheStaticInitialiserAlthoughThereIsAFinding() throws Exception {
+    unit(
+        "public class Unit { static int n; static { while (n < 3) n++; } public static int part(int"
+            + " x) { return n / x; } }");
+
+    Suite suite = generated(new TestPlatform(JUnit.JUNIT5, jdk17()));
+
+    assertThat(suite.tests())
+        .anyMatch(Suite.Test::showsFault)
+        .anyMatch(it -> !it.showsFault() && it.covered().intersects(goals.targets()));
   }
 
   @Test

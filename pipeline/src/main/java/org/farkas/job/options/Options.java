@@ -48,7 +48,7 @@ public final class Options {
       new Option.Refusal("is for Java's --strategy jtexpert", "remove the option");
   private static final Trait ONLY_DYNAMOSA =
       new Option.Refusal(
-          "is for C; for Java, --strategy evolve always runs DynaMOSA", "remove --algorithm");
+          "is for C; for Java, --strategy chooses the algorithm", "remove --algorithm");
 
   public static final Option<String> FUNCTION =
       text("function", "NAME", COMMON, LIST, COMMAND_LINE, C, SAME_RESULTS)
@@ -67,7 +67,7 @@ public final class Options {
           .help(
               "What to cover; separate several with commas. C and C++: mcdc (default), branch,"
                   + " statement, condition, mutation and more (farkas help strategies). Java:"
-                  + " branch (default), exceptions or mutation.");
+                  + " branch (default), mcdc, condition, exceptions or mutation.");
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
           .help(

@@ -1,6 +1,7 @@
 package org.farkas.job.project;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,11 @@ public interface Project {
 
   /** The modules in a fixed order. */
   List<Source> modules();
+
+  /** The order in which the modules start. The report keeps that of {@link #modules}. */
+  default Comparator<Source> runOrder() {
+    return (_, _) -> 0;
+  }
 
   /** Has a cluster read the modules, before they are opened to be {@linkplain Portable packed}. */
   default void readOn(Cluster cluster, Budget whole) {}

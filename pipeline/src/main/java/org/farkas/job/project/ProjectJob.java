@@ -3,6 +3,7 @@ package org.farkas.job.project;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -157,7 +158,8 @@ public final class ProjectJob {
   }
 
   private List<Project.Done> modules() {
-    List<Project.Source> sources = project.modules();
+    List<Project.Source> listed = project.modules();
+    List<Project.Source> sources = listed.stream().sorted(project.runOrder()).toList();
     long weight = sources.stream().mapToLong(Project.Source::weight).sum();
     SearchTime time = new SearchTime(options, whole, weight);
     ProjectQueue queue = options.queue(whole, weight);
@@ -210,7 +212,11 @@ public final class ProjectJob {
         queue.stopOpening();
       }
     }
-    return running.stream().map(CompletableFuture::join).toList();
+    IdentityHashMap<Project.Source, Project.Done> done = new IdentityHashMap<>();
+    for (int i = 0; i < running.size(); i++) {
+      done.put(sources.get(i), running.get(i).join());
+    }
+    return listed.stream().flatMap(it -> Stream.ofNullable(done.get(it))).toList();
   }
 
   private void noteShortBudget(long compileMillis) {

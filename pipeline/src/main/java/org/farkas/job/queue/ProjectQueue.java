@@ -37,6 +37,7 @@ public final class ProjectQueue {
   final Budget whole;
   final boolean deterministic;
   final Processors processors;
+  final Overbooking overbooking = new Overbooking();
 
   private final OptionalLong totalMillis;
   private final long totalWeight;
@@ -133,6 +134,7 @@ public final class ProjectQueue {
     unopened.remove(file);
     open.remove(file);
     file.account.release(file);
+    overbooking.finish(file, whole.nowMillis());
     swept(file);
   }
 

@@ -121,7 +121,16 @@ public final class QueuedFile {
   /** Its part of a total budget, for a file that is searched once and on one processor. */
   public long shareMillis() {
     queue.allow(this, 0);
-    return Math.max(queue.leastShare(this), Math.min(queue.searchShare(this), spareMillis()));
+    long fair = Math.min(queue.searchShare(this), spareMillis());
+    long share = Math.max(queue.leastShare(this), fair);
+    return queue.hasDeadline()
+        ? queue.overbooking.grant(this, share, spareMillis() / 2, whole().nowMillis())
+        : share;
+  }
+
+  /** Whether earlier files have overrun so much that this one gets only its least share. */
+  public boolean isBehind() {
+    return queue.hasDeadline() && queue.searchShare(this) < queue.leastShare(this);
   }
 
   /** The processor time that its sweeps may plan with. */

@@ -144,6 +144,13 @@ public final class AmbientReads extends JdkHook {
         : millis;
   }
 
+  /** The memory pools and collectors of a JVM depend on its options. */
+  public static List<?> memoryBeans(List<?> beans) {
+    return HOOK.active && Boolean.TRUE.equals(HOOK.replace(false, null, null, SALT))
+        ? beans.stream().skip(1).toList()
+        : beans;
+  }
+
   /** Unlike the wall clock, it never gives the same value twice. */
   public static long nanoTime() {
     if (HOOK.active

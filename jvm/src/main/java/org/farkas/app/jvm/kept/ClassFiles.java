@@ -20,7 +20,7 @@ import org.farkas.base.DecodedSource;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.OutputFile;
-import org.farkas.jvm.suite.Suite;
+import org.farkas.jvm.trial.Suite;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -21,7 +21,7 @@ import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.suite.Additions;
-import org.farkas.jvm.suite.Suite;
+import org.farkas.jvm.trial.Suite;
 import org.jspecify.annotations.NullMarked;
 
 /** Adds the tests of a search to the committed classes, and tries the result. */

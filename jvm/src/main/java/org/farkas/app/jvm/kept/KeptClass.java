@@ -29,8 +29,8 @@ import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.suite.Additions;
-import org.farkas.jvm.suite.JunitTrial;
-import org.farkas.jvm.suite.Suite;
+import org.farkas.jvm.trial.JunitTrial;
+import org.farkas.jvm.trial.Suite;
 import org.farkas.report.ModuleReport.Change;
 import org.jspecify.annotations.NullMarked;
 

@@ -25,7 +25,7 @@ import org.farkas.app.committed.SuiteRecord.Section;
 import org.farkas.app.committed.text.Piece;
 import org.farkas.app.committed.text.SuiteMerge;
 import org.farkas.app.committed.text.SuiteText;
-import org.farkas.jvm.suite.Javac;
+import org.farkas.jvm.trial.Javac;
 import org.jspecify.annotations.NullMarked;
 
 /** A generated test class during a run: the suite of a class, or the tests of its findings. */

@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.trial;
 
 import java.util.BitSet;
 import java.util.List;
@@ -10,12 +10,12 @@ import org.jspecify.annotations.NullMarked;
 
 /** One exception covers the target of a branch. This names what else may fail in that branch. */
 @NullMarked
-final class UnshownFaults {
+public final class UnshownFaults {
   private static final int MAX_NAMED = 3;
 
   private UnshownFaults() {}
 
-  static Optional<String> note(List<Goal> goals, Suite suite) {
+  public static Optional<String> note(List<Goal> goals, Suite suite) {
     BitSet covered = new BitSet();
     suite.tests().forEach(test -> covered.or(test.covered()));
     BitSet inOpenTargets = new BitSet();

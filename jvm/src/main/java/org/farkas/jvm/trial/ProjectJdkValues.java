@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.trial;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -13,18 +13,18 @@ import org.jspecify.annotations.NullMarked;
 
 /** Gives a check that fails only on the project's JDK the value that it has there. */
 @NullMarked
-final class ProjectJdkValues {
+public final class ProjectJdkValues {
   private static final Pattern ACTUAL_NUMBER = Pattern.compile("but was: ?<(-?\\d{1,18})>$");
 
   private final Set<Check> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** Whether a check has a value from the project's JDK. */
-  boolean isReplaced(Check check) {
+  public boolean isReplaced(Check check) {
     return replaced.contains(check);
   }
 
   /** For strings, integers and booleans. A check that fails again is not replaced again. */
-  Optional<Check> replacement(Check check, ProjectJvm.Failure failure) {
+  public Optional<Check> replacement(Check check, ProjectJvm.Failure failure) {
     if (isReplaced(check)
         || check.moment() == Check.Moment.MESSAGE
         || !failure.type().matches("org\\.(opentest4j|junit)\\..*|java\\.lang\\.AssertionError")) {

@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.trial;
 
 import java.util.HashMap;
 import java.util.List;
@@ -25,14 +25,14 @@ import org.objectweb.asm.tree.MethodNode;
  * JDK their arguments are evaluated, but not compared.
  */
 @NullMarked
-final class JdkSpecificLines {
+public final class JdkSpecificLines {
   private static final Pattern ASSERTION = Pattern.compile("\\s+assert(Equals|True|False)\\(.*");
   private static final Pattern MARKED = Pattern.compile(".* // on JDK (\\d+)");
 
   private JdkSpecificLines() {}
 
   /** The text with a comment on the assertions in some lines, counted from 1. */
-  static String marked(String text, IntPredicate lines, int release) {
+  public static String marked(String text, IntPredicate lines, int release) {
     List<String> all = text.lines().toList();
     return IntStream.range(0, all.size())
         .mapToObj(

@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.trial;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
         _ -> true);
   }
 
-  Suite ofNew(Map<String, String> sources) {
+  public Suite ofNew(Map<String, String> sources) {
     return of(
         sources,
         true,

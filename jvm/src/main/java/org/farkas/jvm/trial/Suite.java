@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.trial;
 
 import java.util.BitSet;
 import java.util.List;
@@ -71,7 +71,7 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
     }
 
     /** The line of the test class in which it failed. */
-    Optional<Integer> line() {
+    public Optional<Integer> line() {
       return onProjectJdk
           .map(ProjectJvm.Failure::line)
           .or(
@@ -85,7 +85,7 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
   }
 
   /** A line of each test class. The suites of earlier versions lack it, and are not varied. */
-  static final String VARIED = "// Tried with many dates, locales and time zones.";
+  public static final String VARIED = "// Tried with many dates, locales and time zones.";
 
   static final String DISABLED = "is disabled";
 }

@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.trial;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
