@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Simulated annealing with geometric cooling and restarts. It runs a batch of neighbours of the
- * current candidate at once, and applies the Metropolis rule to one after the other.
+ * Simulated annealing. It runs a batch of candidates at once, and applies the Metropolis rule to
+ * one after the other.
  */
 @NullMarked
 final class SimulatedAnnealing extends Metaheuristic {
@@ -33,7 +33,49 @@ final class SimulatedAnnealing extends Metaheuristic {
 
   @Override
   Result search(SearchRun run) {
-    return run.repeat(() -> anneal(run));
+    return run.repeat(deep ? () -> anneal(run) : () -> walk(run));
+  }
+
+  /**
+   * When it is warm, most steps are accepted. So a batch is a walk, which counts up to its first
+   * rejected step.
+   */
+  private void walk(SearchRun run) {
+    Individual current = run.evaluate(run.freshCandidates(1)).getFirst();
+    int length = 1;
+    while (!run.isOver()) {
+      double temperature =
+          FIRST_WARM
+              - (FIRST_WARM - LAST_WARM)
+                  * (double) run.evaluations()
+                  / (double) run.maxEvaluations();
+      List<long[]> steps = new ArrayList<>();
+      run.solved(current).ifPresent(steps::add);
+      while (steps.size() < length) {
+        steps.add(neighbour(steps.isEmpty() ? current.values() : steps.getLast(), run));
+      }
+      int accepted = 0;
+      for (Individual next : run.evaluate(steps)) {
+        if (!accepts(current, next, temperature, run)) {
+          break;
+        }
+        current = next;
+        accepted++;
+      }
+      length = Math.min(BATCH, accepted + 2);
+    }
+  }
+
+  private static boolean accepts(
+      Individual current, Individual next, double temperature, SearchRun run) {
+    return !current.isFitterThan(next)
+        || next.fitness() - current.fitness() < temperature * run.random().nextExponential();
+  }
+
+  private long[] neighbour(long[] of, SearchRun run) {
+    long[] values = of.clone();
+    neighbourhood.mutate(values, run);
+    return values;
   }
 
   private void anneal(SearchRun run) {
@@ -41,23 +83,16 @@ final class SimulatedAnnealing extends Metaheuristic {
     // A short run must cool down too, with a third of its evaluations left.
     long batches = Math.clamp(run.maxEvaluations() / BATCH * 2 / 3, 1, COOLING_BATCHES);
     double cooling = StrictMath.pow(LAST_TEMPERATURE / FIRST_TEMPERATURE, 1.0 / batches);
-    double temperature = deep ? FIRST_TEMPERATURE : FIRST_WARM;
+    double temperature = FIRST_TEMPERATURE;
     int idle = 0;
     while (idle < IDLE_BATCHES && !run.isOver()) {
       Individual before = current;
       for (Individual next : run.evaluate(neighbours(current, run))) {
-        if (!current.isFitterThan(next)
-            || next.fitness() - current.fitness() < temperature * run.random().nextExponential()) {
+        if (accepts(current, next, temperature, run)) {
           current = next;
         }
       }
-      temperature =
-          !deep
-              ? FIRST_WARM
-                  - (FIRST_WARM - LAST_WARM)
-                      * (double) run.evaluations()
-                      / (double) run.maxEvaluations()
-              : temperature > LAST_TEMPERATURE ? temperature * cooling : 0;
+      temperature = temperature > LAST_TEMPERATURE ? temperature * cooling : 0;
       idle = temperature > 0 || current.advancesOn(before, 0.99) ? 0 : idle + 1;
     }
   }
@@ -66,9 +101,7 @@ final class SimulatedAnnealing extends Metaheuristic {
     List<long[]> neighbours = new ArrayList<>(BATCH);
     run.solved(current).ifPresent(neighbours::add);
     while (neighbours.size() < BATCH) {
-      long[] values = current.values().clone();
-      neighbourhood.mutate(values, run);
-      neighbours.add(values);
+      neighbours.add(neighbour(current.values(), run));
     }
     return neighbours;
   }
