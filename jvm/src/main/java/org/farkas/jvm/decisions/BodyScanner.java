@@ -208,7 +208,7 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
     ExpressionTree tree = ParsedSource.bare(given);
     if (tree instanceof UnaryTree not) {
       Exits operand = flow(not.getExpression(), in, leaves);
-      return new Exits(operand.whenFalse(), operand.whenTrue());
+      return new Exits(/* whenTrue= */ operand.whenFalse(), /* whenFalse= */ operand.whenTrue());
     }
     if (tree instanceof BinaryTree it && isCompound(it)) {
       boolean and = it.getKind() == Tree.Kind.CONDITIONAL_AND;
