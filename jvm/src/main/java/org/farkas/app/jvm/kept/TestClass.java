@@ -167,7 +167,8 @@ final class TestClass {
   }
 
   /**
-   * A new test follows those of its method, or of the nearest method before it. Tests for different
+   * A new test goes before the last one of its method, where it touches no other method's tests.
+   * Without those, it follows the tests of the nearest method before it. Tests for different
    * helpers go to different places, so that the branches which change those helpers merge.
    */
   private Optional<String> place(NewTest test) {
@@ -180,7 +181,7 @@ final class TestClass {
       List<String> group = text.tests().stream().filter(names::contains).toList();
       if (!group.isEmpty()) {
         return Optional.of(
-            group.get(Math.floorMod((i == own ? test.distance() : 0) - 1, group.size())));
+            group.get(Math.floorMod(i == own ? test.distance() - 2 : -1, group.size())));
       }
     }
     return text.tests().reversed().stream().findFirst();
