@@ -58,6 +58,7 @@
     <jackson.version>2.23.0</jackson.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <jmustache.version>1.16</jmustache.version>
+    <diff-utils.version>4.18</diff-utils.version>
     <jspecify.version>1.0.1</jspecify.version>
     <maven-api.version>3.10.3</maven-api.version>
     <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>

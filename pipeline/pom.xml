@@ -36,6 +36,12 @@
       <artifactId>jmustache</artifactId>
       <version>${jmustache.version}</version>
     </dependency>
+    <dependency>
+      <!-- The changed lines of two versions -->
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+      <version>${diff-utils.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

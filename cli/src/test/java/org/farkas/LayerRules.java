@@ -110,6 +110,7 @@ final class LayerRules {
           Map.entry("org.jacoco", Set.of("jvm.classes", "jvm.decisions")),
           Map.entry("com.sun.source", Set.of("jvm.decisions")),
           Map.entry("com.samskivert.mustache", Set.of("report.html")),
+          Map.entry("com.github.difflib", Set.of("report")),
           Map.entry("org.yaml.snakeyaml", Set.of("app.config")),
           Map.entry("picocli", Set.of("cli")),
           Map.entry(

@@ -71,6 +71,7 @@ final class Cli {
     CommandLine program = new CommandLine(new FarkasCommand());
     program.addSubcommand(new GenerateCommand(session));
     program.addSubcommand(new CheckCommand(session));
+    program.addSubcommand(new DiffCommand(session));
     program.addSubcommand(new MeasureCommand(session));
     program.addSubcommand(new RunCommand(session));
     program.addSubcommand(new ListCommand(session));

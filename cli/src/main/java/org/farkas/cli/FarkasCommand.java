@@ -33,7 +33,7 @@ final class FarkasCommand implements Callable<ExitStatus> {
     throw DiagnosticException.user(
         "no-command",
         "no command given",
-        "use generate, check, measure, run, report, explain, list, replay, certify or doctor; see"
-            + " farkas --help");
+        "use generate, check, diff, measure, run, report, explain, list, replay, certify or doctor;"
+            + " see farkas --help");
   }
 }

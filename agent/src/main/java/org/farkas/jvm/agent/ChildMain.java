@@ -13,11 +13,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.jvm.agent.ambient.AmbientReads;
 import org.farkas.jvm.agent.container.Container;
+import org.farkas.jvm.agent.inputs.Printed;
 import org.jspecify.annotations.NullMarked;
 
 /** The main class of a child JVM. It answers {@link Messages} on its standard streams. */
@@ -59,7 +61,7 @@ public final class ChildMain {
     Wire.send(out, ready);
 
     System.setIn(InputStream.nullInputStream());
-    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+    System.setOut(new PrintStream(Printed.OUTPUT, false, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     SubjectLoader.open(setup);
     if (!setup.tests().isEmpty()) {

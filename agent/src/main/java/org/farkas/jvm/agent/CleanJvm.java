@@ -19,6 +19,7 @@ final class CleanJvm {
   private final Locale locale = Locale.getDefault();
   private final TimeZone zone = TimeZone.getDefault();
   private final PrintStream out = System.out;
+  private final PrintStream err = System.err;
   private final Set<Thread> threads = threads();
 
   /** Prepares the JVM for another class; false if busy threads or much memory are left. */
@@ -32,7 +33,7 @@ final class CleanJvm {
     Locale.setDefault(locale);
     TimeZone.setDefault(zone);
     System.setOut(out);
-    System.setErr(out);
+    System.setErr(err);
     Thread.setDefaultUncaughtExceptionHandler(null);
     if (isCrowded()) {
       System.gc();

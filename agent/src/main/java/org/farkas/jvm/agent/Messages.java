@@ -174,6 +174,7 @@ public final class Messages {
    *     regular expressions of the class
    * @param results snapshots of each result right after its call
    * @param finalStates snapshots of each result before the first observer
+   * @param printed the start of what its calls wrote to standard output, if it has observers
    * @param staticWrites the static state that it changed: the fields on the path to each change, as
    *     {@code class#field}, and the names of the {@link ContainerKind}s on that path
    */
@@ -191,6 +192,7 @@ public final class Messages {
       List<Snapshot> finalStates,
       List<String> staticWrites,
       List<FakeCalls> fakeCalls,
+      String printed,
       long ticks) {
 
     /** A run of which nothing is known but its end. */
@@ -213,6 +215,7 @@ public final class Messages {
           List.of(),
           List.of(),
           List.of(),
+          "",
           0);
     }
   }

@@ -14,6 +14,7 @@ import org.farkas.jvm.agent.container.JupiterRunner;
 import org.farkas.jvm.agent.container.PortableRunner;
 import org.farkas.jvm.agent.fakes.ClassFakes;
 import org.farkas.jvm.agent.fakes.Fake;
+import org.farkas.jvm.agent.inputs.Printed;
 import org.farkas.jvm.agent.inputs.TestFiles;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class Runner {
   private int completed;
   private End end = End.RETURNED;
   private String detail = "";
+  private String printed = "";
   private Messages.@Nullable Thrown thrown;
 
   Runner(Messages.Setup setup, long fuel) {
@@ -78,6 +80,7 @@ final class Runner {
 
   void candidate(Messages.Run run, Invoker invoker) {
     attempt(() -> patterns.addAll(invoker.takePatterns()));
+    Printed.OUTPUT.take();
     @Nullable Object[] results = new Object[run.calls().size()];
     int regular = run.observers() < 0 ? results.length : run.observers();
     while (completed < regular
@@ -93,6 +96,7 @@ final class Runner {
       if (lastThrew) {
         snapshots.add(Snapshots.NONE);
       }
+      printed = Printed.OUTPUT.take();
       observe(run, invoker, results);
     }
   }
@@ -204,6 +208,7 @@ final class Runner {
         finalStates,
         staticWrites,
         fakes.calls(),
+        printed,
         ticks);
   }
 }

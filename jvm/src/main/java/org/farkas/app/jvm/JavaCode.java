@@ -148,6 +148,21 @@ final class JavaCode implements AutoCloseable {
     return sourceOfClass.getOrDefault(entry.name(), root().resolve(entry.source()));
   }
 
+  /** The folders and jars with the project's own classes, each with a class path that has it. */
+  Map<Path, ClassPath> ownEntries() {
+    Map<Path, ClassPath> all = new LinkedHashMap<>();
+    for (ClassPath each : classPaths) {
+      each.entries().stream()
+          .filter(
+              it ->
+                  Files.isDirectory(it)
+                      ? !it.toString().matches(".*/(test-classes|test)")
+                      : it.equals(each.entries().getFirst()))
+          .forEach(it -> all.putIfAbsent(it, each));
+    }
+    return all;
+  }
+
   List<Entry> classes() {
     return classes;
   }

@@ -191,6 +191,10 @@ final class JavaProject implements Project {
   }
 
   private boolean isChosen(Path file, String className) {
+    return isChosen(filter, file, className);
+  }
+
+  static boolean isChosen(FileFilter filter, Path file, String className) {
     List<Path> names = names(file, className);
     return names.stream().anyMatch(filter::takes) && names.stream().noneMatch(filter::excludes);
   }

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
@@ -274,6 +276,36 @@ public final class ClassUnit {
     return decisions;
   }
 
+  /** The lines of which some code has run if these probes were hit. */
+  public Set<Integer> coveredLines(BitSet hit) {
+    return coverage(hit).getClasses().stream()
+        .flatMap(
+            it ->
+                IntStream.rangeClosed(it.getFirstLine(), it.getLastLine())
+                    .filter(line -> it.getLine(line).getInstructionCounter().getCoveredCount() > 0)
+                    .boxed())
+        .collect(Collectors.toSet());
+  }
+
+  private CoverageBuilder coverage(BitSet hit) {
+    ExecutionDataStore store = new ExecutionDataStore();
+    CoverageBuilder coverage = new CoverageBuilder();
+    parts.forEach(
+        (name, part) -> {
+          ExecutionData data =
+              new ExecutionData(CRC64.classId(part.bytes()), name.replace('.', '/'), part.probes());
+          hit.get(part.firstProbe(), part.firstProbe() + part.probes()).stream()
+              .forEach(probe -> data.getProbes()[probe] = true);
+          store.put(data);
+          try {
+            new Analyzer(store, coverage).analyzeClass(part.bytes(), name);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+    return coverage;
+  }
+
   public boolean hasSourceDecisions() {
     return decisions.isPresent();
   }
@@ -353,22 +385,7 @@ public final class ClassUnit {
    * @throws DiagnosticException category INTERNAL, if it does not
    */
   public void checkAgainstJacoco(BitSet hit) {
-    ExecutionDataStore store = new ExecutionDataStore();
-    CoverageBuilder coverage = new CoverageBuilder();
-    parts.forEach(
-        (name, part) -> {
-          ExecutionData data =
-              new ExecutionData(CRC64.classId(part.bytes()), name.replace('.', '/'), part.probes());
-          hit.get(part.firstProbe(), part.firstProbe() + part.probes()).stream()
-              .forEach(probe -> data.getProbes()[probe] = true);
-          store.put(data);
-          try {
-            new Analyzer(store, coverage).analyzeClass(part.bytes(), name);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
-    var theirs = coverage.getBundle("").getBranchCounter();
+    var theirs = coverage(hit).getBundle("").getBranchCounter();
     List<Goal> branches = goals.stream().filter(Goal::isBranch).toList();
     long covered = branches.stream().filter(each -> each.probes().intersects(hit)).count();
     if (covered != theirs.getCoveredCount() || branches.size() != theirs.getTotalCount()) {

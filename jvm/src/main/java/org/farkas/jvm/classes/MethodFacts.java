@@ -130,8 +130,17 @@ public final class MethodFacts {
     return node.desc;
   }
 
+  /** Its key in a {@link MethodGraph}. */
+  public String key() {
+    return owner.replace('.', '/') + "." + name() + descriptor();
+  }
+
   /** Its name in results, such as {@code Account.Entry.add(String, int)}. */
   public String title() {
+    return title(owner, node);
+  }
+
+  static String title(String owner, MethodNode node) {
     String type = owner.substring(owner.lastIndexOf('.') + 1).replaceAll("\\$(?=\\D)", ".");
     return Stream.of(Type.getArgumentTypes(node.desc))
         .map(each -> Expressions.simpleName(each.getClassName()))

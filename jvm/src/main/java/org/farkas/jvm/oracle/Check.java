@@ -20,7 +20,9 @@ public record Check(int step, Expected expected, Moment moment, boolean changed)
     /** After the test's last call, which may change the object. */
     END,
     /** The step throws; the value is the message of the exception. */
-    MESSAGE
+    MESSAGE,
+    /** The value is what all regular steps print. */
+    OUTPUT
   }
 
   /** The value in a run that has ended as the test does, with this number of regular steps. */
@@ -28,6 +30,7 @@ public record Check(int step, Expected expected, Moment moment, boolean changed)
     return switch (moment) {
       case RESULT -> Expected.of(run.results().get(step), regular);
       case END -> Expected.of(run.finalStates().get(step), regular);
+      case OUTPUT -> new Expected.Literal(run.printed(), 0);
       case MESSAGE -> new Expected.Literal(Objects.requireNonNull(run.thrown()).message(), 0);
     };
   }

@@ -306,7 +306,7 @@ public final class SuiteBuilder {
   }
 
   /** Each round splits a table, or weakens or drops a test, so the rounds end. */
-  private Suite tried(List<TestCase> tests, Collection<String> staticWrites) {
+  Suite tried(List<TestCase> tests, Collection<String> staticWrites) {
     tests.sort(Comparator.comparingInt(this::line));
     JunitTrial trial = new JunitTrial(catalog.unit(), goals, launcher);
     boolean tables =

@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
@@ -37,6 +39,8 @@ final class TestBodySource {
 
   private static final String NO_ASSERTION =
       "// No assertion: the call has no stable, visible effect. No other test reaches this code.";
+
+  private static final String PRINTED = "capturedOutput";
 
   private final SourceContext context;
   private final TestCase test;
@@ -141,13 +145,34 @@ final class TestBodySource {
             .forEach(each -> check(each, calls.reference(steps.get(each.step()))));
       }
     }
+    checks.stream()
+        .filter(it -> it.moment() == Check.Moment.OUTPUT)
+        .forEach(it -> check(it, PRINTED + ".toString()"));
     for (int start : blocks) {
       statements
           .subList(start, statements.size())
           .replaceAll(it -> new Statement(it.text().indent(2).stripTrailing(), it.check()));
       statements.add(new Statement("}", null));
     }
+    if (checks.stream().anyMatch(it -> it.moment() == Check.Moment.OUTPUT)) {
+      captureOutput();
+    }
     return statements;
+  }
+
+  private void captureOutput() {
+    statements.replaceAll(it -> new Statement(it.text().indent(2).stripTrailing(), it.check()));
+    String opening =
+        "%1$s realOutput = System.out;\n"
+            + "%2$s %3$s = new %2$s();\n"
+            + "System.setOut(new %1$s(%3$s));\n"
+            + "try {";
+    statements.addFirst(
+        new Statement(
+            opening.formatted(
+                types.of(PrintStream.class), types.of(ByteArrayOutputStream.class), PRINTED),
+            null));
+    statements.add(new Statement("} finally {\n  System.setOut(realOutput);\n}", null));
   }
 
   /** Writes variables for the values in which the rows of a table differ, and declares them. */

@@ -27,6 +27,7 @@ public final class ProjectJdkValues {
   public Optional<Check> replacement(Check check, ProjectJvm.Failure failure) {
     if (isReplaced(check)
         || check.moment() == Check.Moment.MESSAGE
+        || check.moment() == Check.Moment.OUTPUT
         || !failure.type().matches("org\\.(opentest4j|junit)\\..*|java\\.lang\\.AssertionError")) {
       return Optional.empty();
     }

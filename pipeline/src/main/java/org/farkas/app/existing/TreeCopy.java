@@ -111,7 +111,8 @@ public final class TreeCopy {
     }
   }
 
-  private static boolean isOutput(Path folder) {
+  /** Whether a folder holds results of Farkas or a configured build, which no copy has. */
+  public static boolean isOutput(Path folder) {
     return !Files.exists(folder.resolve("CMakeLists.txt"))
         && OUTPUT_MARKERS.stream().map(folder::resolve).anyMatch(Files::exists);
   }

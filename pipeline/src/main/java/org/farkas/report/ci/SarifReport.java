@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.farkas.base.ProjectFiles;
+import org.farkas.report.DiffReport;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.FileCoverage;
@@ -47,26 +50,64 @@ public final class SarifReport {
   private final ArrayNode results;
   private final List<String> ruleIds = new ArrayList<>();
 
-  private SarifReport(Coverage coverage) {
+  private SarifReport(String toolVersion, Path root) {
     log.put("$schema", "https://json.schemastore.org/sarif-2.1.0.json").put("version", "2.1.0");
     run = log.putArray("runs").addObject();
     rules =
         run.putObject("tool")
             .putObject("driver")
             .put("name", "Farkas")
-            .put("version", coverage.toolVersion())
+            .put("version", toolVersion)
             .putArray("rules");
     run.putObject("originalUriBaseIds")
         .putObject(ROOT)
-        .put("uri", "file://" + uri(coverage.root().toString()).replaceFirst("/?$", "/"));
+        .put("uri", "file://" + uri(root.toString()).replaceFirst("/?$", "/"));
     run.put("columnKind", "utf16CodeUnits");
     results = run.putArray("results");
   }
 
   public static String of(Coverage coverage) {
-    SarifReport report = new SarifReport(coverage);
+    SarifReport report = new SarifReport(coverage.toolVersion(), coverage.root());
     entries(coverage).stream().limit(MAX_RESULTS).forEach(each -> each.write().accept(report));
     omission(coverage).ifPresent(report::warn);
+    return report.log.toPrettyString() + "\n";
+  }
+
+  /** A result for each function that is different or open. Files are named from the repository. */
+  public static String of(DiffReport diff, String toolVersion, Path root) {
+    Path repository = ProjectFiles.root(root).orElse(root);
+    SarifReport report = new SarifReport(toolVersion, repository);
+    diff.functions().stream()
+        .filter(it -> it.verdict() != DiffReport.Verdict.SAME)
+        .limit(MAX_RESULTS)
+        .forEach(
+            it -> {
+              boolean open = it.verdict() == DiffReport.Verdict.OPEN;
+              Rule rule =
+                  open
+                      ? new Rule(
+                          "diff/open",
+                          "A change may alter behaviour",
+                          "Farkas has found neither a difference nor a proof.",
+                          "Review the change, or raise --budget.")
+                      : new Rule(
+                          "diff/different",
+                          "A change alters behaviour",
+                          "The old and the new version differ on an input.",
+                          "Check that the new behaviour is intended.");
+              locate(
+                  report.result(
+                      rule,
+                      open ? "note" : it.hasNewFault() ? "error" : "warning",
+                      "%s is %s.\n%s"
+                          .formatted(it.name(), it.verdict(), String.join("\n", it.details()))),
+                  repository.relativize(root.resolve(it.place().file())).toString(),
+                  it.place().line(),
+                  0);
+            });
+    if (!diff.errors().isEmpty()) {
+      report.warn(Printable.of(String.join("\n", diff.errors())));
+    }
     return report.log.toPrettyString() + "\n";
   }
 
@@ -176,17 +217,22 @@ public final class SarifReport {
   }
 
   private static void locate(ObjectNode result, FileCoverage file, int line, int column) {
+    boolean known = line > 0 && column > 0 && file.source().problem().isEmpty();
+    locate(result, file.name(), line, known ? file.source().index(line, column) + 1 : 0);
+  }
+
+  private static void locate(ObjectNode result, String file, int line, int column) {
     ObjectNode location = result.putArray("locations").addObject().putObject("physicalLocation");
     ObjectNode artifact = location.putObject("artifactLocation");
-    if (file.name().startsWith("/")) {
-      artifact.put("uri", "file://" + uri(file.name()));
+    if (file.startsWith("/")) {
+      artifact.put("uri", "file://" + uri(file));
     } else {
-      artifact.put("uri", uri(file.name())).put("uriBaseId", ROOT);
+      artifact.put("uri", uri(file)).put("uriBaseId", ROOT);
     }
     if (line > 0) {
       ObjectNode region = location.putObject("region").put("startLine", line);
-      if (column > 0 && file.source().problem().isEmpty()) {
-        region.put("startColumn", file.source().index(line, column) + 1);
+      if (column > 0) {
+        region.put("startColumn", column);
       }
     }
   }

@@ -477,6 +477,15 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
+  /** All entries through which tests run a function, the simplest first. */
+  public List<UnitTask> tasks(Task task, NativeRunner runner) {
+    UnitTask direct = new UnitSearches(units, request, solvers, task, runner).direct;
+    return units
+        .entries(task.function(), task.options().shapes(), task.options().precondition())
+        .map(direct::with)
+        .toList();
+  }
+
   private static Solver solver(TermContext terms, SolverStatistics statistics) {
     return SolverChain.standard(
         terms, new CadicalSolver(), new BitwuzlaSolver(), new Z3Solver(), statistics);

@@ -14,7 +14,7 @@ import org.farkas.solve.smt.Z3TextSolver;
  * @param naming gives the name that the user is told
  * @param budget once it is cancelled, every answer is unknown
  */
-record CheckingSolver(Supplier<String> naming, TextSolver solver, Budget budget)
+public record CheckingSolver(Supplier<String> naming, TextSolver solver, Budget budget)
     implements TextSolver {
   static final String DEFAULT = "z3";
 
@@ -23,7 +23,7 @@ record CheckingSolver(Supplier<String> naming, TextSolver solver, Budget budget)
    *
    * @param scratch for the scripts that a program is given
    */
-  static CheckingSolver of(
+  public static CheckingSolver of(
       Optional<String> named, boolean foundWithZ3, Path scratch, Budget budget) {
     if (named.isEmpty()) {
       return byDefault(foundWithZ3, false, budget);
@@ -43,7 +43,7 @@ record CheckingSolver(Supplier<String> naming, TextSolver solver, Budget budget)
     return new CheckingSolver(solvers::name, solvers, budget);
   }
 
-  String name() {
+  public String name() {
     return naming.get();
   }
 

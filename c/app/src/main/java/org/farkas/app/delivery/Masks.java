@@ -10,10 +10,10 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 
 /** Which bytes of a test's results are compared. */
-final class Masks {
+public final class Masks {
   private Masks() {}
 
-  static SkippedBytes of(UnknownBytes unknown) {
+  public static SkippedBytes of(UnknownBytes unknown) {
     return new SkippedBytes(unknown.returned(), unknown.objects(), unknown.variables());
   }
 

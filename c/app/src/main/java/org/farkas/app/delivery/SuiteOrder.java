@@ -80,10 +80,20 @@ public record SuiteOrder(
       SuitePlan plan,
       Program program,
       Path root) {
+    return ofModule(module, folder, EmissionTests.ofModule(result, plan), plan, program, root);
+  }
+
+  /** The same for tests that have their titles. */
+  public static SuiteOrder ofModule(
+      String module,
+      Path folder,
+      List<EmissionTest> tests,
+      SuitePlan plan,
+      Program program,
+      Path root) {
     List<String> flags = new ArrayList<>(FlagPaths.within(program.clangFlags(), root));
     flags.removeIf(flag -> flag.startsWith(GeneratedFrom.PREFIX_MAP));
-    return new SuiteOrder(
-        "", module, folder, EmissionTests.ofModule(result, plan), plan, flags, root);
+    return new SuiteOrder("", module, folder, tests, plan, flags, root);
   }
 
   /** The functions that the tests call. */

@@ -285,7 +285,7 @@ final class LinkedFiles implements AutoCloseable {
   }
 
   /** The module with the files of a plan, whose wrappers are written below a folder. */
-  private ReadTask with(List<LinkPlan.Part> parts, ReadTask alone, Path folder) {
+  ReadTask with(List<LinkPlan.Part> parts, ReadTask alone, Path folder) {
     LinkWrappers link =
         LinkWrappers.of(parts, alone.source(), code.root(), folder.resolve(alone.name()));
     LinkWrappers.write(link.texts(), code.root());

@@ -57,7 +57,7 @@ public final class UnitSearches {
   private final Budget finishing;
 
   /** The whole task, for one call of the unit. */
-  private final UnitTask direct;
+  public final UnitTask direct;
 
   public UnitSearches(
       RunUnits units,

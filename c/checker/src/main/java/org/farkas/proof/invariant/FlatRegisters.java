@@ -122,7 +122,7 @@ public final class FlatRegisters {
   }
 
   /** Whether an instruction's result is a known function of its operands. */
-  static boolean computes(Instruction instruction) {
+  public static boolean computes(Instruction instruction) {
     return instruction.pure()
         && Stream.concat(Operands.of(instruction).stream(), instruction.defines().stream())
             .allMatch(
@@ -136,8 +136,15 @@ public final class FlatRegisters {
 
   /** The result of such an instruction, and when it is defined. */
   Meaning meaning(Activation activation, Instruction instruction) {
-    List<Term> operands =
-        Operands.of(instruction).stream().map(each -> value(activation, each)).toList();
+    return meaning(
+        data,
+        instruction,
+        Operands.of(instruction).stream().map(each -> value(activation, each)).toList());
+  }
+
+  /** The same for given operands, where addresses are numbers. */
+  public static Meaning meaning(Data data, Instruction instruction, List<Term> operands) {
+    TermContext terms = data.terms();
     Term first = operands.getFirst();
     Term last = operands.getLast();
     return switch (instruction) {
@@ -158,12 +165,13 @@ public final class FlatRegisters {
           total(data.resized(Operator.ZERO_EXTEND, first, data.bits(i.result().type())));
       case Instruction.Convert i ->
           ConversionSemantics.convert(terms, i.conversion(), first, data.bits(i.result().type()));
-      case Instruction.PointerAdd i -> total(moved(i, operands));
+      case Instruction.PointerAdd i -> total(moved(data, i, operands));
       default -> throw new IllegalArgumentException("computes nothing: " + instruction);
     };
   }
 
-  private Term moved(Instruction.PointerAdd add, List<Term> operands) {
+  private static Term moved(Data data, Instruction.PointerAdd add, List<Term> operands) {
+    TermContext terms = data.terms();
     Term result = terms.make(Operator.ADD, operands.getFirst(), data.offset(add.constantBytes()));
     for (int i = 0; i < add.indices().size(); i++) {
       Term index = data.resized(Operator.SIGN_EXTEND, operands.get(i + 1), data.pointerBits());

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 
@@ -18,7 +21,18 @@ import org.farkas.expr.Term;
  * their bits; those of a result are a constant of its own, with the float that they stand for
  * asserted.
  */
-final class SmtText {
+public final class SmtText {
+  /**
+   * What a term is written as instead.
+   *
+   * @param function {@code ite}, {@code =}, empty for the only argument, or an uninterpreted one
+   */
+  public record Applied(String function, List<Term> arguments, boolean commutative) {}
+
+  private final Function<Term, Optional<Applied>> applications;
+  private final String arraySort;
+  private boolean functions;
+
   private final StringBuilder declarations = new StringBuilder();
   private final StringBuilder body = new StringBuilder();
   private final Set<String> done = new HashSet<>();
@@ -44,15 +58,23 @@ final class SmtText {
   }
 
   SmtText(List<Term> conjuncts) {
+    this(conjuncts, _ -> Optional.empty(), true);
+  }
+
+  /** Without {@code arrays}, an array is a number that only uninterpreted functions look into. */
+  public SmtText(
+      List<Term> conjuncts, Function<Term, Optional<Applied>> applications, boolean arrays) {
+    this.applications = applications;
+    this.arraySort = arrays ? "(Array (_ BitVec 64) (_ BitVec 8))" : "(_ BitVec 64)";
     for (Term conjunct : conjuncts) {
       define(new Need(conjunct, Form.BOOL));
       body.append("(assert ").append(new Need(conjunct, Form.BOOL).name()).append(")\n");
     }
   }
 
-  String text() {
+  public String text() {
     return "(set-logic "
-        + (floats ? "QF_BVFP" : "QF_BV")
+        + (functions ? "ALL" : floats ? "QF_BVFP" : "QF_BV")
         + ")\n"
         + declarations
         + body
@@ -104,7 +126,7 @@ final class SmtText {
     };
   }
 
-  private static List<Need> parts(Need need) {
+  private List<Need> parts(Need need) {
     Term term = need.term();
     if (need.form() != natural(term)) {
       if (need.form() == Form.FLOAT && term.operator() == Operator.ITE) {
@@ -114,6 +136,10 @@ final class SmtText {
             new Need(term.operand(2), Form.FLOAT));
       }
       return List.of(new Need(term, natural(term)));
+    }
+    Optional<Applied> applied = applications.apply(term);
+    if (applied.isPresent()) {
+      return applied.get().arguments().stream().map(SmtText::argument).toList();
     }
     List<Need> result = new ArrayList<>();
     for (int i = 0; i < term.operands().size(); i++) {
@@ -144,7 +170,42 @@ final class SmtText {
     };
   }
 
-  private static String sort(Form form, int width) {
+  private static Need argument(Term term) {
+    return new Need(term, term.widthBits() == 1 ? Form.BOOL : Form.BITS);
+  }
+
+  private String application(Need need, Applied applied) {
+    List<String> arguments = parts(need).stream().map(Need::name).toList();
+    String name = applied.function();
+    if (name.isEmpty()) {
+      return arguments.getFirst();
+    }
+    if (!name.equals("ite") && !name.equals("=")) {
+      functions = true;
+      String type =
+          parts(need).stream()
+                  .map(it -> sort(it.form(), it.term().widthBits()))
+                  .collect(Collectors.joining(" ", " (", ") "))
+              + sort(need.form(), need.term().widthBits());
+      name = "|" + name + type + "|";
+      if (done.add(name)) {
+        declarations.append("(declare-fun ").append(name).append(type).append(")\n");
+      }
+    }
+    String text = "(%s %s)".formatted(name, String.join(" ", arguments));
+    if (applied.commutative()) {
+      body.append(
+          "(assert (= %s (%s %s)))\n"
+              .formatted(text, name, String.join(" ", arguments.reversed())));
+    }
+    return text;
+  }
+
+  private String sort(Form form, int width) {
+    if (width == Term.ARRAY) {
+      functions = true;
+      return arraySort;
+    }
     return switch (form) {
       case BOOL -> "Bool";
       case BITS -> "(_ BitVec " + width + ")";
@@ -163,9 +224,15 @@ final class SmtText {
       pattern(need);
       return;
     }
-    if (need.form() == natural(term)
-        && (term.operator() == Operator.VARIABLE || term.operator() == Operator.FLOAT_REM)) {
-      String name = term.operator() == Operator.VARIABLE ? term.name() : "remainder!" + term.id();
+    Optional<Applied> applied = applications.apply(term).filter(_ -> need.form() == natural(term));
+    if (applied.isPresent()) {
+      definition(need, application(need, applied.get()));
+      return;
+    }
+    boolean variable =
+        term.operator() == Operator.VARIABLE || term.operator() == Operator.ARRAY_VARIABLE;
+    if (need.form() == natural(term) && (variable || term.operator() == Operator.FLOAT_REM)) {
+      String name = variable ? term.name() : "remainder!" + term.id();
       declarations
           .append("(declare-const |")
           .append(name)
@@ -279,7 +346,9 @@ final class SmtText {
       case SIGNED_TO_FLOAT -> apply(format(width) + " RNE", term);
       case UNSIGNED_TO_FLOAT ->
           apply(format(width).replace("to_fp", "to_fp_unsigned") + " RNE", term);
-      case VARIABLE, FLOAT_REM, ARRAY_CONSTANT, ARRAY_VARIABLE, ARRAY_STORE, ARRAY_SELECT ->
+      case ARRAY_STORE -> apply("store", term);
+      case ARRAY_SELECT -> apply("select", term);
+      case VARIABLE, FLOAT_REM, ARRAY_CONSTANT, ARRAY_VARIABLE ->
           throw new IllegalArgumentException("no expression: " + term);
     };
   }

@@ -22,7 +22,7 @@ import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Unrepresented;
 
 /** The compiler's own functions, and those of math.h that are exact. */
-final class Intrinsics {
+public final class Intrinsics {
   private final Data data;
   private final TermContext terms;
   private final Accesses accesses;
@@ -159,7 +159,11 @@ final class Intrinsics {
     boolean single = name.endsWith("f") && floating.format() == Type.Format.SINGLE;
     String base = single ? name.substring(0, name.length() - 1) : name;
     Term a = data.number(arguments.getFirst());
-    Term b = data.number(arguments.getLast());
+    return exact(terms, base, a, data.number(arguments.getLast())).map(Number::new);
+  }
+
+  /** The result of such a function, by its name for {@code double}. */
+  public static Optional<Term> exact(TermContext terms, String base, Term a, Term b) {
     Term result =
         switch (base) {
           case "fabs" -> FloatSemantics.absolute(terms, a);
@@ -175,6 +179,6 @@ final class Intrinsics {
           case "fmax" -> FloatSemantics.maximum(terms, a, b);
           default -> null;
         };
-    return Optional.ofNullable(result).map(Number::new);
+    return Optional.ofNullable(result);
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -13,6 +14,7 @@ import org.farkas.base.FrontEndPass;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
+import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
@@ -38,6 +40,31 @@ public record PlainBitcode(Path bitcode, BitcodeSymbols symbols, List<Path> file
    */
   public static PlainBitcode of(Path file, List<String> clangFlags, Path scratch)
       throws IOException {
+    return of(file, clangFlags, List.of(), scratch);
+  }
+
+  /** The same with line numbers, with checks for undefined behaviour, and with unused functions. */
+  public static PlainBitcode forProofs(Path file, List<String> clangFlags, Path scratch)
+      throws IOException {
+    List<String> last = new ArrayList<>(BuildSettings.bitcodeFlags(clangFlags));
+    last.addAll(
+        List.of(
+            "-gline-tables-only",
+            "-fdebug-compilation-dir=/",
+            "-fsanitize=shift,array-bounds,vla-bound",
+            "-fsanitize-recover=shift,array-bounds,vla-bound",
+            "-fsanitize-minimal-runtime",
+            "-femit-all-decls"));
+    try {
+      return of(file, clangFlags, last, scratch);
+    } catch (DiagnosticException _) {
+      // Some unused functions of system headers do not compile.
+      return of(file, clangFlags, last.subList(0, last.size() - 1), scratch);
+    }
+  }
+
+  private static PlainBitcode of(
+      Path file, List<String> clangFlags, List<String> last, Path scratch) throws IOException {
     Language language = Language.of(file);
     ClangFlags flags = ClangFlags.withToolchain(language, clangFlags);
     Path folder = Files.createTempDirectory(scratch, "callee");
@@ -46,9 +73,10 @@ public record PlainBitcode(Path bitcode, BitcodeSymbols symbols, List<Path> file
     Path bitcode = folder.resolve("plain" + BitcodeFile.SUFFIX);
     Path rule = folder.resolve("plain.d");
     boolean asWritten = flags.target().isEmpty() && flags.inputCharset().isEmpty();
-    if (!asWritten || !compiles(() -> driver.compilePlain(file, flags.original(), bitcode, rule))) {
+    if (!asWritten
+        || !compiles(() -> driver.compilePlain(file, flags.original(), last, bitcode, rule))) {
       CheckedSources adapted = CheckedSources.of(List.of(file), driver, flags, folder, false);
-      driver.compilePlain(file, adapted.flagsFor(file), bitcode, rule);
+      driver.compilePlain(file, adapted.flagsFor(file), last, bitcode, rule);
     }
     ClangTools.loadLibraries();
     return new PlainBitcode(bitcode, BitcodeSymbols.of(bitcode), prerequisites(rule));

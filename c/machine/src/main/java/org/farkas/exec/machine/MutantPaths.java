@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,26 +66,37 @@ public final class MutantPaths {
 
   /** Holds where the result, an input object or a variable differs at the ends of two paths. */
   public Term resultsDiffer(Path original, Path mutant) {
+    return resultsDiffer(original, this, mutant);
+  }
+
+  /** The same if the second path is in another program, with the same inputs and terms. */
+  public Term resultsDiffer(Path original, MutantPaths other, Path mutant) {
     List<Term> differences = new ArrayList<>();
     Type result = original.state().frame(0).code.function().result();
     if (result instanceof Type.Int || result instanceof Type.Float) {
       int width = x.program.width(result);
       differences.add(
           differ(
-              machine.returned(original.state(), width), machine.returned(mutant.state(), width)));
+              machine.returned(original.state(), width),
+              other.machine.returned(mutant.state(), width)));
     }
     int bytes = 0;
+    Iterator<MemoryObject> partners = other.objects(mutant.state()).iterator();
     for (MemoryObject object : objects(original.state())) {
+      MemoryObject partner = partners.hasNext() ? partners.next() : null;
+      if (partner == null || partner.sizeBytes() != object.sizeBytes()) {
+        continue;
+      }
       BitSet accessed = (BitSet) original.accessed().getOrDefault(object, new BitSet()).clone();
-      accessed.or(mutant.accessed().getOrDefault(object, new BitSet()));
+      accessed.or(mutant.accessed().getOrDefault(partner, new BitSet()));
       if (original.state().memory().contents(object).isEmpty()
-          || mutant.state().memory().contents(object).isEmpty()) {
+          || mutant.state().memory().contents(partner).isEmpty()) {
         continue;
       }
       for (int at = accessed.nextSetBit(0);
           at >= 0 && bytes++ < MAX_COMPARED_BYTES;
           at = accessed.nextSetBit(at + 1)) {
-        differences.add(differ(byteAt(original, object, at), byteAt(mutant, object, at)));
+        differences.add(differ(byteAt(original, object, at), other.byteAt(mutant, partner, at)));
       }
     }
     return x.terms.any(differences.stream().filter(each -> !each.tainted()).toList());

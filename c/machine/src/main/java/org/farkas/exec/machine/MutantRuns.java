@@ -53,10 +53,16 @@ public final class MutantRuns {
   }
 
   public Original original(InputVector inputs, long maxInstructions) {
+    return original(inputs, maxInstructions, MutantRuns::showsTooLittle);
+  }
+
+  /** The same with a choice of the runs whose {@linkplain Run#end end} is read. */
+  public Original original(
+      InputVector inputs, long maxInstructions, Predicate<ConcreteRun> needsEnd) {
     Map<MemoryObject, BitSet> accessed = new HashMap<>();
     x.accessed = accessed;
     try {
-      Run run = run(inputs, NO_MUTANT, maxInstructions, MutantRuns::showsTooLittle);
+      Run run = run(inputs, NO_MUTANT, maxInstructions, needsEnd);
       InputState state = x.state.inputState();
       return new Original(
           run,

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The functions that the machine carries out by itself. */
-final class BuiltInFunctions {
+public final class BuiltInFunctions {
   private static final Set<String> PROCESS =
       Set.of("exit", "_exit", "_Exit", "quick_exit", "abort", "__assert_fail");
 
@@ -46,6 +46,11 @@ final class BuiltInFunctions {
     return ARITHMETIC.contains(name)
         || INEXACT.contains(name)
         || ALLOCATION.contains(name) && !name.equals("free");
+  }
+
+  /** Whether it is a function of {@code math.h} whose result follows from its arguments. */
+  public static boolean isMathematical(String name) {
+    return ARITHMETIC.contains(name) || INEXACT.contains(name);
   }
 
   static boolean contains(String name) {

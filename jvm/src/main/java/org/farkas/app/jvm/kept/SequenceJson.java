@@ -38,7 +38,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The scenario of a Java test; see {@code docs/internals/formats/scenarios.md}. */
 @NullMarked
-record SequenceJson(Catalog catalog) {
+public record SequenceJson(Catalog catalog) {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   /** Stands for the class under test, and a leading dot for its package. */
@@ -100,6 +100,11 @@ record SequenceJson(Catalog catalog) {
       }
     }
     return steps;
+  }
+
+  /** A test of another version of the code, for this one; empty if it does not fit. */
+  public Optional<Sequence> taken(Sequence test, Catalog from) {
+    return read(new SequenceJson(from).write(test));
   }
 
   /** Empty if the code no longer has one of its classes or members. */

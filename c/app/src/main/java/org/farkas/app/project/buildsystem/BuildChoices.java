@@ -13,11 +13,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds the compilation databases and build systems of a project, the preferred ones first. */
 @NullMarked
-final class BuildChoices {
+public final class BuildChoices {
   private BuildChoices() {}
 
   /** The databases in a folder, in its build folders, and in their subfolders. */
-  static List<Path> databases(Path folder) {
+  public static List<Path> databases(Path folder) {
     List<Path> builds =
         ProjectFiles.subfolders(folder).stream()
             .filter(each -> String.valueOf(each.getFileName()).matches("(?i).*build.*|out"))

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * to be compiled.
  */
 @NullMarked
-final class DefinitionIndex {
+public final class DefinitionIndex {
   /** A shorter word occurs in too many names by chance. */
   private static final int MIN_PART_LENGTH = 4;
 
@@ -111,7 +111,7 @@ final class DefinitionIndex {
   }
 
   /** The scopes of a symbol, and then its name. A destructor has that of its class. */
-  static List<String> names(String symbol) {
+  public static List<String> names(String symbol) {
     String name =
         Demangler.readable(symbol)
             .replaceFirst("^[\\w -]+ (for|to) ", "")

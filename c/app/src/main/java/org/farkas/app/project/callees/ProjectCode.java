@@ -70,6 +70,21 @@ public final class ProjectCode implements AutoCloseable {
     return index().hasFunction(name);
   }
 
+  /** The file that defines a function, if one of the likely ones does. */
+  public Optional<ModuleSource> definer(String symbol) {
+    return CppLinkPlan.isOfLibrary(symbol)
+        ? Optional.empty()
+        : index()
+            .candidatesForCpp(symbol)
+            .limit(3)
+            .filter(
+                it ->
+                    compiled(it)
+                        .filter(file -> file.symbols().functions().contains(symbol))
+                        .isPresent())
+            .findFirst();
+  }
+
   synchronized DefinitionIndex index() {
     if (index == null) {
       index = indexer.get();

@@ -45,6 +45,18 @@ public record ModuleOptions(
         general, sections, others, formerSettings, fixedBudgets, existing, recorded);
   }
 
+  /** The same with other flags or files. */
+  public ModuleOptions with(SourceRequest request) {
+    return new ModuleOptions(
+        general.withSource(request),
+        sections,
+        settings,
+        formerSettings,
+        fixedBudgets,
+        existing,
+        recorded);
+  }
+
   /** The same with entries only for some C++ functions. */
   public ModuleOptions only(Predicate<FunctionInfo> functions) {
     SourceRequest source = general.source();
@@ -59,7 +71,7 @@ public record ModuleOptions(
   }
 
   /** A function has the criterion and the program of its module. */
-  GenerateOptions of(String function) {
+  public GenerateOptions of(String function) {
     GenerateOptions own = sections.of(function, general);
     return own.with(Scope.FUNCTION, general.criterion(), own.strategy())
         .withSource(general.source());

@@ -157,7 +157,7 @@ public final class BitcodeReader {
       boolean model) {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
-      TypeReader types = new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module()));
+
       new NativeChecks(file).remove(name -> !name.equals(NativeChecks.NULL_ARGUMENT));
       if (path.toString().endsWith(BitcodeFile.CPP_SUFFIX)) {
         // Proofs depend on all code that may write a variable, but mutants run only through
@@ -171,24 +171,42 @@ public final class BitcodeReader {
         CppLowering.apply(file.module());
         file.dropUnused(name -> name.startsWith(CppRuntime.MODEL) && file.hasFunction(name));
       }
-      CompilerKnowledge.resolve(file.module(), types);
-      Promises.check(file);
-      Lowering.apply(file);
-      LocalNames names = LocalNames.of(file.module());
-      UninitialisedLocals uninitialised = UninitialisedLocals.mark(file, names);
-      file.run("mem2reg");
-      uninitialised.sweep();
-      ModuleContext context =
-          new ModuleContext(
-              types,
-              names,
-              uninitialised,
-              new OtherNames(file.module()),
-              internalPrefix,
-              columns,
-              elsewhere);
-      return part(file, context, model);
+      return lowered(file, internalPrefix, columns, elsewhere, model);
     }
+  }
+
+  /** Reads a file by itself, with the checks of UBSan and without the models of C++. */
+  public static Module alone(Path path, String internalPrefix) {
+    try (PointerScope _ = new PointerScope();
+        BitcodeFile file = BitcodeFile.load(path)) {
+      return lowered(file, internalPrefix, Columns.UNKNOWN, _ -> false, false).module();
+    }
+  }
+
+  private static ModuleLinker.Part lowered(
+      BitcodeFile file,
+      String internalPrefix,
+      Columns columns,
+      Predicate<String> elsewhere,
+      boolean model) {
+    TypeReader types = new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module()));
+    CompilerKnowledge.resolve(file.module(), types);
+    Promises.check(file);
+    Lowering.apply(file);
+    LocalNames names = LocalNames.of(file.module());
+    UninitialisedLocals uninitialised = UninitialisedLocals.mark(file, names);
+    file.run("mem2reg");
+    uninitialised.sweep();
+    ModuleContext context =
+        new ModuleContext(
+            types,
+            names,
+            uninitialised,
+            new OtherNames(file.module()),
+            internalPrefix,
+            columns,
+            elsewhere);
+    return part(file, context, model);
   }
 
   private static ModuleLinker.Part part(BitcodeFile file, ModuleContext context, boolean model) {

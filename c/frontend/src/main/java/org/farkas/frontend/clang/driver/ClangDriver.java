@@ -179,10 +179,12 @@ public final class ClangDriver {
    *
    * @param dependencies gets a make rule that names the user's headers
    */
-  public void compilePlain(Path file, List<String> flags, Path output, Path dependencies) {
+  public void compilePlain(
+      Path file, List<String> flags, List<String> last, Path output, Path dependencies) {
     FrontEndPass.CALLEE.count(scratch);
     List<String> command = command(flags);
     command.addAll(List.of("-O0", "-g0", "-Xclang", "-disable-O0-optnone", "-c", "-emit-llvm"));
+    command.addAll(last);
     command.addAll(List.of("-MMD", "-MT", "rule", "-MF", dependencies.toString()));
     command.addAll(List.of("-o", output.toString(), "-x", language, argument(file)));
     run(command);

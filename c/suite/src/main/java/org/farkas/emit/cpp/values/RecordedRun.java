@@ -193,7 +193,8 @@ public final class RecordedRun {
     values.remove(name);
   }
 
-  Map<Expression, Value> of(String name) {
+  /** The parts of a value. */
+  public Map<Expression, Value> of(String name) {
     return values.getOrDefault(name, Map.of());
   }
 }

@@ -1,0 +1,111 @@
+package org.farkas.app.diff.runs;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.farkas.source.CType;
+import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/** Compares the types of two versions by the names of their members, also through pointers. */
+@NullMarked
+public final class ChangedTypes {
+  private final Set<List<CType>> seen = new HashSet<>();
+  private final Set<CType.Field> hidden = Collections.newSetFromMap(new IdentityHashMap<>());
+  private boolean reinterprets;
+
+  /** Returns whether a value of one type can stand for one of the other. */
+  public boolean add(CType before, CType after) {
+    boolean fits =
+        switch (before) {
+          case CType.Enumeration old when after instanceof CType.Enumeration now -> {
+            Map<String, Long> values = new HashMap<>();
+            now.constants().forEach(it -> values.put(it.name(), it.value()));
+            reinterprets |=
+                old.constants().stream()
+                    .anyMatch(it -> values.getOrDefault(it.name(), it.value()) != it.value());
+            yield true;
+          }
+          case CType.Int old when after instanceof CType.Int now -> {
+            reinterprets |= old.signed() != now.signed() || old.widthBits() != now.widthBits();
+            yield true;
+          }
+          case CType.Floating old ->
+              after instanceof CType.Floating now && old.valueBits() == now.valueBits();
+          case CType.Pointer old when after instanceof CType.Pointer now ->
+              add(old.pointee().voidAsBytes(), now.pointee().voidAsBytes());
+          case CType.Array old when after instanceof CType.Array now ->
+              add(old.element(), now.element()) && old.count() == now.count();
+          case CType.Record old when after instanceof CType.Record now -> {
+            if (seen.add(List.of(old, now))) {
+              members(old, now);
+            }
+            yield true;
+          }
+          default ->
+              before.getClass() == after.getClass() || (before.isInteger() && after.isInteger());
+        };
+    reinterprets |= !fits && !(before instanceof CType.Array);
+    return fits;
+  }
+
+  /** Returns whether the same arguments can be passed to both. */
+  public boolean add(FunctionInfo before, FunctionInfo after) {
+    if (before.cpp().isPresent()) {
+      for (FunctionInfo.Parameter each : before.parameters()) {
+        after.parameters().stream()
+            .filter(
+                it -> it.name().equals(each.name()) && it.declaredType() instanceof CType.Pointer)
+            .forEach(it -> add(each.declaredType(), it.declaredType()));
+      }
+      reinterprets = !result(before).equals(result(after));
+      return Scenario.parameters(before).size() == Scenario.parameters(after).size();
+    }
+    add(before.type().result(), after.type().result());
+    List<CType> olds = before.type().parameters();
+    List<CType> news = after.type().parameters();
+    return olds.size() == news.size()
+        && IntStream.range(0, olds.size()).allMatch(i -> add(olds.get(i), news.get(i)));
+  }
+
+  private static Optional<String> result(FunctionInfo function) {
+    return function.cpp().flatMap(CppFunction::entry).map(it -> it.effects().resultType());
+  }
+
+  private void members(CType.Record before, CType.Record after) {
+    List<CType.Field> added = new ArrayList<>(after.fields());
+    boolean kept = true;
+    for (CType.Field old : before.fields()) {
+      Optional<CType.Field> now =
+          added.stream().filter(it -> it.name().equals(old.name())).findFirst();
+      now.ifPresent(added::remove);
+      kept &= now.isPresent() && add(old.type(), now.get().type());
+      reinterprets |= now.filter(it -> it.offsetBits() != old.offsetBits()).isPresent();
+    }
+    hidden.addAll(kept ? added : after.fields());
+    hidden.addAll(kept ? List.of() : before.fields());
+  }
+
+  /** Whether the same bits may mean something else now, which a proof would not notice. */
+  public boolean reinterprets() {
+    return reinterprets;
+  }
+
+  /** Whether a member is new, or its structure has lost one. Only the code knows what it means. */
+  boolean hides(CType.Field member) {
+    return hidden.contains(member);
+  }
+
+  boolean hidesAny() {
+    return !hidden.isEmpty();
+  }
+}

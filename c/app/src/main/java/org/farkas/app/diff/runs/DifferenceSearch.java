@@ -1,0 +1,352 @@
+package org.farkas.app.diff.runs;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.app.delivery.Masks;
+import org.farkas.app.diff.runs.Behaviour.Mismatch;
+import org.farkas.app.project.ProjectModules;
+import org.farkas.app.search.Strategies;
+import org.farkas.app.search.UnitSearches;
+import org.farkas.base.Budget;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.report.DiffReport.Difference;
+import org.farkas.report.DiffReport.Kind;
+import org.farkas.search.UnitCode;
+import org.farkas.search.UnitTask;
+import org.farkas.search.portfolio.Strategy;
+import org.farkas.search.random.SeedVectors;
+import org.farkas.search.shrink.PlainValues;
+import org.farkas.search.shrink.VectorShrinker;
+import org.farkas.source.FunctionInfo;
+import org.farkas.strategy.strengthen.NearbyInputs;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ShapeGuess;
+import org.farkas.testcase.Stop;
+import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioText;
+import org.farkas.trace.Trace;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Looks for scenarios on which two versions of a function differ: among the inputs that cover
+ * either version, among random ones, and near those. For one thread.
+ */
+@NullMarked
+public final class DifferenceSearch implements AutoCloseable {
+  private static final int BATCH = 12;
+  private static final int MAX_PARENTS = 200;
+  private static final int MAX_SHRINKING_TRIALS = 400;
+  private static final long SHRINKING_MILLIS = 1_500;
+
+  /** A function in an open module. */
+  public record Unit(ProjectModules.Open module, FunctionInfo function) {
+    public UnitCode code() {
+      return module.engine().unit(function.name(), module.options().of(function.name()).shapes());
+    }
+  }
+
+  /**
+   * What is known of the change.
+   *
+   * @param functions the affected ones, as the source models name them
+   * @param edited whether a variable has another definition
+   * @param unlinked whether a stub stands for code that matters for the comparison
+   */
+  public record Change(
+      Set<String> functions, Predicate<String> edited, Predicate<String> unlinked) {}
+
+  /** Inputs of one version, and what both have done with their scenario. */
+  private record Trial(
+      Side origin,
+      InputVector inputs,
+      Scenario scenario,
+      Behaviour was,
+      Behaviour now,
+      Map<Kind, Mismatch> mismatches) {}
+
+  private final Side before;
+  private final Side after;
+  private final Change change;
+  private final Budget whole;
+  private final SplittableRandom random;
+  private final Map<Kind, Trial> found = new EnumMap<>(Kind.class);
+  private final Set<Scenario> tried = new HashSet<>();
+  private final Set<List<Object>> paths = new HashSet<>();
+  private final List<Trial> parents = new ArrayList<>();
+  private final Deque<Trial> unsolved = new ArrayDeque<>();
+  private final Map<List<Object>, NearbyInputs> nearby = new HashMap<>();
+  private final Map<List<Object>, SeedVectors> seeds = new HashMap<>();
+  private int patience = 2;
+  private long runs;
+
+  public DifferenceSearch(Unit old, Unit current, Change change, Budget whole) {
+    SharedState state = new SharedState(old.code(), current.code(), change.edited());
+    this.change = change;
+    this.whole = whole;
+    this.random = new SplittableRandom(current.module().options().general().work().seed());
+    this.before =
+        new Side(
+            old.module(),
+            old.function(),
+            current.function(),
+            current.module().engine().source(),
+            state,
+            whole);
+    this.after =
+        new Side(
+            current.module(), current.function(), current.function(), before.source, state, whole);
+  }
+
+  public boolean hasFound() {
+    return !found.isEmpty();
+  }
+
+  /** The scenarios that both versions have run, and on which the old one is defined. */
+  public long runs() {
+    return runs;
+  }
+
+  /** Searches without a solver. */
+  public void natively(Budget budget) {
+    cover(Strategies.sweep(false), budget.slice(budget.remainingMillis() / 2));
+    int rounds = 0;
+    do {
+      vary(budget);
+    } while (++rounds < BATCH && !budget.exhausted());
+  }
+
+  /** Searches with the solvers too, until shortly after the first difference. */
+  public void thoroughly(Budget budget) {
+    long millis = budget.remainingMillis();
+    solve(budget.slice(millis / 6));
+    cover(Strategies.named(Strategies.DEFAULT), budget.slice(millis / (hasFound() ? 6 : 2)));
+    if (!hasFound() && after.hidesData()) {
+      cover(Strategies.SEQUENCES, budget.slice(millis / 4));
+    }
+    for (int idle = 0; idle < BATCH && !budget.exhausted() && !hasFound(); ) {
+      int known = tried.size();
+      solve(budget.slice(millis / 8));
+      Budget slice = budget.slice(millis / 8);
+      do {
+        vary(slice);
+      } while (tried.size() > known && !slice.exhausted() && !hasFound());
+      idle = tried.size() > known ? 0 : idle + 1;
+    }
+  }
+
+  private void cover(Strategy strategy, Budget budget) {
+    long millis = budget.remainingMillis() / 2;
+    for (Side side : List.of(after, before)) {
+      side.covering(strategy, change.functions(), whole.slice(millis))
+          .forEach(it -> offer(side, it));
+    }
+  }
+
+  private void vary(Budget budget) {
+    Side side = random.nextBoolean() ? before : after;
+    List<UnitTask> tasks = List.copyOf(side.tasks.values());
+    UnitTask task =
+        tasks.get(side.hidesData() || random.nextInt(4) == 0 ? random.nextInt(tasks.size()) : 0);
+    ShapeGuess guess = random.nextBoolean() ? ShapeGuess.FIRST : ShapeGuess.ROOMY;
+    SeedVectors vectors =
+        seeds.computeIfAbsent(
+            List.of(side, task.function().name(), guess),
+            _ -> SeedVectors.of(task, guess, random.nextLong()));
+    Stream.generate(vectors::next)
+        .limit(BATCH)
+        .takeWhile(_ -> !budget.exhausted())
+        .forEach(it -> offer(side, it));
+    if (!parents.isEmpty()) {
+      Trial parent = parents.get(random.nextInt(parents.size()));
+      near(parent.origin(), parent.inputs())
+          .varied(parent.inputs(), parents.get(random.nextInt(parents.size())).inputs())
+          .limit(BATCH)
+          .takeWhile(_ -> !budget.exhausted())
+          .forEach(it -> offer(parent.origin(), it));
+    }
+  }
+
+  private NearbyInputs near(Side side, InputVector inputs) {
+    return nearby.computeIfAbsent(
+        List.of(side, inputs.layout().function()), _ -> new NearbyInputs(side.taskOf(inputs)));
+  }
+
+  private void solve(Budget budget) {
+    while (!unsolved.isEmpty() && !budget.exhausted()) {
+      Trial each = unsolved.remove();
+      InputVector old = each.was().inputs();
+      near(after, each.now().inputs())
+          .solved(each.now().inputs(), before.taskOf(old), old, budget)
+          .forEach(it -> offer(after, it));
+    }
+  }
+
+  private void offer(Side origin, InputVector inputs) {
+    origin
+        .scenario(inputs)
+        .filter(tried::add)
+        .flatMap(it -> run(origin, inputs, it, false))
+        .ifPresent(
+            trial -> {
+              runs += trial.was().faults() ? 0 : 1;
+              if (!trial.was().faults()
+                  && parents.size() < MAX_PARENTS
+                  && paths.add(List.of(words(trial.was()), words(trial.now())))) {
+                parents.add(trial);
+                unsolved.add(trial);
+              }
+              boolean endless =
+                  trial.was().ending() == Behaviour.Ending.ENDLESS
+                      || trial.now().ending() == Behaviour.Ending.ENDLESS;
+              for (Kind kind : trial.mismatches().keySet()) {
+                if (!found.containsKey(kind) && (!endless || (!hasFound() && patience-- > 0))) {
+                  smallest(trial, kind).ifPresent(it -> found.put(kind, it));
+                }
+              }
+            });
+  }
+
+  /** Which marks a run has passed, and whether once, twice or more often. */
+  private static Map<Integer, Integer> words(Behaviour behaviour) {
+    Trace trace = behaviour.run().trace();
+    Map<Integer, Integer> counts = new HashMap<>();
+    IntStream.range(0, trace.size())
+        .forEach(i -> counts.merge(trace.word(i), 1, (count, _) -> Math.min(count + 1, 3)));
+    return counts;
+  }
+
+  /** Shrinks an example, and runs it once more. A run that is merely long ends by then. */
+  private Optional<Trial> smallest(Trial trial, Kind kind) {
+    Side side = trial.origin();
+    Budget budget = whole.slice(SHRINKING_MILLIS);
+    BiFunction<InputVector, Boolean, Optional<Trial>> showing =
+        (inputs, patient) ->
+            side.scenario(inputs)
+                .flatMap(it -> run(side, inputs, it, patient))
+                .filter(
+                    it ->
+                        it.mismatches().containsKey(kind)
+                            && it.was().ending() == trial.was().ending()
+                            && it.now().ending() == trial.now().ending());
+    return showing.apply(
+        new VectorShrinker(
+                trial.inputs(),
+                new PlainValues(side.taskOf(trial.inputs()).options()),
+                it -> !budget.exhausted() && showing.apply(it, false).isPresent(),
+                MAX_SHRINKING_TRIALS)
+            .shrink(),
+        true);
+  }
+
+  private Optional<Trial> run(Side origin, InputVector inputs, Scenario scenario, boolean patient) {
+    return after
+        .inputs(scenario)
+        .flatMap(
+            current ->
+                before
+                    .inputs(scenario)
+                    .flatMap(it -> before.run(it, patient))
+                    .filter(was -> was.ending() != Behaviour.Ending.UNDEFINED && isComparable(was))
+                    .flatMap(
+                        was ->
+                            after
+                                .run(current, patient)
+                                .filter(this::isComparable)
+                                .map(
+                                    now -> {
+                                      Map<Kind, Mismatch> all = was.against(now);
+                                      if (all.isEmpty()) {
+                                        order(was, now).ifPresent(it -> all.put(Kind.CALLS, it));
+                                      }
+                                      return new Trial(origin, inputs, scenario, was, now, all);
+                                    })));
+  }
+
+  private boolean isComparable(Behaviour behaviour) {
+    return behaviour.run().stubCalls().entrySet().stream()
+        .noneMatch(it -> it.getValue() > 0 && change.unlinked().test(it.getKey()));
+  }
+
+  /** Native runs that stop in each call show whether the same commands come in another order. */
+  private Optional<Mismatch> order(Behaviour was, Behaviour now) {
+    if (was.commands().equals(now.commands())
+        || !was.run().stubCalls().equals(now.run().stubCalls())
+        || !was.commands().stream()
+            .sorted()
+            .toList()
+            .equals(now.commands().stream().sorted().toList())) {
+      return Optional.empty();
+    }
+    Function<Behaviour, String> text =
+        it -> it.commands().stream().map(ScenarioText::stub).collect(Collectors.joining(" "));
+    return IntStream.rangeClosed(1, BATCH)
+        .mapToObj(Stop::inStubCall)
+        .filter(
+            stop ->
+                !before
+                    .runner
+                    .run(was.inputs().with(stop), UnitSearches.TEST_TIMEOUT_MILLIS)
+                    .stubCalls()
+                    .equals(
+                        after
+                            .runner
+                            .run(now.inputs().with(stop), UnitSearches.TEST_TIMEOUT_MILLIS)
+                            .stubCalls()))
+        .findFirst()
+        .map(
+            _ ->
+                new Mismatch(
+                    Kind.CALLS, "the order of calls", text.apply(was), text.apply(now), false));
+  }
+
+  /** The smallest example of each kind. */
+  public List<Example> examples() {
+    List<Example> all = new ArrayList<>();
+    found.forEach(
+        (kind, trial) -> {
+          Mismatch it = Objects.requireNonNull(trial.mismatches().get(kind));
+          Difference difference =
+              new Difference(
+                  kind, ScenarioText.of(trial.scenario()), it.what(), it.was(), it.now(), "");
+          Behaviour passing = kind == Kind.FIXED_FAULT ? trial.now() : trial.was();
+          String unit = passing.inputs().kind().unit();
+          EmissionTest test =
+              EmissionTest.of(
+                  unit + "_" + kind.name().toLowerCase(Locale.ROOT),
+                  unit + ": " + kind,
+                  passing.inputs(),
+                  passing.run(),
+                  List.of(difference.text()));
+          all.add(
+              new Example(
+                  difference,
+                  test.skipping(Masks.of(passing.unknown())),
+                  it.predicted(),
+                  after.hidesData()));
+        });
+    return all;
+  }
+
+  @Override
+  public void close() {
+    before.close();
+    after.close();
+  }
+}

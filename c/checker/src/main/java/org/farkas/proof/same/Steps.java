@@ -1,0 +1,156 @@
+package org.farkas.proof.same;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.farkas.exec.library.ForeignCode;
+import org.farkas.exec.semantics.Meaning;
+import org.farkas.expr.Term;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.Operands;
+import org.farkas.ir.Type;
+import org.farkas.ir.Value;
+import org.farkas.proof.invariant.FlatRegisters;
+import org.farkas.proof.query.SmtText;
+import org.farkas.proof.value.Unrepresented;
+import org.jspecify.annotations.NullMarked;
+
+/** Executes the instructions that are no calls. */
+@NullMarked
+record Steps(Run run, Addresses addresses, Storage storage) {
+  Word value(State state, Value value) {
+    return value instanceof Value.Register it
+        ? state.register(it.index())
+        : addresses.constant(value);
+  }
+
+  /** An operand that must have a value (C11 6.3.2.1p2). */
+  Word used(State state, Value value) {
+    Word word = value(state, value);
+    run.prefer(state, run.terms.not(word.unset()));
+    return new Word(word.bits(), run.terms.bool(false), word.area());
+  }
+
+  Term number(State state, Value value) {
+    return run.released(used(state, value));
+  }
+
+  /**
+   * Something that other code sees. It depends on all earlier ones and on memory, may change any
+   * memory, and may not return.
+   */
+  Term event(State state, String name, List<Term> arguments, int width) {
+    Term world = run.symbols.apply(name, Long.SIZE, withSurroundings(state, arguments));
+    run.stop(state, run.symbols.apply("stops", 1, world), world);
+    state.cells.put(State.WORLD, world);
+    state.cells.put(State.MEMORY, run.symbols.apply("memory after", Term.ARRAY, world));
+    return run.symbols.apply("result", width, world);
+  }
+
+  static List<Term> withSurroundings(State state, List<Term> arguments) {
+    return Stream.concat(
+            Stream.of(state.cell(State.WORLD), state.cell(State.MEMORY)), arguments.stream())
+        .toList();
+  }
+
+  /** Returns the result; any value if there is none. */
+  Word execute(State state, Instruction instruction) {
+    if (instruction instanceof Instruction.Unsupported it) {
+      throw new Unrepresented(it.reason());
+    }
+    int width = instruction.defines().map(it -> run.width(it.type())).orElse(1);
+    return switch (instruction) {
+      case Instruction it when ForeignCode.isVolatile(it) ->
+          run.word(
+              event(
+                  state,
+                  "volatile " + width,
+                  Operands.of(it).stream().map(each -> number(state, each)).toList(),
+                  width));
+      case Instruction.Load it ->
+          storage.load(state, aligned(state, it.address(), it.alignBytes()), it.result().type());
+      case Instruction.Store it -> {
+        Word address = aligned(state, it.address(), it.alignBytes());
+        storage.store(state, address, it.value().type(), number(state, it.value()));
+        yield address;
+      }
+      case Instruction.Uninitialised _ ->
+          new Word(run.symbols.named("unset", width), run.terms.bool(true), Optional.empty());
+      case Instruction.Freeze it -> value(state, it.operand());
+      case Instruction.Select it ->
+          run.choose(
+              number(state, it.condition()),
+              value(state, it.whenTrue()),
+              value(state, it.whenFalse()));
+      case Instruction.ExtractMember it ->
+          run.word(
+              run.terms.extract(
+                  number(state, it.aggregate()),
+                  position(it.aggregate().type(), it.path()),
+                  width));
+      case Instruction it when FlatRegisters.computes(it) -> computed(state, it, width);
+      default -> throw new Unrepresented("arithmetic on vectors, complex numbers or long double");
+    };
+  }
+
+  private Word aligned(State state, Value pointer, int alignment) {
+    Word address = used(state, pointer);
+    storage.checkAlignment(state, address, alignment);
+    return address;
+  }
+
+  private int position(Type type, List<Integer> path) {
+    if (path.isEmpty()) {
+      return 0;
+    }
+    List<Type> members = ((Type.Aggregate) type).members();
+    return members.stream().limit(path.getFirst()).mapToInt(run::width).sum()
+        + position(members.get(path.getFirst()), path.subList(1, path.size()));
+  }
+
+  private Word computed(State state, Instruction instruction, int width) {
+    List<Word> operands = Operands.of(instruction).stream().map(it -> used(state, it)).toList();
+    Word first = operands.getFirst();
+    boolean keepsArea =
+        instruction instanceof Instruction.PointerAdd
+            || (instruction instanceof Instruction.Compare it
+                && (first.area().equals(operands.getLast().area())
+                    || it.right() instanceof Value.Null));
+    List<Term> bits =
+        operands.stream().map(it -> keepsArea ? it.bits() : run.released(it)).toList();
+    Meaning meaning = FlatRegisters.meaning(run.symbols.data, instruction, bits);
+    meaning.requirements().forEach(it -> run.require(state, it.holds()));
+    return switch (instruction) {
+      case Instruction.PointerAdd it -> {
+        if (it.inBounds()) {
+          storage.checkStep(state, first, first.with(meaning.result()));
+        }
+        yield first.with(meaning.result());
+      }
+      case Instruction.FloatBinary it -> {
+        boolean commutes =
+            it.operator() == Instruction.FloatOperator.ADD
+                || it.operator() == Instruction.FloatOperator.MUL;
+        List<Term> ordered =
+            commutes ? bits.stream().sorted(Comparator.comparingInt(Term::id)).toList() : bits;
+        yield floating(
+            new SmtText.Applied("float" + it.operator(), ordered, commutes),
+            width,
+            meaning.result());
+      }
+      case Instruction.Convert it when it.conversion().name().contains("FLOAT") ->
+          floating(
+              new SmtText.Applied(it.conversion().name(), bits, false), width, meaning.result());
+      default -> run.word(meaning.result());
+    };
+  }
+
+  Word floating(SmtText.Applied operation, int width, Term exact) {
+    return run.word(
+        exact.isConstant()
+            ? exact
+            : run.symbols.meaning(
+                run.symbols.of(operation, width), Symbols.Level.FLOATS, () -> exact));
+  }
+}

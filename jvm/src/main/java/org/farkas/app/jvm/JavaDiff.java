@@ -1,0 +1,194 @@
+package org.farkas.app.jvm;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.farkas.app.diff.DiffJob;
+import org.farkas.base.Background;
+import org.farkas.base.Budget;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
+import org.farkas.job.project.FileFilter;
+import org.farkas.jvm.classes.MethodGraph;
+import org.farkas.report.DiffReport.Compared;
+import org.farkas.report.DiffReport.Place;
+import org.farkas.report.SideBySide;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * {@code farkas diff} for Java: builds copies of both versions, and chooses the methods to compare.
+ */
+@NullMarked
+public final class JavaDiff {
+  final DiffJob job;
+  final JavaOptions options;
+  final JavaCode before;
+  final JavaCode after;
+  final MethodGraph was;
+  final MethodGraph now;
+  final Set<String> edited;
+  final Set<String> affected;
+
+  private final Set<String> uncertain;
+
+  private JavaDiff(DiffJob job, JavaOptions options, JavaCode before, JavaCode after) {
+    this.job = job;
+    this.options = options;
+    this.before = before;
+    this.after = after;
+    this.was = new MethodGraph(before.ownEntries());
+    this.now = new MethodGraph(after.ownEntries());
+    this.edited = now.editedSince(was);
+    this.affected = now.reaching(edited, was);
+    this.uncertain = now.uncertain(affected, was);
+  }
+
+  public static void run(DiffJob job, JavaInput input, Settings settings) {
+    JavaOptions options =
+        JavaSettings.options(settings.filter(it -> !it.option().equals(Options.CRITERION)));
+    FileFilter filter =
+        new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
+    Path path = ProjectFiles.real(input.path().orElseThrow());
+    List<Path> oldLibraries =
+        input.classPath().stream()
+            .map(
+                it ->
+                    Optional.of(job.versions.old(ProjectFiles.real(it)))
+                        .filter(Files::exists)
+                        .orElse(it))
+            .toList();
+    try (Background<JavaCode> old =
+            Background.start(
+                "old build", () -> built(job.versions.old(path), oldLibraries, _ -> {}));
+        JavaCode after =
+            built(
+                job.versions.copyOfCurrent(path),
+                input.classPath(),
+                it -> job.user.note(job.versions.shown(it)));
+        JavaCode before = old.result()) {
+      new JavaDiff(job, options, before, after).compare(filter);
+    }
+  }
+
+  private static JavaCode built(Path path, List<Path> libraries, Consumer<String> notes) {
+    return new JavaCode(
+        new JavaInput(Optional.of(path), Optional.empty(), libraries),
+        JavaCode.BuildUse.PREFERRED,
+        notes);
+  }
+
+  private void compare(FileFilter filter) {
+    Map<String, JavaCode.Entry> olds = entries(before, filter);
+    Map<String, JavaCode.Entry> news = entries(after, filter);
+    List<ClassDiff> classes = new ArrayList<>();
+    olds.forEach(
+        (name, entry) ->
+            methods(was, name)
+                .forEach(
+                    (key, method) -> {
+                      if (method.isPublic()
+                          && Optional.ofNullable(now.methods.get(key))
+                              .filter(MethodGraph.Method::isPublic)
+                              .isEmpty()
+                          && !now.offers(method)) {
+                        job.add(Compared.removed(place(before, entry, method)));
+                      }
+                    }));
+    news.forEach(
+        (name, entry) -> {
+          Path file = file(after, entry);
+          Set<Integer> lines =
+              job.changed.contains(file)
+                  ? SideBySide.of(job.versions.old(file), file).changedLines()
+                  : Set.of();
+          Map<String, Place> chosen = new LinkedHashMap<>();
+          methods(now, name)
+              .forEach(
+                  (key, method) -> {
+                    Place place = place(after, entry, method);
+                    boolean retyped = !Collections.disjoint(lines, method.lines());
+                    if (!was.methods.containsKey(key)) {
+                      job.added(place);
+                      if (was.offers(method)) {
+                        job.add(
+                            Compared.open(
+                                place,
+                                "it replaces an inherited method, and is compared only through its"
+                                    + " callers",
+                                Map.of()));
+                      }
+                    } else if (method.node().instructions.size() > 0
+                        && (affected.contains(key) || (retyped && uncertain.contains(key)))) {
+                      chosen.put(key, place);
+                    } else if (retyped) {
+                      job.add(
+                          Compared.same(
+                              place,
+                              "its bytecode is the same, and so is all that it can reach",
+                              ""));
+                    }
+                  });
+          methods(was, name)
+              .forEach(
+                  (key, method) -> {
+                    if (!now.methods.containsKey(key) && now.offers(method)) {
+                      job.add(
+                          Compared.open(
+                              place(after, entry, method),
+                              "it is inherited now, and is compared only through its callers",
+                              Map.of()));
+                    }
+                  });
+          JavaCode.Entry old = olds.get(name);
+          if (old != null && chosen.values().stream().anyMatch(it -> job.wants(it.name()))) {
+            classes.add(new ClassDiff(this, old, entry, chosen, lines));
+          }
+        });
+    long start = job.whole.nowMillis();
+    job.forAll(
+        classes.stream().filter(ClassDiff::isEdited).toList(),
+        it -> it.entry().name(),
+        it -> it.run(job.whole));
+    Budget rest = job.forCallers(start);
+    job.forAll(
+        classes.stream().filter(it -> !it.isEdited()).toList(),
+        it -> it.entry().name(),
+        it -> it.run(rest));
+  }
+
+  private Map<String, JavaCode.Entry> entries(JavaCode code, FileFilter filter) {
+    Map<String, JavaCode.Entry> all = new TreeMap<>();
+    for (JavaCode.Entry each : code.classes()) {
+      if (JavaProject.isChosen(filter, code.fromRoot(each.source()), each.name())) {
+        all.put(each.name(), each);
+        job.read(file(code, each));
+      }
+    }
+    return all;
+  }
+
+  /** Those of a top-level class, and of the classes in it. */
+  private static Map<String, MethodGraph.Method> methods(MethodGraph graph, String name) {
+    String owner = name.replace('.', '/');
+    return graph.methods.subMap(owner + "$", owner + "/");
+  }
+
+  private Path file(JavaCode code, JavaCode.Entry entry) {
+    return job.versions.current(
+        code.root().resolve(code.sourceOf(entry)).toAbsolutePath().normalize());
+  }
+
+  private Place place(JavaCode code, JavaCode.Entry entry, MethodGraph.Method method) {
+    return job.place(
+        method.title(), file(code, entry), method.lines().isEmpty() ? 0 : method.lines().first());
+  }
+}
