@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.diff.DiffJob;
@@ -17,7 +18,6 @@ import org.farkas.jvm.classes.MethodGraph;
 import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.suite.VersionOracle;
 import org.farkas.jvm.suite.VersionSearch;
-import org.farkas.jvm.trial.Suite;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Difference;
 import org.farkas.report.DiffReport.Kind;
@@ -86,16 +86,13 @@ record ClassDiff(
                   results.put(
                       it.key(),
                       search.compare(it, time.slice(job.millis(nearest.contains(it.key()))))));
-      Map<String, String> tests =
+      Map<VersionOracle.Example, String> tests =
           OptionalStep.get(
                   "writing the tests",
                   job.user.warningOfFailures(entry.name(), Progress.NONE),
-                  search::suite)
-              .orElse(Suite.EMPTY)
-              .sources();
-      tests.forEach((path, text) -> job.store(TESTS + path, text));
-      methods.forEach(
-          (key, place) -> job.add(verdict(key, place, results, after.unit(), tests.keySet())));
+                  () -> search.write((path, text) -> job.store(TESTS + path, text)))
+              .orElse(Map.of());
+      methods.forEach((key, place) -> job.add(verdict(key, place, results, after.unit(), tests)));
     }
   }
 
@@ -103,19 +100,28 @@ record ClassDiff(
     return new VersionSearch.Version(open.catalog(), open.goals(), open.launcher());
   }
 
-  /** A method that tests cannot call has the results of the callers that have run it. */
+  /**
+   * A method that tests cannot call has the results of the callers that have run it. A constructor
+   * also has those of the unchanged methods that read its fields.
+   */
   private Compared verdict(
       String key,
       Place place,
       Map<String, VersionSearch.Result> results,
       ClassUnit unit,
-      Set<String> tests) {
+      Map<VersionOracle.Example, String> tests) {
     MethodGraph.Method method = Objects.requireNonNull(project.now.methods.get(key));
     Set<String> callers =
-        results.containsKey(key) ? Set.of(key) : project.now.reaching(List.of(key), project.was);
+        results.containsKey(key)
+                && !(method.node().name.equals("<init>") && project.edited.contains(key))
+            ? Set.of(key)
+            : project.now.reaching(List.of(key), project.was);
     BitSet probes = new BitSet();
     long runs = 0;
     for (String caller : callers) {
+      if (!caller.equals(key) && results.containsKey(key) && project.edited.contains(caller)) {
+        continue;
+      }
       VersionSearch.Result result =
           results.getOrDefault(caller, new VersionSearch.Result(List.of(), 0, new BitSet()));
       List<Difference> differences =
@@ -133,14 +139,7 @@ record ClassDiff(
                           it.what(),
                           it.was(),
                           it.now(),
-                          tests.stream()
-                              .filter(
-                                  path ->
-                                      path.endsWith(Suite.FINDINGS_SUFFIX + ".java")
-                                          == (it.kind() == VersionOracle.Kind.FIXED_FAULT))
-                              .findFirst()
-                              .map(TESTS::concat)
-                              .orElse("")))
+                          Optional.ofNullable(tests.get(it)).map(TESTS::concat).orElse("")))
               .toList();
       if (!differences.isEmpty()) {
         return Compared.different(

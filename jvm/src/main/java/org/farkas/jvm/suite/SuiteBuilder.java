@@ -21,6 +21,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.Strengthening;
@@ -330,7 +331,9 @@ public final class SuiteBuilder {
       classes.forEach((path, source) -> sources.put(path, text(source)));
       Suite suite = trial.ofNew(sources);
       DebugLog.log("suite trial of %d tests; compile errors: %s", tests.size(), suite.problems());
-      if (suite.problems().isEmpty() && suite.tests().stream().noneMatch(Suite.Test::failed)) {
+      List<Suite.Test> failing =
+          suite.tests().stream().filter(it -> it.failed() && !capturesOutput(it, classes)).toList();
+      if (suite.problems().isEmpty() && failing.isEmpty()) {
         for (Suite.Test each : suite.tests()) {
           List<Candidate> rows =
               Objects.requireNonNull(classes.get(each.path()))
@@ -358,16 +361,23 @@ public final class SuiteBuilder {
                           .flatMap(source -> source.at(each.line())),
                       tests));
       runs += suite.problems().isEmpty() ? 1 : 0;
-      for (Suite.Test each : suite.tests()) {
-        if (each.failed()) {
-          failed(
-              each,
-              Objects.requireNonNull(classes.get(each.path())),
-              tests,
-              runs <= LENIENT_TRIALS);
-        }
+      for (Suite.Test each : failing) {
+        failed(
+            each, Objects.requireNonNull(classes.get(each.path())), tests, runs <= LENIENT_TRIALS);
       }
     }
+  }
+
+  /** The sandbox refuses {@code System.setOut}, so such a test of a difference is only compiled. */
+  private static boolean capturesOutput(Suite.Test run, Map<String, TestClassSource> classes) {
+    return run.result().detail().equals(StopReasons.SETTINGS)
+        && Objects.requireNonNull(classes.get(run.path()))
+            .named(run.method())
+            .orElseThrow()
+            .first()
+            .checks()
+            .stream()
+            .anyMatch(it -> it.moment() == Check.Moment.OUTPUT);
   }
 
   private String text(TestClassSource source) {

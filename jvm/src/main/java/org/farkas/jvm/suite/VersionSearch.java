@@ -3,6 +3,7 @@ package org.farkas.jvm.suite;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -69,7 +72,7 @@ public final class VersionSearch implements AutoCloseable {
   private final SplittableRandom random;
   private final VersionOracle checks;
   private final List<Sequence> seeds = new ArrayList<>();
-  private final List<TestCase> tests = new ArrayList<>();
+  private final List<Failure> failures = new ArrayList<>();
   private final ClassSearch search;
   private final RegressionOracle oracle;
   private final Shrinker.Tools tools;
@@ -205,7 +208,7 @@ public final class VersionSearch implements AutoCloseable {
         }
       }
     }
-    found.values().forEach(it -> tests.add(it.test()));
+    failures.addAll(found.values());
     return new Result(found.values().stream().map(Failure::example).toList(), runs, probes);
   }
 
@@ -287,13 +290,31 @@ public final class VersionSearch implements AutoCloseable {
     }
   }
 
-  /** The tests of all examples, which pass on the old version. */
-  public Suite suite() {
-    return tests.isEmpty()
-        ? Suite.EMPTY
-        : new SuiteBuilder(before.catalog(), before.goals(), before.launcher(), false)
-            .adding(new Additions(Map.of(), _ -> false, true))
-            .tried(new ArrayList<>(tests), oracle.staticWrites());
+  /**
+   * Passes on the path and the text of each test class, and returns the path for each example that
+   * has a test.
+   */
+  public Map<Example, String> write(BiConsumer<String, String> files) {
+    SuiteBuilder builder =
+        new SuiteBuilder(before.catalog(), before.goals(), before.launcher(), false)
+            .adding(new Additions(Map.of(), _ -> false, true));
+    Suite suite =
+        failures.isEmpty()
+            ? Suite.EMPTY
+            : builder.tried(
+                failures.stream()
+                    .map(Failure::test)
+                    .collect(Collectors.toCollection(ArrayList::new)),
+                oracle.staticWrites());
+    suite.sources().forEach(files);
+    Map<Example, String> paths = new HashMap<>();
+    for (Suite.Test test : suite.tests()) {
+      List<Sequence> rows = Objects.requireNonNull(builder.origins().get(test.title())).rows();
+      failures.stream()
+          .filter(it -> rows.contains(it.test().run().sequence()))
+          .forEach(it -> paths.put(it.example(), test.path()));
+    }
+    return paths;
   }
 
   @Override

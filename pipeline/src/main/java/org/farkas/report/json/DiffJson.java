@@ -27,7 +27,7 @@ public final class DiffJson {
     return JsonText.of(
         json -> {
           json.writeStartObject();
-          json.writeNumberField("formatVersion", 1);
+          json.writeNumberField("format", 1);
           json.writeStringField("old", report.old());
           JsonText.objects(json, "functions", report.functions(), it -> function(json, it));
           RecordJson.write(json, "added", report.added());

@@ -86,25 +86,60 @@ final class Storage {
     }
     int bytes = Math.ceilDiv(value.widthBits(), 8);
     access(state, address, bytes, true);
-    Term before = state.cell(cell(address));
-    Term wide = terms.convert(Operator.ZERO_EXTEND, value, 8 * bytes);
     state.cells.put(
         cell(address),
-        symbols.meaning(
-            symbols.apply("written", Term.ARRAY, before, address.bits(), wide),
-            Level.INTEGERS,
-            () -> {
-              Term after = before;
-              for (int i = 0; i < bytes; i++) {
-                after =
-                    terms.make(
-                        Operator.ARRAY_STORE,
-                        after,
-                        index(address.bits(), i),
-                        terms.extract(wide, 8 * i, 8));
-              }
-              return after;
-            }));
+        written(
+            state.cell(cell(address)),
+            address.bits(),
+            terms.convert(Operator.ZERO_EXTEND, value, 8 * bytes)));
+  }
+
+  /**
+   * Sorts writes that cannot overlap, and drops overwritten ones, so that most queries need no
+   * arrays.
+   */
+  private Term written(Term memory, Term address, Term value) {
+    int bytes = value.widthBits() / 8;
+    List<Term> last =
+        symbols
+            .applicationOf(memory)
+            .filter(it -> it.function().equals("written"))
+            .map(SmtText.Applied::arguments)
+            .orElse(List.of());
+    if (!last.isEmpty()
+        && last.get(1).equals(address)
+        && last.get(2).widthBits() <= value.widthBits()) {
+      return written(last.getFirst(), address, value);
+    }
+    if (!last.isEmpty() && last.get(1).id() > address.id() && misses(last, address, bytes)) {
+      return appended(written(last.getFirst(), address, value), last.get(1), last.get(2));
+    }
+    return appended(memory, address, value);
+  }
+
+  private Term appended(Term memory, Term address, Term value) {
+    return symbols.meaning(
+        symbols.apply("written", Term.ARRAY, memory, address, value),
+        Level.INTEGERS,
+        () -> {
+          Term after = memory;
+          for (int i = 0; i < value.widthBits() / 8; i++) {
+            after =
+                terms.make(
+                    Operator.ARRAY_STORE, after, index(address, i), terms.extract(value, 8 * i, 8));
+          }
+          return after;
+        });
+  }
+
+  /**
+   * Whether a write, given by its memory, address and value, is known to leave some bytes alone.
+   */
+  private boolean misses(List<Term> write, Term address, int bytes) {
+    Area own = variables.get(address);
+    Area other = variables.get(write.get(1));
+    return (own != null && other != null && !own.equals(other))
+        || addresses.apart(address, bytes, write.get(1), write.get(2).widthBits() / 8).isTrue();
   }
 
   /** The type as which a block is loaded and stored. */
@@ -213,7 +248,7 @@ final class Storage {
                     holds("valid", state, symbols.plus(to.bits(), -1), 1))));
   }
 
-  /** Looks through the writes whose distance is known, so that most queries need no arrays. */
+  /** Looks through the writes whose distance is known. */
   private Term read(Term memory, Term address, int bytes) {
     List<Object> key = List.of(memory, address, bytes);
     Term value = reads.get(key);
@@ -253,19 +288,16 @@ final class Storage {
     if (!last.function().equals("written")) {
       return Optional.empty();
     }
+    if (misses(parts, address, bytes)) {
+      return Optional.of(read(parts.getFirst(), address, bytes));
+    }
     Term distance = Terms.difference(terms, address, parts.get(1));
     if (!distance.isConstant()) {
-      Area own = variables.get(address);
-      Area other = variables.get(parts.get(1));
-      return own != null && other != null && !own.equals(other)
-          ? Optional.of(read(parts.getFirst(), address, bytes))
-          : Optional.empty();
+      return Optional.empty();
     }
     long at = Bits.signed(distance.value(), distance.widthBits());
     int size = parts.get(2).widthBits() / 8;
-    if (at >= size || at <= -bytes) {
-      return Optional.of(read(parts.getFirst(), address, bytes));
-    }
+
     return Optional.of(
         at >= 0 && at + bytes <= size
             ? terms.extract(parts.get(2), 8 * (int) at, 8 * bytes)

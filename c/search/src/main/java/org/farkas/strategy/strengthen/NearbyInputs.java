@@ -96,8 +96,8 @@ public final class NearbyInputs {
                       ? Stream.of(one.get().state().inputs(model.overriddenBy(found)))
                       : Stream.empty())
           .toList();
-    } catch (IllegalArgumentException e) {
-      DebugLog.failure("the versions have inputs of different types", e);
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      DebugLog.failure("one model does not fit the inputs of both versions", e);
       return List.of();
     }
   }

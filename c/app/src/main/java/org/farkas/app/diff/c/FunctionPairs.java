@@ -162,11 +162,9 @@ final class FunctionPairs {
             .distinct()
             .toList();
     ChangedTypes types = new ChangedTypes();
-    boolean callable = types.add(old, now) && old.callable() && now.callable();
+    boolean callable = types.add(old, now);
     boolean resigned =
-        now.cpp().isPresent()
-            ? old.callable() && now.callable() && types.reinterprets()
-            : !signs(old).equals(signs(now));
+        now.cpp().isPresent() ? types.reinterprets() : !signs(old).equals(signs(now));
     boolean edited =
         resigned
             || symbols.stream().anyMatch(module.changes.edited()::contains)

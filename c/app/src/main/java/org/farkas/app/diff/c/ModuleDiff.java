@@ -37,7 +37,6 @@ import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.ir.Definition;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Difference;
-import org.farkas.report.DiffReport.Kind;
 import org.farkas.report.DiffReport.Place;
 import org.farkas.report.DiffReport.Verdict;
 import org.farkas.report.console.Phrases;
@@ -330,6 +329,7 @@ final class ModuleDiff {
     if (time.exhausted() || proofs.isFinal(pair)) {
       return;
     }
+    verdicts.put(pair, proofs.same(pair).orElse(proofs.open(pair, 0, "its search has failed")));
     String obstacle =
         pair.after()
             .cpp()
@@ -375,20 +375,15 @@ final class ModuleDiff {
   }
 
   private void confirm(List<Pair> pairs, Open before, Open after) {
-    Map<Boolean, List<Example>> fixes =
-        pairs.stream()
-            .flatMap(it -> examples.getOrDefault(it, List.of()).stream())
-            .collect(Collectors.partitioningBy(it -> it.difference().kind() == Kind.FIXED_FAULT));
     Map<String, Difference> confirmed =
         project.tests.write(
-            fixes.getOrDefault(false, List.of()), before, project.before.project.root(), true);
-    confirmed.putAll(
-        project.tests.write(
-            fixes.getOrDefault(true, List.of()), after, project.after.project.root(), false));
+            pairs.stream().flatMap(it -> examples.getOrDefault(it, List.of()).stream()).toList(),
+            before,
+            after);
     examples.forEach(
         (pair, own) -> {
           List<Difference> differences =
-              own.stream().flatMap(it -> Stream.ofNullable(confirmed.get(it.test().id()))).toList();
+              own.stream().flatMap(it -> Stream.ofNullable(confirmed.get(it.id()))).toList();
           if (!differences.isEmpty()) {
             verdicts.put(pair, Compared.different(pair.place(), "", differences));
           }

@@ -49,7 +49,7 @@ public final class ProjectDiff {
     this.job = job;
     this.before = new ProjectVersion(old, job);
     this.after = new ProjectVersion(current, job);
-    this.tests = new DifferenceTests(job);
+    this.tests = new DifferenceTests(job, current.root());
     addDeletedFiles();
     this.files = new AffectedFiles(job, before, after);
   }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record SameCertificate(
-    int formatVersion,
+    int format,
     String root,
     List<String> assumptions,
     List<Proof> proofs,
@@ -94,7 +94,7 @@ record SameCertificate(
         ? RecordJson.read(tree.<JsonNode>without("digest"), SameCertificate.class)
             .filter(
                 it ->
-                    it.formatVersion == FORMAT
+                    it.format == FORMAT
                         && it.assumptions.containsAll(ASSUMPTIONS)
                         && !it.before.isEmpty()
                         && !it.after.isEmpty())

@@ -60,6 +60,9 @@ public final class ChangedTypes {
 
   /** Returns whether the same arguments can be passed to both. */
   public boolean add(FunctionInfo before, FunctionInfo after) {
+    if (!before.callable() || !after.callable()) {
+      return false;
+    }
     if (before.cpp().isPresent()) {
       for (FunctionInfo.Parameter each : before.parameters()) {
         after.parameters().stream()

@@ -325,19 +325,17 @@ public final class DifferenceSearch implements AutoCloseable {
           Difference difference =
               new Difference(
                   kind, ScenarioText.of(trial.scenario()), it.what(), it.was(), it.now(), "");
-          Behaviour passing = kind == Kind.FIXED_FAULT ? trial.now() : trial.was();
-          String unit = passing.inputs().kind().unit();
-          EmissionTest test =
-              EmissionTest.of(
-                  unit + "_" + kind.name().toLowerCase(Locale.ROOT),
-                  unit + ": " + kind,
-                  passing.inputs(),
-                  passing.run(),
-                  List.of(difference.text()));
+          String id =
+              trial.now().inputs().kind().unit() + "_" + kind.name().toLowerCase(Locale.ROOT);
+          Function<Behaviour, EmissionTest> test =
+              run ->
+                  EmissionTest.of(id, id, run.inputs(), run.run(), List.of(difference.text()))
+                      .skipping(Masks.of(run.unknown()));
           all.add(
               new Example(
                   difference,
-                  test.skipping(Masks.of(passing.unknown())),
+                  test.apply(trial.was()),
+                  test.apply(trial.now()),
                   it.predicted(),
                   after.hidesData()));
         });

@@ -5,12 +5,19 @@ import org.farkas.report.DiffReport.Difference;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A difference with its test, which expects what the old version does; for a fault that is gone,
- * what the new one does.
+ * A difference with a test for each version, which expects what that version does.
  *
- * @param predicted whether it counts only once the test has failed on the new version
- * @param privateData whether the test may name data that the new version lacks
+ * @param predicted whether it counts only once a test has failed on the other version
+ * @param privateData whether a test may name data that the other version lacks
  */
 @NullMarked
 public record Example(
-    Difference difference, EmissionTest test, boolean predicted, boolean privateData) {}
+    Difference difference,
+    EmissionTest before,
+    EmissionTest after,
+    boolean predicted,
+    boolean privateData) {
+  public String id() {
+    return after.id();
+  }
+}

@@ -217,9 +217,16 @@ final class Side implements AutoCloseable {
         variables,
         scenario.surroundings(),
         scenario.objects(),
-        scenario.stubs(),
+        scenario.stubs().stream().filter(this::isCalled).toList(),
         scenario.failingAllocations(),
         Stop.NONE);
+  }
+
+  /** A C program has no stub for a function that it only declares. */
+  private boolean isCalled(Scenario.StubAnswer answer) {
+    return source.function(answer.function()).isEmpty()
+        || function.cpp().isPresent()
+        || machine.module().functions().containsKey(answer.function());
   }
 
   /** Empty if no entry can run the scenario, or the user's contract excludes it. */
