@@ -27,13 +27,9 @@ public final class ArcSystem {
     return assemble(NAME, RefineSearch::new);
   }
 
-  /**
-   * One of its strategies as the name {@code arc} selects it: the paper has no random inputs and no
-   * second prover.
-   */
+  /** One of its strategies as the name {@code arc} selects it: the paper has no random inputs. */
   public static Strategy published(Strategy strategy) {
-    return new Strategy(
-        strategy.name(), strategy.searches().subList(0, 1), Strategy.RandomUse.NEVER);
+    return new Strategy(strategy.name(), strategy.searches(), Strategy.RandomUse.NEVER);
   }
 
   /** For comparison: it keeps the refinements that decided targets needed. */
