@@ -22,6 +22,9 @@ import org.farkas.model.Assumption;
  * end a path. One per machine, pointed at one state after the other.
  */
 final class Execution {
+  /** See {@link Machine#takeLikelyResults}. */
+  boolean takesLikelyResults;
+
   final ProgramImage program;
   final TermContext terms;
   final Addresses addresses;

@@ -18,6 +18,9 @@ import org.farkas.ir.Type;
  * decides is approximate; the value that Java computes for the model's arguments is the likely one.
  */
 record InexactFunctions(Execution x) {
+  /** Each result takes time in proportion to the earlier ones of its run. */
+  private static final int MAX_RESULTS = 2_100;
+
   /** Calls a function; false if it is none of these. */
   boolean call(String name, Op.Call op) {
     if (!(op.resultType() instanceof Type.Float type)) {
@@ -33,6 +36,17 @@ record InexactFunctions(Execution x) {
     OptionalDouble likely = value(base, first, second);
     if (likely.isEmpty()) {
       return false;
+    }
+    if (x.takesLikelyResults) {
+      x.set(op.result(), 0, x.terms.constant(width, bitsOf(likely.getAsDouble(), width)));
+      return true;
+    }
+    if (x.state.suggested() > MAX_RESULTS) {
+      throw Interruption.end(
+          new PathEnd.Cut(
+              PathEnd.Limit.INSTRUCTIONS,
+              "more than " + MAX_RESULTS + " results of math.h",
+              x.state.where()));
     }
     Term result = x.unknownResult(name, width);
     x.state.suggest(Map.of(result, bitsOf(likely.getAsDouble(), width)));

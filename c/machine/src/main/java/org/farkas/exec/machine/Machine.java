@@ -162,6 +162,14 @@ public final class Machine {
     return interpreter.runToBlock(state, Long.MAX_VALUE / 2);
   }
 
+  /**
+   * From now on, Java's results of {@code sin} and the like count as exact. Only for runs whose
+   * numbers are read natively.
+   */
+  public void takeLikelyResults() {
+    execution.takesLikelyResults = true;
+  }
+
   public Module module() {
     return program.module();
   }

@@ -457,6 +457,10 @@ public final class State {
     evaluator = new Evaluator(model);
   }
 
+  int suggested() {
+    return defaults.values().size();
+  }
+
   void count(long executed) {
     instructions += executed;
   }
