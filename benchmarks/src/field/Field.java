@@ -62,6 +62,11 @@ public final class Field implements Callable<Integer> {
   boolean fixes;
 
   @Option(
+      names = "--diff",
+      description = "with --fixes: count those that farkas diff shows instead")
+  boolean diff;
+
+  @Option(
       names = "--existing",
       description = "start from the projects' own tests; exit with 1 if one contradicts a proof")
   boolean existing;
@@ -216,7 +221,11 @@ public final class Field implements Callable<Integer> {
       for (Fix fix : all) {
         if (fix.repository().equals(base.repository())) {
           Path scratch = newFolder(results.resolve(base.repository()).resolve(fix.name()));
-          measure.measure(fix, base, project(base), scratch);
+          if (diff) {
+            measure.compare(fix, project(base), scratch);
+          } else {
+            measure.measure(fix, base, project(base), scratch);
+          }
         }
       }
     }

@@ -58,10 +58,40 @@ final class FixMeasure {
         run.seconds());
   }
 
+  /** With {@code farkas diff}, any difference in a function of the fix counts. */
+  void compare(Fix fix, Path project, Path scratch) throws IOException {
+    Path copy = Files.createDirectory(scratch.resolve("project"));
+    fix.undo(project, copy);
+    Command run =
+        generator.diff(
+            copy,
+            LIMIT_OF_ALL_RUNS,
+            List.of(project.toString(), ".", "--include=" + fix.file(), "--total-budget=" + BUDGET),
+            scratch.resolve("out"));
+    List<String> kinds =
+        NativeResults.json(scratch.resolve("out/diff.json"))
+            .path("functions")
+            .valueStream()
+            .filter(it -> fix.functions().contains(it.path("name").asText()))
+            .flatMap(it -> it.findValuesAsText("kind").stream())
+            .distinct()
+            .toList();
+    measured++;
+    found += kinds.isEmpty() ? 0 : 1;
+    out.printf(
+        Locale.ROOT,
+        "| %s | `%s` | %s | – | %s | %.0f |%n",
+        fix.repository(),
+        fix.name(),
+        kinds.isEmpty() ? "no" : "yes",
+        Generator.finished(run) ? kinds : run.failure(),
+        run.seconds());
+  }
+
   void finish() {
     out.printf(
         Locale.ROOT,
-        "%n%d of %d faults found with rank 1, in %.1f minutes on %d processors.%n",
+        "%n%d of %d faults found, in %.1f minutes on %d processors.%n",
         found,
         measured,
         elapsed().toSeconds() / 60.0,

@@ -39,6 +39,11 @@ public final class Generator {
     return logged(folder, limit, words, log, variables);
   }
 
+  /** Runs {@code farkas diff}, which writes {@code out} and {@code diff.txt} beside it. */
+  Command diff(Path folder, Duration limit, List<String> arguments, Path out) throws IOException {
+    return run("diff", folder, limit, arguments, List.of(), out, "diff.txt");
+  }
+
   public static boolean finished(Command run) {
     return run.status() == 0 || run.status() == 1;
   }

@@ -102,36 +102,45 @@ record Checkout(History.Subject subject, Path root, List<Path> libraries) {
   }
 
   Run generate(int seconds, String... options) throws IOException {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "generate",
-                isJava() ? JAVA_SOURCES : ".",
-                "--out=" + OUT,
-                "--total-budget=" + seconds + "s"));
-    subject.sources().forEach(it -> words.add("--include=" + it.replace(JAVA_SOURCES + "/", "")));
-    if (isJava()) {
-      words.addAll(List.of("--framework=junit5", "--class-path=" + JavaSuite.joined(libraries)));
-    }
+    List<String> words = onSources("generate", "--out=" + OUT, "--total-budget=" + seconds + "s");
     words.addAll(List.of(options));
     return farkas(words);
   }
 
-  Run farkas(List<String> words) throws IOException {
+  /** A command line that goes on with the tested files. */
+  List<String> onSources(String... start) {
+    List<String> words = new ArrayList<>(List.of(start));
+    words.add(isJava() ? JAVA_SOURCES : ".");
+    subject.sources().forEach(it -> words.add("--include=" + it.replace(JAVA_SOURCES + "/", "")));
+    if (isJava()) {
+      words.addAll(List.of("--framework=junit5", "--class-path=" + JavaSuite.joined(libraries)));
+    }
+    return words;
+  }
+
+  Command logged(List<String> words) throws IOException {
     Command command =
         Command.run(
             root,
             LIMIT,
             Stream.concat(Stream.of(History.ROOT.resolve("farkas").toString()), words.stream())
                 .toList());
-    Path log = root.resolveSibling("farkas.log");
     Files.writeString(
-        log,
+        log(),
         "%n%s %s%n%s".formatted(git("log", "-1", "--format=%s"), words, command.output()),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
+    return command;
+  }
+
+  private Path log() {
+    return root.resolveSibling("farkas.log");
+  }
+
+  Run farkas(List<String> words) throws IOException {
+    Command command = logged(words);
     if (command.status() != 0 && command.status() != 1) {
-      throw new IOException("farkas failed, %s; see %s".formatted(command.failure(), log));
+      throw new IOException("farkas failed, %s; see %s".formatted(command.failure(), log()));
     }
     return new Run(
         command, new ObjectMapper().readTree(root.resolve(OUT + "/project.json").toFile()));

@@ -20,6 +20,9 @@ public final class History implements Callable<Integer> {
   @Option(names = "--set", description = "work or blind")
   String set = "blind";
 
+  @Option(names = "--diff", description = "only time farkas diff on each commit")
+  boolean diff;
+
   @Option(
       names = "--language",
       split = ",",
@@ -62,9 +65,9 @@ public final class History implements Callable<Integer> {
             Files.createTempDirectory(
                 Files.createDirectories(keep.toAbsolutePath()), "history-" + each.language() + "-");
         System.out.printf("%n## %s, in %s%n%n", each.repository(), work);
-        broken +=
-            new Replay(Checkout.of(each, folder.toAbsolutePath().resolve(each.repository()), work))
-                .run();
+        Replay replay =
+            new Replay(Checkout.of(each, folder.toAbsolutePath().resolve(each.repository()), work));
+        broken += diff ? replay.compare() : replay.run();
       }
       return broken == 0 ? 0 : 1;
     } catch (IOException e) {

@@ -2,10 +2,14 @@ package field.history;
 
 import field.Command;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.farkas.base.json.RecordJson;
 import org.jspecify.annotations.NullMarked;
 
 /** Takes one code base through its commits, and prints a table and the outcome of each rule. */
@@ -25,9 +29,7 @@ final class Replay {
     this.team = team;
   }
 
-  /** Returns the number of broken rules. */
-  int run() throws IOException {
-    Command.requireSandbox(team.root());
+  private List<String> commits() throws IOException {
     List<String> commits =
         team.gitOnSources(
                 "rev-list",
@@ -39,6 +41,44 @@ final class Replay {
     if (commits.size() <= COMMITS) {
       throw new IOException("the clone has too few commits; fetch its whole history");
     }
+    return commits;
+  }
+
+  /** Times {@code farkas diff} on each commit, and returns the number of those with an error. */
+  int compare() throws IOException {
+    List<Double> seconds = new ArrayList<>();
+    System.out.println("| commit | verdicts | exit code | seconds |\n" + "|---".repeat(4) + "|");
+    for (String commit : commits().subList(1, COMMITS + 1)) {
+      team.git("checkout", "-q", commit);
+      Path out = team.root().resolveSibling(commit);
+      Command run = team.logged(team.onSources("diff", "HEAD^", "--out=" + out));
+      broken += run.status() == 0 || run.status() == 1 ? 0 : 1;
+      seconds.add(run.seconds());
+      System.out.printf(
+          Locale.ROOT,
+          "| %s | %s | %d | %.1f |%n",
+          commit,
+          RecordJson.tree(out.resolve("diff.json")).findValuesAsText("verdict").stream()
+              .collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting())),
+          run.status(),
+          run.seconds());
+    }
+    double median = seconds.stream().sorted().toList().get(COMMITS / 2);
+    double first =
+        team.farkas(team.onSources("generate", "--out=" + Checkout.OUT)).command().seconds();
+    System.out.printf(
+        Locale.ROOT,
+        "%n* Median: %.1f s, or %.2f of a first generate (%.0f s)%n",
+        median,
+        median / first,
+        first);
+    return broken;
+  }
+
+  /** Returns the number of broken rules. */
+  int run() throws IOException {
+    Command.requireSandbox(team.root());
+    List<String> commits = commits();
     team.git("checkout", "-q", "-B", "replay", commits.getFirst());
     team.generate(FIRST_SECONDS);
     team.commit("first suites");

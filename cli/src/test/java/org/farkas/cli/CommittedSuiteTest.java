@@ -274,12 +274,13 @@ class CommittedSuiteTest extends ProjectFixture {
     assertThat(text(SUITE)).isEqualTo(suite);
   }
 
-  @Test
-  void theGitHubJobOfTheGuidePassesActionlint() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"projects-and-ci.md", "checking-a-change.md"})
+  void theGitHubJobOfTheGuidePassesActionlint(String guide) throws Exception {
     Tools.require("actionlint");
     Matcher job =
         Pattern.compile("(?s)```yaml\n(on:.*?)```")
-            .matcher(Files.readString(Path.of("../docs/guides/projects-and-ci.md")));
+            .matcher(Files.readString(Path.of("../docs/guides", guide)));
     assertThat(job.find()).isTrue();
     file("job.yml", job.group(1));
 

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
@@ -18,11 +20,13 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.project.FileFilter;
+import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodGraph;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Place;
 import org.farkas.report.SideBySide;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * {@code farkas diff} for Java: builds copies of both versions, and chooses the methods to compare.
@@ -90,19 +94,7 @@ public final class JavaDiff {
     Map<String, JavaCode.Entry> olds = entries(before, filter);
     Map<String, JavaCode.Entry> news = entries(after, filter);
     List<ClassDiff> classes = new ArrayList<>();
-    olds.forEach(
-        (name, entry) ->
-            methods(was, name)
-                .forEach(
-                    (key, method) -> {
-                      if (method.isPublic()
-                          && Optional.ofNullable(now.methods.get(key))
-                              .filter(MethodGraph.Method::isPublic)
-                              .isEmpty()
-                          && !now.offers(method)) {
-                        job.add(Compared.removed(place(before, entry, method)));
-                      }
-                    }));
+    addRemoved(filter);
     news.forEach(
         (name, entry) -> {
           Path file = file(after, entry);
@@ -165,6 +157,38 @@ public final class JavaDiff {
         it -> it.run(rest));
   }
 
+  /** Also for interfaces and other classes without code, which have no entries. */
+  private void addRemoved(FileFilter filter) {
+    was.methods.forEach(
+        (key, method) -> {
+          if (method.isPublic()
+              && Optional.ofNullable(now.methods.get(key))
+                  .filter(MethodGraph.Method::isPublic)
+                  .isEmpty()
+              && !now.offers(method)) {
+            changedSource(method.owner(), filter)
+                .ifPresent(
+                    it -> job.add(Compared.removed(job.place(method.title(), it, method.line()))));
+          }
+        });
+    Stream.of(was, now)
+        .flatMap(it -> it.classes.values().stream())
+        .forEach(it -> changedSource(it, filter).ifPresent(job::read));
+  }
+
+  private Optional<Path> changedSource(ClassNode type, FileFilter filter) {
+    Path name = Path.of(ClassUnit.sourceFile(type));
+    return job.changed.stream()
+        .filter(it -> it.startsWith(job.root) && it.endsWith(String.valueOf(name.getFileName())))
+        .min(Comparator.comparing(it -> !it.endsWith(name)))
+        .filter(
+            it ->
+                JavaProject.isChosen(
+                    filter,
+                    job.root.relativize(it),
+                    type.name.replace('/', '.').replaceFirst("\\$.*", "")));
+  }
+
   private Map<String, JavaCode.Entry> entries(JavaCode code, FileFilter filter) {
     Map<String, JavaCode.Entry> all = new TreeMap<>();
     for (JavaCode.Entry each : code.classes()) {
@@ -188,7 +212,6 @@ public final class JavaDiff {
   }
 
   private Place place(JavaCode code, JavaCode.Entry entry, MethodGraph.Method method) {
-    return job.place(
-        method.title(), file(code, entry), method.lines().isEmpty() ? 0 : method.lines().first());
+    return job.place(method.title(), file(code, entry), method.line());
   }
 }

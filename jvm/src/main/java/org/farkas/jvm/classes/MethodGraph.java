@@ -59,6 +59,10 @@ public final class MethodGraph {
       return MethodFacts.title(owner.name.replace('/', '.'), node);
     }
 
+    public int line() {
+      return lines.isEmpty() ? 0 : lines.first();
+    }
+
     public boolean isPublic() {
       return (owner.access & Opcodes.ACC_PUBLIC) != 0
           && (node.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED)) != 0;
@@ -68,7 +72,7 @@ public final class MethodGraph {
   /** By {@code owner.name(descriptor)}, with the internal name of the class. */
   public final SortedMap<String, Method> methods = new TreeMap<>();
 
-  private final Map<String, ClassNode> classes = new TreeMap<>();
+  public final Map<String, ClassNode> classes = new TreeMap<>();
   private final Collection<ClassPath> paths;
 
   /** Of methods, fields, classes, libraries and resources. */

@@ -178,6 +178,10 @@ public final class DiffJob {
     read.add(versions.current(file));
   }
 
+  public synchronized boolean hasRead(Path file) {
+    return read.contains(file);
+  }
+
   /** Runs a step. Its failure is reported, and stops no other. */
   public void attempt(String subject, Runnable step) {
     try {

@@ -1,12 +1,13 @@
 package org.farkas.proof.same;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,14 +56,22 @@ final class Invariants {
   private final Run old;
   private final Symbols symbols;
   private final TermContext terms;
-  private final Predicate<Term> refuted;
+  private final Questions questions;
+  private final Set<Term> relevant;
   private final List<Pair> pairs = new ArrayList<>();
 
-  Invariants(Run old, Predicate<Term> refuted) {
+  /**
+   * The equations of two unknown values. These mean nothing unless the loop is entered, so they may
+   * be equal anyway. That lets a solver replace one by the other.
+   */
+  private final Set<Term> unconditional = new HashSet<>();
+
+  Invariants(Run old, Set<Term> relevant, Questions questions) {
     this.old = old;
     this.symbols = old.symbols;
     this.terms = old.terms;
-    this.refuted = refuted;
+    this.questions = questions;
+    this.relevant = relevant;
   }
 
   /** Whether each loop has a partner that is entered on the same inputs. */
@@ -113,16 +122,19 @@ final class Invariants {
     return terms.all(
         pairs.stream()
             .limit(loop)
-            .map(
+            .flatMap(
                 it ->
-                    symbols.implies(
-                        it.before().entered(),
-                        terms.all(it.facts().stream().map(Course::head).toList())))
+                    it.facts().stream()
+                        .map(
+                            fact ->
+                                unconditional.contains(fact.head())
+                                    ? fact.head()
+                                    : symbols.implies(it.before().entered(), fact.head())))
             .toList());
   }
 
   private boolean startTogether(Iteration before, Iteration after, int number) {
-    return refuted.test(
+    return questions.refutesQuickly(
         terms.all(
             List.of(
                 factsBefore(number),
@@ -145,7 +157,9 @@ final class Invariants {
     Reducer.inHalves(
         pair.facts().stream().filter(it -> !moment.apply(it).isFalse()).toList(),
         some ->
-            refuted.test(terms.and(given, terms.not(terms.all(some.stream().map(moment).toList()))))
+            questions.refutesQuickly(
+                    terms.and(given, terms.not(terms.all(some.stream().map(moment).toList()))),
+                    some.size() > 1 ? Symbols.Level.STRUCTURE : Symbols.Level.INTEGERS)
                 && holding.addAll(some));
     return pair.facts().retainAll(holding);
   }
@@ -163,8 +177,10 @@ final class Invariants {
   }
 
   private List<Course> guesses(Iteration before, Iteration after) {
-    List<Course> olds = variables(before);
-    List<Course> news = variables(after);
+    List<Course> olds =
+        variables(before).stream().filter(it -> relevant.contains(it.head())).toList();
+    List<Course> news =
+        variables(after).stream().filter(it -> relevant.contains(it.head())).toList();
     boolean relates = old.task.method().relates();
     List<Course> all = new ArrayList<>();
     for (Course one : olds) {
@@ -177,6 +193,9 @@ final class Invariants {
             && (one.changes() || other.changes())
             && (one.name().equals(other.name()) || renamed || counters)) {
           all.add(one.with(other, symbols::equal));
+          if (one.changes() && other.changes()) {
+            unconditional.add(all.getLast().head());
+          }
         }
         if (counters) {
           linear(one, other).ifPresent(all::add);
@@ -219,7 +238,10 @@ final class Invariants {
   private Course moved(Course variable, Term factor) {
     Course wide = variable.map(it -> terms.convert(Operator.SIGN_EXTEND, it, factor.widthBits()));
     return wide.map(
-        it -> terms.make(Operator.MUL, Terms.difference(terms, it, wide.first()), factor));
+        it ->
+            factor.equals(terms.constant(factor.widthBits(), -1))
+                ? Terms.difference(terms, wide.first(), it)
+                : terms.make(Operator.MUL, Terms.difference(terms, it, wide.first()), factor));
   }
 
   /** A counter that has moved stays within what the loop compares it with. */

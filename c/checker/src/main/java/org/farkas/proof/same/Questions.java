@@ -48,7 +48,11 @@ final class Questions {
   }
 
   boolean refutesQuickly(Term condition) {
-    return ask(condition, Level.INTEGERS, millis / GUESS_SHARE) == Answer.UNSAT;
+    return refutesQuickly(condition, Level.INTEGERS);
+  }
+
+  boolean refutesQuickly(Term condition, Level last) {
+    return ask(condition, last, millis / GUESS_SHARE) == Answer.UNSAT;
   }
 
   /** Why a condition is not refuted; empty if it is. */
@@ -75,6 +79,7 @@ final class Questions {
 
   private Answer solve(String script, long most) {
     Answer answer = solver.check(script, Math.max(1, Math.min(most, leftMillis())));
+
     if (answer == Answer.UNSAT) {
       refuted.add(script);
     }

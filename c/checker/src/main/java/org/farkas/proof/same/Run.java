@@ -1,6 +1,7 @@
 package org.farkas.proof.same;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +10,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.expr.Terms;
 import org.farkas.ir.Type;
+import org.farkas.proof.query.SmtText;
 import org.jspecify.annotations.NullMarked;
 
 /** What a walk through one version collects. Each term says on which inputs something happens. */
@@ -134,6 +138,44 @@ final class Run {
             both.registers.merge(
                 index, value, (second, first) -> choose(one.guard, first, second)));
     return both;
+  }
+
+  /** The terms that its behaviour depends on, also through later iterations. */
+  Set<Term> relevant(State end) {
+    Word result = end.register(Paths.RESULT);
+    List<Term> roots =
+        new ArrayList<>(
+            List.of(
+                end.guard,
+                end.cell(State.WORLD),
+                end.cell(State.MEMORY),
+                result.bits(),
+                result.unset(),
+                lastWorld,
+                beyondBound));
+    Stream.of(faults, flaws, unknown.values()).forEach(roots::addAll);
+    Map<Term, List<Term>> sources = new HashMap<>();
+    for (Iteration loop : loops.values()) {
+      roots.add(loop.repeats());
+      loop.head()
+          .forEach(
+              (name, head) -> {
+                if (!head.equals(loop.first().get(name))) {
+                  sources.put(
+                      head,
+                      Stream.of(loop.first(), loop.next())
+                          .map(it -> it.getOrDefault(name, head))
+                          .toList());
+                }
+              });
+    }
+    return Terms.reachable(
+        roots,
+        it ->
+            symbols
+                .applicationOf(it)
+                .map(SmtText.Applied::arguments)
+                .orElse(sources.getOrDefault(it, it.operands())));
   }
 
   int width(Type type) {

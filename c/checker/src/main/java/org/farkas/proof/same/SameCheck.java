@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Background;
 import org.farkas.base.Reachable;
@@ -187,7 +188,13 @@ public final class SameCheck {
                 : it.loop() > 0
                     ? loops > 1
                     : loops > 0 || (recurses && it.oldAhead() && !it.newAhead());
-    Invariants invariants = new Invariants(old, questions::refutesQuickly);
+    Invariants invariants =
+        new Invariants(
+            old,
+            Stream.of(one, other)
+                .flatMap(it -> it.run().relevant(it.end()).stream())
+                .collect(Collectors.toSet()),
+            questions);
     boolean paired = invariants.pair(changed);
     Term given = terms.and(paired ? invariants.facts() : terms.bool(true), old.defined());
     Term beyond = terms.or(old.beyondBound, changed.beyondBound);

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.exec.library.ForeignCode;
+import org.farkas.exec.semantics.ConcreteFloats;
 import org.farkas.exec.semantics.Meaning;
 import org.farkas.expr.Term;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.Instruction.FloatOperator;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
@@ -128,22 +130,34 @@ record Steps(Run run, Addresses addresses, Storage storage) {
         }
         yield first.with(meaning.result());
       }
-      case Instruction.FloatBinary it -> {
-        boolean commutes =
-            it.operator() == Instruction.FloatOperator.ADD
-                || it.operator() == Instruction.FloatOperator.MUL;
-        List<Term> ordered =
-            commutes ? bits.stream().sorted(Comparator.comparingInt(Term::id)).toList() : bits;
-        yield floating(
-            new SmtText.Applied("float" + it.operator(), ordered, commutes),
-            width,
-            meaning.result());
-      }
+      case Instruction.FloatBinary it -> arithmetic(it.operator(), bits, meaning.result());
       case Instruction.Convert it when it.conversion().name().contains("FLOAT") ->
           floating(
               new SmtText.Applied(it.conversion().name(), bits, false), width, meaning.result());
       default -> run.word(meaning.result());
     };
+  }
+
+  /** Gives the usual spellings of one exact operation the same term. */
+  private Word arithmetic(FloatOperator operator, List<Term> operands, Term exact) {
+    int width = exact.widthBits();
+    boolean commutes = operator == FloatOperator.ADD || operator == FloatOperator.MUL;
+    List<Term> ordered =
+        commutes
+            ? operands.stream()
+                .sorted(Comparator.comparing(Term::isConstant).thenComparingInt(Term::id))
+                .toList()
+            : operands;
+    double constant =
+        ordered.getLast().isConstant()
+            ? ConcreteFloats.value(width, ordered.getLast().value())
+            : Double.NaN;
+    if (constant == 1 && (operator == FloatOperator.MUL || operator == FloatOperator.DIV)) {
+      return run.word(ordered.getFirst());
+    }
+    return constant == 2 && operator == FloatOperator.MUL
+        ? arithmetic(FloatOperator.ADD, List.of(ordered.getFirst(), ordered.getFirst()), exact)
+        : floating(new SmtText.Applied("float" + operator, ordered, commutes), width, exact);
   }
 
   Word floating(SmtText.Applied operation, int width, Term exact) {

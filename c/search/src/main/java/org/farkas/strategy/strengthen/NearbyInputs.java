@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
 import org.farkas.exec.machine.InputModels;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MutantPaths;
@@ -42,7 +43,9 @@ public final class NearbyInputs {
     this.task = task;
     this.used = new UsedInputs(task.source());
     this.variations = new Variations(used, task, new SplittableRandom(task.seed()));
-    this.runs = new MutantRuns(task.machine());
+    Machine machine = task.machine();
+    machine.takeLikelyResults();
+    this.runs = new MutantRuns(machine);
   }
 
   /** Without end, random changes of what a run uses. Some take values from other inputs. */
@@ -96,7 +99,7 @@ public final class NearbyInputs {
                       ? Stream.of(one.get().state().inputs(model.overriddenBy(found)))
                       : Stream.empty())
           .toList();
-    } catch (IllegalArgumentException | IllegalStateException e) {
+    } catch (DiagnosticException | IllegalStateException e) {
       DebugLog.failure("one model does not fit the inputs of both versions", e);
       return List.of();
     }

@@ -47,6 +47,9 @@ final class ModuleProofs {
   private final Map<Place, SameCertificate.Proof> proofs =
       Collections.synchronizedMap(new LinkedHashMap<>());
 
+  /** The symbols with a callee that was proved after their first attempt. */
+  private final Set<String> helped = ConcurrentHashMap.newKeySet();
+
   /** The proved symbols that may be defined on more inputs now. */
   private final Set<String> widened = ConcurrentHashMap.newKeySet();
 
@@ -74,6 +77,7 @@ final class ModuleProofs {
 
   void tryFirst(Pair pair, Budget time) {
     if (pair.obstacle().isEmpty() && !time.exhausted()) {
+      pair.symbols().forEach(helped::remove);
       first.put(
           pair.place(),
           attempt(pair, Method.IN_STEP, Math.max(LEAST_MILLIS, job.millis(pair.edited()) / 3)));
@@ -88,7 +92,8 @@ final class ModuleProofs {
     long share = time.remainingMillis() / 2;
     List<Method> methods =
         Stream.concat(
-                Stream.of(Method.IN_STEP).filter(_ -> known.late() || !proofs.isEmpty()),
+                Stream.of(Method.IN_STEP)
+                    .filter(_ -> known.late() || !Collections.disjoint(helped, pair.symbols())),
                 Method.OTHERS.stream().filter(known.helps()))
             .toList();
     for (Method each : methods) {
@@ -119,6 +124,7 @@ final class ModuleProofs {
           .forEach(it -> widened.addAll(Reachable.from(it.symbol(), changes::users)));
       proofs.put(pair.place(), new SameCertificate.Proof(pair.place(), claims, List.of()));
       claims.forEach(check::accept);
+      claims.forEach(it -> helped.addAll(Reachable.from(it.symbol(), changes::users)));
     }
     return result;
   }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,7 @@ import org.farkas.app.diff.DiffJob;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.buildsystem.BuildChoices;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.Background;
@@ -79,7 +81,8 @@ public final class ProjectDiff {
         CProject current =
             new CProject(build.current(), options.apply(out), modules, job.user, job.whole);
         CProject earlier = old.result()) {
-      new ProjectDiff(job, earlier, current).compare();
+      new ProjectDiff(job, earlier, current)
+          .compare(selection.includes().isEmpty() && !selection.isOneFile());
     }
   }
 
@@ -114,7 +117,7 @@ public final class ProjectDiff {
     }
   }
 
-  private void compare() {
+  private void compare(boolean wholeProject) {
     long start = job.whole.nowMillis();
     exported(before, after, it -> job.add(Compared.removed(it)));
     exported(after, before, job::added);
@@ -137,6 +140,19 @@ public final class ProjectDiff {
         } else {
           callers.add(module);
         }
+      }
+    }
+    for (Path file : wholeProject ? job.changed : List.<Path>of()) {
+      if (FileKind.HEADER.has(file)
+          && !job.hasRead(file)
+          && after.project.counts(file)
+          && HeaderText.of(job.versions.old(file)).hasFunctionBody()) {
+        job.read(file);
+        job.add(
+            Compared.open(
+                job.place("(the file)", file, 0),
+                "it defines functions, but no compared file includes it",
+                Map.of()));
       }
     }
     Budget rest = job.forCallers(start);

@@ -106,8 +106,7 @@ record CppFacts(FunctionInfo function, InputVector inputs, NativeRun run) {
     int bits = Byte.SIZE * value.bytes().length;
     ObjectValue bytes = new ObjectValue(value.bytes(), new TreeMap<>());
     return switch (value.kind()) {
-      case "text", "string" ->
-          ScenarioText.quoted(new String(value.bytes(), StandardCharsets.ISO_8859_1));
+      case "string" -> ScenarioText.quoted(new String(value.bytes(), StandardCharsets.ISO_8859_1));
       case "bool" -> String.valueOf(bytes.byteAt(0) != 0);
       case "real" ->
           bits > Double.SIZE

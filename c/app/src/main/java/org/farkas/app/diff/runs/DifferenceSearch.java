@@ -24,6 +24,7 @@ import org.farkas.app.diff.runs.Behaviour.Mismatch;
 import org.farkas.app.project.ProjectModules;
 import org.farkas.app.search.Strategies;
 import org.farkas.app.search.UnitSearches;
+import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.report.DiffReport.Difference;
@@ -97,6 +98,15 @@ public final class DifferenceSearch implements AutoCloseable {
   private long runs;
 
   public DifferenceSearch(Unit old, Unit current, Change change, Budget whole) {
+    try (Background<?> _ =
+        Background.start(
+            "old program",
+            () -> {
+              old.module().engine().prepare();
+              return old;
+            })) {
+      current.module().engine().prepare();
+    }
     SharedState state = new SharedState(old.code(), current.code(), change.edited());
     this.change = change;
     this.whole = whole;
@@ -125,28 +135,31 @@ public final class DifferenceSearch implements AutoCloseable {
 
   /** Searches without a solver. */
   public void natively(Budget budget) {
-    cover(Strategies.sweep(false), budget.slice(budget.remainingMillis() / 2));
-    int rounds = 0;
-    do {
-      vary(budget);
-    } while (++rounds < BATCH && !budget.exhausted());
+    long millis = budget.remainingMillis() / 2;
+    cover(Strategies.sweep(false), budget.slice(millis));
+    Budget own = whole.slice(millis);
+    for (int round = 0; round < (hasFound() ? 2 : BATCH) && !own.exhausted(); round++) {
+      vary(own);
+    }
   }
 
   /** Searches with the solvers too, until shortly after the first difference. */
   public void thoroughly(Budget budget) {
     long millis = budget.remainingMillis();
     solve(budget.slice(millis / 6));
-    cover(Strategies.named(Strategies.DEFAULT), budget.slice(millis / (hasFound() ? 6 : 2)));
+    cover(Strategies.named(Strategies.DEFAULT), budget.slice(millis / (hasFound() ? 6 : 3)));
     if (!hasFound() && after.hidesData()) {
       cover(Strategies.SEQUENCES, budget.slice(millis / 4));
     }
-    for (int idle = 0; idle < BATCH && !budget.exhausted() && !hasFound(); ) {
+    // The searches for coverage may overrun their time.
+    Budget rest = whole.slice(Math.max(millis / 3, budget.remainingMillis()));
+    for (int idle = 0; idle < BATCH && !rest.exhausted() && !hasFound(); ) {
       int known = tried.size();
-      solve(budget.slice(millis / 8));
-      Budget slice = budget.slice(millis / 8);
+      Budget slice = rest.slice(millis / 6);
       do {
         vary(slice);
       } while (tried.size() > known && !slice.exhausted() && !hasFound());
+      solve(rest.slice(hasFound() ? 0 : millis / 12));
       idle = tried.size() > known ? 0 : idle + 1;
     }
   }

@@ -126,6 +126,7 @@ final class Side implements AutoCloseable {
     this.compared =
         source.variables().stream().filter(it -> state.compared.contains(it.irName())).toList();
     this.machine = engine.machine();
+    machine.takeLikelyResults();
     this.planner =
         new TestPlanner(
             source,
@@ -321,7 +322,7 @@ final class Side implements AutoCloseable {
             inputs,
             run,
             UnknownBytes.of(predicted),
-            new RunFacts(this, inputs, run, outcome).of(plan),
+            new CheckedValues(this, inputs, run, outcome).of(plan),
             seen.run().calls().stream()
                 .map(ObservedCall::function)
                 .filter(it -> plan.roleOf(it) == StubRole.COMMAND)
@@ -409,7 +410,7 @@ final class Side implements AutoCloseable {
                       default ->
                           !it.isBlank()
                               && run.readFirst().get(it.id()).stream()
-                                  .anyMatch(at -> isHidden(RunFacts.typeOf(it), at));
+                                  .anyMatch(at -> isHidden(CheckedValues.typeOf(it), at));
                     });
   }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Turns the checks of a {@link TestPlan} into named facts. Numbers come from the native run. */
 @NullMarked
-final class RunFacts {
+final class CheckedValues {
   private static final int MAX_ELEMENTS = 256;
   private static final int MAX_FACTS = 4_000;
   private static final int MAX_DEPTH = 4;
@@ -55,7 +55,7 @@ final class RunFacts {
   private final NativeRun run;
   private final Outcome outcome;
 
-  RunFacts(Side side, InputVector inputs, NativeRun run, Outcome outcome) {
+  CheckedValues(Side side, InputVector inputs, NativeRun run, Outcome outcome) {
     this.side = side;
     this.inputs = inputs;
     this.run = run;
@@ -125,7 +125,7 @@ final class RunFacts {
         IntStream.range(0, it.calls().size()).forEach(i -> arguments(it.calls().get(i), i));
       }
       default -> {} // the end, the output and variables are read apart, and blocks through their
-                    // pointers
+        // pointers
     }
   }
 
@@ -209,9 +209,7 @@ final class RunFacts {
   }
 
   private static Memory memory(Kind kind, ObjectValue real, ObservedValue seen) {
-    BitSet unknown =
-        (BitSet) seen.detail().map(ObservedCall.Contents::unknown).orElse(seen.unknown()).clone();
-    seen.detail().ifPresent(it -> unknown.andNot(it.computed()));
+    BitSet unknown = seen.detail().map(ObservedCall.Contents::unknown).orElse(seen.unknown());
     return new Memory(
         kind,
         real,
