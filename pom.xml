@@ -30,6 +30,7 @@
     <module>c/systems</module>
     <module>c/suite</module>
     <module>c/app</module>
+    <module>c/diff</module>
     <module>agent</module>
     <module>jvm</module>
     <module>cli</module>

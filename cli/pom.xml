@@ -21,6 +21,11 @@
     </dependency>
     <dependency>
       <groupId>org.farkas</groupId>
+      <artifactId>farkas-c-diff</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.farkas</groupId>
       <artifactId>farkas-jvm</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -79,7 +79,7 @@ maven() {
 # The Maven modules of the product, lowest first.
 product_modules=(
   core pipeline solver c/program c/checker c/machine c/frontend c/search c/systems c/suite c/app
-  agent jvm cli
+  c/diff agent jvm cli
 )
 
 # The product of a build, and a stamp with the fingerprint of the sources that it was made from.

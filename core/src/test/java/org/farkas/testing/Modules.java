@@ -25,6 +25,7 @@ public final class Modules {
           "c/systems",
           "c/suite",
           "c/app",
+          "c/diff",
           "agent",
           "jvm",
           "cli");

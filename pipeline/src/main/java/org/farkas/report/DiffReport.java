@@ -22,6 +22,8 @@ public record DiffReport(
     List<Place> added,
     List<String> notCompared,
     List<String> errors) {
+  public static final String LATE = "time ran out before its turn; raise --total-budget";
+
   /** The most important first. */
   public enum Verdict {
     DIFFERENT,

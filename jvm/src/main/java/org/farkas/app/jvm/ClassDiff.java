@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
 import org.farkas.app.jvm.kept.SequenceJson;
 import org.farkas.base.Budget;
@@ -18,6 +19,7 @@ import org.farkas.jvm.classes.MethodGraph;
 import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.suite.VersionOracle;
 import org.farkas.jvm.suite.VersionSearch;
+import org.farkas.report.DiffReport;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Difference;
 import org.farkas.report.DiffReport.Kind;
@@ -48,8 +50,11 @@ record ClassDiff(
 
   void run(Budget time) {
     DiffJob job = project.job;
+    project.edited.stream()
+        .flatMap(it -> Stream.ofNullable(methods.get(it)))
+        .forEach(job::showFirst);
     if (time.exhausted()) {
-      methods.values().forEach(it -> job.add(Compared.open(it, DiffJob.LATE, Map.of())));
+      methods.values().forEach(it -> job.add(Compared.open(it, DiffReport.LATE, Map.of())));
       return;
     }
     OpenClass before = OpenClass.of(project.before, old, project.options);

@@ -54,8 +54,6 @@ public final class DiffJob {
 
   public static final String PAGE = "diff.html";
 
-  public static final String LATE = "time ran out before its turn; raise --total-budget";
-
   private static final long FUNCTION_MILLIS = 5_000;
   private static final long TOTAL_MILLIS = 600_000;
 
@@ -82,6 +80,7 @@ public final class DiffJob {
   private final boolean hasTotal;
   private final Map<Place, Compared> functions = new LinkedHashMap<>();
   private final Set<Place> added = new LinkedHashSet<>();
+  private final Set<Place> first = new HashSet<>();
   private final Set<Path> read = new HashSet<>();
   private final List<String> errors = new ArrayList<>();
   private ExitStatus status = ExitStatus.DECIDED;
@@ -133,7 +132,11 @@ public final class DiffJob {
   }
 
   public boolean wants(String name) {
-    return wanted.isEmpty() || wanted.stream().anyMatch(it -> names(it, name));
+    return wanted.isEmpty() || isNamed(name);
+  }
+
+  public boolean isNamed(String name) {
+    return wanted.stream().anyMatch(it -> names(it, name));
   }
 
   private static boolean names(String given, String name) {
@@ -147,14 +150,11 @@ public final class DiffJob {
         work.budgetMillis() / (edited || !wanted.isEmpty() ? 1 : CALLER_SHARE));
   }
 
-  /**
-   * By default, callers in unchanged files get as much time as the changed files have taken since
-   * their start.
-   */
+  /** By default, unchanged callers get as much time as the changes have taken since their start. */
   public Budget forCallers(long startMillis) {
     return hasTotal
         ? whole
-        : whole.slice(Math.max(work.budgetMillis(), whole.nowMillis() - startMillis));
+        : whole.slice(Math.max(2 * work.budgetMillis(), whole.nowMillis() - startMillis));
   }
 
   /** A function in a file of either version. */
@@ -167,6 +167,11 @@ public final class DiffJob {
     if (wants(function.name())) {
       functions.merge(function.place(), function, BinaryOperator.minBy(ORDER));
     }
+  }
+
+  /** Puts an edited function before the callers with its verdict. */
+  public synchronized void showFirst(Place function) {
+    first.add(function);
   }
 
   public synchronized void added(Place function) {
@@ -252,7 +257,8 @@ public final class DiffJob {
             name ->
                 user.note("warning: the change affects no function named '%s'".formatted(name)));
     Comparator<Place> byPlace =
-        Comparator.comparing((Place it) -> !sides.containsKey(it.file()))
+        Comparator.comparing((Place it) -> !first.contains(it))
+            .thenComparing(it -> !sides.containsKey(it.file()))
             .thenComparing(Place::file)
             .thenComparing(Place::line);
     DiffReport report =

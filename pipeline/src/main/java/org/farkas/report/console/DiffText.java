@@ -3,6 +3,7 @@ package org.farkas.report.console;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.report.DiffReport;
 import org.farkas.report.DiffReport.Compared;
@@ -23,7 +24,9 @@ public final class DiffText {
 
   public static String of(DiffReport report) {
     StringBuilder text = new StringBuilder();
-    List<Compared> shown = report.functions().stream().limit(MAX_ROWS).toList();
+    Predicate<Compared> late = it -> it.reason().equals(DiffReport.LATE);
+    List<Compared> rows = report.functions().stream().filter(late.negate()).toList();
+    List<Compared> shown = rows.stream().limit(MAX_ROWS).toList();
     int width =
         Math.min(MAX_NAME, shown.stream().mapToInt(it -> it.name().length()).max().orElse(1));
     Set<String> told = new HashSet<>();
@@ -39,9 +42,13 @@ public final class DiffText {
             .forEach(it -> text.append(line("    " + it)));
       }
     }
-    if (shown.size() < report.functions().size()) {
-      text.append("... and %d more\n".formatted(report.functions().size() - shown.size()));
+    if (shown.size() < rows.size()) {
+      text.append("... and %d more\n".formatted(rows.size() - shown.size()));
     }
+    text.append(
+        listed(
+            "Open for lack of time (raise --total-budget): ",
+            report.functions().stream().filter(late).map(Compared::name).toList()));
     text.append(listed("Added: ", report.added().stream().map(Place::name).toList()));
     text.append(
         listed(

@@ -77,6 +77,11 @@ public final class SameCheck {
     same.add(confirmed.symbol());
   }
 
+  /** The symbols that reach a change, other than through a confirmed function. */
+  public Set<String> affected() {
+    return changes.affected(same);
+  }
+
   public Result check(Claim claim, long millis) {
     return attempt(claim, before, after, millis);
   }
@@ -125,7 +130,7 @@ public final class SameCheck {
     String name = claim.symbol();
     Function one = old.module().functions().get(name);
     Function other = changed.module().functions().get(name);
-    Set<String> affected = changes.affected(same);
+    Set<String> affected = affected();
     Symbols symbols = new Symbols(old.module().pointerBytes());
     Questions questions = new Questions(symbols, solver.get(), millis);
     try {

@@ -54,6 +54,9 @@ public final class Machine {
   /** After so many instructions a run is first looked at for whether it repeats. */
   private static final long FIRST_LOOK = 50_000;
 
+  /** Each operation on a result of math.h adds terms, even in a run on given inputs. */
+  private static final int MAX_INEXACT_TERMS = 100_000;
+
   private final ProgramImage program;
   private final Execution execution;
   private final Interpreter interpreter;
@@ -439,6 +442,7 @@ public final class Machine {
     }
     enter(state, inputs.layout().function());
     int vouched = Integer.MAX_VALUE;
+    int knownTerms = program.terms().size();
     long look = inputs.stop().timer() ? FIRST_LOOK / 64 : FIRST_LOOK;
     StepResult result = interpreter.run(state, Math.min(look, maxInstructions));
     while (!(result instanceof StepResult.Ended)) {
@@ -447,13 +451,21 @@ public final class Machine {
         vouched = Math.min(vouched, wordsBeforeApproximation(forked));
       } else if (state.instructions() >= maxInstructions) {
         break;
+      } else if (state.suggested() > 0 && program.terms().size() - knownTerms > MAX_INEXACT_TERMS) {
+        return new Ended(
+            state,
+            new PathEnd.Cut(
+                PathEnd.Limit.INSTRUCTIONS,
+                "a long computation with results of math.h",
+                state.where()),
+            vouched);
       }
       if (state.instructions() >= look) {
         look = 4 * state.instructions();
         result = lookForRepetition(state);
       } else {
         long next = Math.min(look, maxInstructions) - state.instructions();
-        result = interpreter.run(state, Math.max(next, 1));
+        result = interpreter.run(state, Math.clamp(next, 1, MAX_INEXACT_TERMS));
       }
     }
     PathEnd end =

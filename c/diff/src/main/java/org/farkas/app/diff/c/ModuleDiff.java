@@ -1,6 +1,6 @@
 package org.farkas.app.diff.c;
 
-import static org.farkas.app.diff.DiffJob.LATE;
+import static org.farkas.report.DiffReport.LATE;
 
 import java.nio.file.Path;
 import java.util.Collections;
@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
@@ -48,6 +48,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ModuleDiff {
   private static final int MAX_LINKED = 8;
+  private static final int MAX_NEAREST = 3;
 
   final ProjectDiff project;
   final Path old;
@@ -231,35 +232,39 @@ final class ModuleDiff {
                             .size()))
             .toList();
     pairs.forEach(it -> verdicts.put(it, Compared.open(it.place(), LATE, Map.of())));
-    pairs.forEach(it -> proofs.tryFirst(it, time));
-    Predicate<Pair> internal =
-        it ->
-            !functions.isPublic(it.after())
-                && !it.after().addressTaken()
-                && !it.before().addressTaken();
+
     DifferenceSearch.Change change = change(pairs, before, after);
-    for (boolean helpers : List.of(false, true)) {
-      job.forAll(
-          pairs.stream()
-              .filter(it -> internal.test(it) == helpers && job.wants(it.place().name()))
-              .toList(),
-          it -> it.place().name(),
-          pair -> {
-            if (helpers && proofs.tryThroughCallers(pair)) {
-              verdicts.put(pair, proofs.same(pair).orElseThrow());
-            } else {
-              decide(
-                  pair,
-                  proofs,
-                  () ->
-                      new DifferenceSearch(
-                          new Unit(before, pair.before()),
-                          new Unit(after, pair.after()),
-                          change,
-                          job.whole),
-                  time);
-            }
-          });
+    Function<Pair, DifferenceSearch> search =
+        it ->
+            new DifferenceSearch(
+                new Unit(before, it.before()), new Unit(after, it.after()), change, job.whole);
+    List<Pair> nearest = nearest(pairs);
+    Predicate<Pair> urgent =
+        it -> it.edited() || nearest.contains(it) || job.isNamed(it.place().name());
+    List<Pair> first = pairs.stream().filter(urgent).toList();
+    long start = job.whole.nowMillis();
+    for (Pair each : first) {
+      job.showFirst(each.place());
+      proofs.tryFirst(each, time);
+    }
+    job.forAll(
+        first, it -> it.place().name(), it -> decide(it, proofs, search, job.millis(true), time));
+    Budget rest = time.slice(job.forCallers(start).remainingMillis());
+    job.forAll(
+        pairs.stream().filter(urgent.negate()).toList(),
+        it -> it.place().name(),
+        it -> {
+          proofs.tryFirst(it, rest);
+          decide(it, proofs, search, job.millis(false), rest);
+        });
+    for (Pair each : pairs) {
+      if (!functions.isPublic(each.after())
+          && !each.after().addressTaken()
+          && !each.before().addressTaken()
+          && proofs.tryThroughCallers(each)) {
+        examples.remove(each);
+        verdicts.put(each, proofs.same(each).orElseThrow());
+      }
     }
     confirm(pairs, before, after);
     pairs.stream()
@@ -269,6 +274,18 @@ final class ModuleDiff {
         .filter(it -> verdict(it).verdict() == Verdict.SAME)
         .forEach(it -> project.same.addAll(it.symbols()));
     proofs.write();
+  }
+
+  /** Some users of the changes that tests cannot call, such as tables and private methods. */
+  private List<Pair> nearest(List<Pair> pairs) {
+    Set<String> hidden = own(changes.edited()).collect(Collectors.toCollection(HashSet::new));
+    pairs.stream().filter(Pair::callable).forEach(it -> it.symbols().forEach(hidden::remove));
+    Set<String> users =
+        Reachable.fromAll(List.copyOf(hidden), (String it) -> changes.users(it).stream());
+    return pairs.stream()
+        .filter(it -> it.callable() && !Collections.disjoint(users, it.symbols()))
+        .limit(MAX_NEAREST)
+        .toList();
   }
 
   private Compared verdict(Pair pair) {
@@ -323,10 +340,13 @@ final class ModuleDiff {
 
   /** A quick search comes before the slow proofs, and those before the slow search. */
   private void decide(
-      Pair pair, ModuleProofs proofs, Supplier<DifferenceSearch> start, Budget time) {
-    long millis = job.millis(pair.edited());
+      Pair pair,
+      ModuleProofs proofs,
+      Function<Pair, DifferenceSearch> start,
+      long millis,
+      Budget time) {
     proofs.same(pair).ifPresent(it -> verdicts.put(pair, it));
-    if (time.exhausted() || proofs.isFinal(pair)) {
+    if (time.exhausted() || proofs.isFinal(pair) || !job.wants(pair.place().name())) {
       return;
     }
     verdicts.put(pair, proofs.same(pair).orElse(proofs.open(pair, 0, "its search has failed")));
@@ -337,7 +357,7 @@ final class ModuleDiff {
             .filter(it -> !it.isEmpty())
             .orElse("its signature has changed");
     if (pair.callable()) {
-      try (DifferenceSearch search = start.get()) {
+      try (DifferenceSearch search = start.apply(pair)) {
         search.natively(job.whole.slice(millis / 5));
         if (!search.hasFound()) {
           proofs.tryOthers(pair, time.slice(millis));

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -104,6 +105,7 @@ final class Side implements AutoCloseable {
   private final SharedState state;
   private final Machine machine;
   private final TestPlanner planner;
+  private final Set<InputVector> known = new LinkedHashSet<>();
   private final Map<String, InputLayout> layouts = new HashMap<>();
 
   /** The new names of its parameters, by its own. */
@@ -171,7 +173,9 @@ final class Side implements AutoCloseable {
    * The inputs with which a search covers the function and its changed callees, or finds faults.
    */
   List<InputVector> covering(Strategy strategy, Set<String> changed, Budget budget) {
-    StrategyResult found = engine.search(task(strategy, changed, budget)).result();
+    StrategyResult found =
+        engine.search(task(strategy, changed, budget).with(List.copyOf(known))).result();
+    found.candidates().forEach(it -> known.add(it.inputs()));
     return Stream.concat(
             found.findings().stream().map(Finding::inputs),
             found.candidates().stream().map(Candidate::inputs))

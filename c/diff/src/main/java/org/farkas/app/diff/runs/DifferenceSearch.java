@@ -147,7 +147,10 @@ public final class DifferenceSearch implements AutoCloseable {
   public void thoroughly(Budget budget) {
     long millis = budget.remainingMillis();
     solve(budget.slice(millis / 6));
-    cover(Strategies.named(Strategies.DEFAULT), budget.slice(millis / (hasFound() ? 6 : 3)));
+    cover(Strategies.named(Strategies.DEFAULT), budget.slice(millis / (hasFound() ? 6 : 2)));
+    if (!hasFound()) {
+      cover(Strategies.review(Strategies.named(Strategies.DEFAULT), true), whole.slice(millis / 6));
+    }
     if (!hasFound() && after.hidesData()) {
       cover(Strategies.SEQUENCES, budget.slice(millis / 4));
     }
@@ -165,9 +168,10 @@ public final class DifferenceSearch implements AutoCloseable {
   }
 
   private void cover(Strategy strategy, Budget budget) {
-    long millis = budget.remainingMillis() / 2;
+    long millis = budget.remainingMillis() / 3;
     for (Side side : List.of(after, before)) {
-      side.covering(strategy, change.functions(), whole.slice(millis))
+      side.covering(
+              strategy, change.functions(), whole.slice(side.equals(after) ? 2 * millis : millis))
           .forEach(it -> offer(side, it));
     }
   }

@@ -75,8 +75,10 @@ final class ModuleProofs {
                     : "-from-" + project.before.source(module.old).name());
   }
 
+  /** A function that reaches only proved changes needs no time. */
   void tryFirst(Pair pair, Budget time) {
-    if (pair.obstacle().isEmpty() && !time.exhausted()) {
+    if (pair.obstacle().isEmpty()
+        && (!time.exhausted() || Collections.disjoint(check.affected(), pair.symbols()))) {
       pair.symbols().forEach(helped::remove);
       first.put(
           pair.place(),
