@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "certify",
     description = {
-      "Checks the certificates of infeasible targets: rebuilds every query from the source and runs"
-          + " a solver on it."
+      "Checks the certificates of infeasible targets, or of farkas diff: rebuilds every query from"
+          + " the source and runs a solver on it."
     },
     customSynopsis = "farkas certify [OPTION]... FOLDER")
 final class CertifyCommand extends Subcommand {

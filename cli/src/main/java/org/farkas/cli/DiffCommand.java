@@ -84,6 +84,7 @@ final class DiffCommand extends Subcommand {
               Options.PRESET,
               Options.CMAKE_ARG,
               Options.CALLEES,
+              Options.PRIVATE_ACCESS,
               Options.WRAP,
               Options.CLASS_PATH,
               Options.FRAMEWORK,
@@ -97,7 +98,7 @@ final class DiffCommand extends Subcommand {
                   + " Unchanged callers get a fifth.",
               Options.TOTAL_BUDGET,
               "After this time, the remaining functions stay open (default: 10m, with a short time"
-                  + " for callers in unchanged files).",
+                  + " for unchanged callers).",
               Options.OUT,
               "Folder for diff.json, diff.md, diff.sarif, diff.html, tests and certificates"
                   + " (default: farkas-out/diff).",

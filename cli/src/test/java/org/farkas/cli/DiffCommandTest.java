@@ -57,6 +57,23 @@ class DiffCommandTest extends DiffFixture {
   }
 
   @Test
+  void aChangedSetUpCallDoesNotMakeTheLastCallDifferent() throws IOException {
+    file(
+        "Counter.java",
+        """
+        public class Counter {
+          private int count;
+          public int add() { return count += «1¦2»; }
+          public int twice() { return «count * 2¦count + count»; }
+        }
+        """);
+
+    assertThat(diff("--budget=1s")).as(said()).isOne();
+
+    assertThat(verdicts().values()).containsExactlyInAnyOrder("result", "open");
+  }
+
+  @Test
   void anUnknownRevisionAndAShallowCloneGetOneMessage() throws IOException {
     file("a.c", "int a(void) { return 1; }");
     assertThat(since("HEAD")).isEqualTo(2);
@@ -185,14 +202,17 @@ class DiffCommandTest extends DiffFixture {
   @InTier(Tier.ALL)
   @ValueSource(
       strings = {
-        "static int «used¦left = 3»;\n"
-            + "int put(void) { return «used < 3 ? ++used¦left > 0 ? 3 - --left» : 0; }\n"
-            + "int full(void) { return «used == 3¦left <= 1»; }",
-        "struct q { int «used¦left»; };\n"
-            + "void q_init(struct q *q) { «q->used = 0¦q->left = 3»; }\n"
-            + "int put(struct q *q) { return «q->used < 3 ? ++q->used¦q->left > 0 ? 3 - --q->left»"
-            + " : 0; }\n"
-            + "int full(struct q *q) { return «q->used == 3¦q->left <= 1»; }"
+        """
+        static int «used¦left = 3»;
+        int put(void) { return «used < 3 ? ++used¦left > 0 ? 3 - --left» : 0; }
+        int full(void) { return «used == 3¦left <= 1»; }
+        """,
+        """
+        struct q { int «used¦left»; };
+        void q_init(struct q *q) { «q->used = 0¦q->left = 3»; }
+        int put(struct q *q) { return «q->used < 3 ? ++q->used¦q->left > 0 ? 3 - --q->left» : 0; }
+        int full(struct q *q) { return «q->used == 3¦q->left <= 1»; }
+        """
       })
   void otherPrivateDataIsComparedThroughCalls(String text) throws IOException {
     file("a.c", text);

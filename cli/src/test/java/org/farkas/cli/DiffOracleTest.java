@@ -48,7 +48,7 @@ class DiffOracleTest extends DiffFixture {
         for (unsigned f = 0; f < sizeof all / sizeof *all; f++, puts("")) {
           for (int bits = 0; bits < 1024; bits++) {
             g = bits >> 8;
-            hash = 1;
+            hash = 0x243f6a8885a308d3ull;
             if (sigsetjmp(back, 1)) hash = 0; else { emit(all[f](bits & 15, bits >> 4 & 15)); emit(g); }
             printf("%%llx ", hash);
           }
@@ -90,7 +90,8 @@ class DiffOracleTest extends DiffFixture {
     assertThat(diff("--budget=300ms")).as(said()).isOne();
 
     Map<String, String> verdicts = verdicts();
-    assertThat(verdicts).containsOnlyKeys(names).containsValues("same", "result");
+    assertThat(verdicts).containsOnlyKeys(names).containsValue("same");
+    assertThat(verdicts.values()).containsAnyOf("result", "memory", "calls");
     for (int f = 0; f < count; f++) {
       String[] was = before.get(f);
       String[] now = after.get(f);

@@ -121,7 +121,8 @@ record ManualPage(String name, String text) {
   /** The blocks that define a CI job named {@code farkas}. */
   List<Block> ciJobs() {
     return blocks().stream()
-        .filter(block -> name.equals(CI_PAGE) && block.language().equals("yaml"))
+        .filter(_ -> name.equals(CI_PAGE) || name.equals("docs/guides/checking-a-change.md"))
+        .filter(block -> block.language().equals("yaml"))
         .filter(block -> block.text().lines().anyMatch(line -> line.strip().equals("farkas:")))
         .toList();
   }

@@ -105,6 +105,19 @@ public record DiffReport(
           Map.of());
     }
 
+    /**
+     * A function whose examples may call other changed functions first.
+     *
+     * @param explained whether one of those differs itself, so that the examples say nothing new
+     */
+    public static Compared after(
+        Place place, List<String> setUp, boolean explained, List<Difference> found) {
+      String others = "the changed " + String.join(", ", setUp);
+      return explained
+          ? open(place, "it differed only after calls of " + others, Map.of())
+          : different(place, setUp.isEmpty() ? "" : "compared together with " + others, found);
+    }
+
     public static Compared removed(Place place) {
       return different(
           place,

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
+import org.farkas.app.jvm.install.InstalledSuite;
 import org.farkas.app.jvm.kept.SequenceJson;
 import org.farkas.base.Budget;
 import org.farkas.jvm.classes.ClassUnit;
@@ -95,10 +96,29 @@ record ClassDiff(
           OptionalStep.get(
                   "writing the tests",
                   job.user.warningOfFailures(entry.name(), Progress.NONE),
-                  () -> search.write((path, text) -> job.store(TESTS + path, text)))
+                  () ->
+                      search.write(
+                          (path, text) ->
+                              job.store(
+                                  stored(path),
+                                  InstalledSuite.renamed(
+                                      text, className(path), className(stored(path))))))
               .orElse(Map.of());
       methods.forEach((key, place) -> job.add(verdict(key, place, results, after.unit(), tests)));
     }
+  }
+
+  private static List<VersionOracle.Example> alone(VersionSearch.Result result) {
+    return result.examples().stream().filter(it -> it.setUp().isEmpty()).toList();
+  }
+
+  /** The name must not clash with that of the project's own test class. */
+  private static String stored(String path) {
+    return TESTS + path.replaceFirst("Test\\.java$", "DiffTest.java");
+  }
+
+  private static String className(String path) {
+    return path.replaceAll(".*/|\\.java$", "");
   }
 
   private static VersionSearch.Version version(OpenClass open) {
@@ -129,8 +149,10 @@ record ClassDiff(
       }
       VersionSearch.Result result =
           results.getOrDefault(caller, new VersionSearch.Result(List.of(), 0, new BitSet()));
+      List<VersionOracle.Example> examples =
+          alone(result).isEmpty() || !caller.equals(key) ? result.examples() : alone(result);
       List<Difference> differences =
-          result.examples().stream()
+          examples.stream()
               .filter(
                   it ->
                       caller.equals(key)
@@ -144,15 +166,23 @@ record ClassDiff(
                           it.what(),
                           it.was(),
                           it.now(),
-                          Optional.ofNullable(tests.get(it)).map(TESTS::concat).orElse("")))
+                          Optional.ofNullable(tests.get(it)).map(ClassDiff::stored).orElse("")))
               .toList();
       if (!differences.isEmpty()) {
-        return Compared.different(
-            place,
-            caller.equals(key)
-                ? ""
-                : "compared through " + methods.getOrDefault(caller, place).name(),
-            differences);
+        List<MethodFacts> setUp =
+            examples.stream().flatMap(it -> it.setUp().stream()).distinct().toList();
+        return caller.equals(key)
+            ? Compared.after(
+                place,
+                setUp.stream().map(MethodFacts::title).toList(),
+                setUp.stream()
+                    .flatMap(it -> Stream.ofNullable(results.get(it.key())))
+                    .anyMatch(it -> !alone(it).isEmpty()),
+                differences)
+            : Compared.different(
+                place,
+                "compared through " + methods.getOrDefault(caller, place).name(),
+                differences);
       }
       runs += result.runs();
       probes.or(result.probes());

@@ -6,10 +6,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.classes.JavaLiterals;
+import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.View;
@@ -17,6 +19,7 @@ import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.source.SequenceText;
 import org.jspecify.annotations.NullMarked;
@@ -35,9 +38,19 @@ public final class VersionOracle {
     FIXED_FAULT
   }
 
-  /** A difference in words, with the probes of its run on the new version. */
+  /**
+   * A difference in words, with the probes of its run on the new version.
+   *
+   * @param setUp the other affected methods that it calls first
+   */
   public record Example(
-      Kind kind, String input, String what, String was, String now, BitSet probes) {}
+      Kind kind,
+      String input,
+      String what,
+      String was,
+      String now,
+      BitSet probes,
+      List<MethodFacts> setUp) {}
 
   /** A test with only the check that fails, if its calls end alike. */
   record Failure(TestCase test, Example example) {}
@@ -155,7 +168,19 @@ public final class VersionOracle {
     return all;
   }
 
-  private static Failure failure(
+  private List<MethodFacts> setUp(TestCase test) {
+    EntryPoints entries = catalog.entryPoints();
+    return test.sequence().steps().stream()
+        .limit(test.regular())
+        .map(it -> entries.body(it.operation()))
+        .filter(it -> !it.equals(entries.body(test.last().operation())))
+        .flatMap(Optional::stream)
+        .filter(it -> affected.contains(it.key()))
+        .distinct()
+        .toList();
+  }
+
+  private Failure failure(
       TestCase test, Kind kind, String what, String was, String now, Messages.Result run) {
     return new Failure(
         test,
@@ -165,7 +190,8 @@ public final class VersionOracle {
             what,
             was,
             now,
-            run.probes()));
+            run.probes(),
+            setUp(test)));
   }
 
   private static String end(Messages.Result run, TestCase test) {

@@ -33,6 +33,7 @@ import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.search.JavaStrategy;
+import org.farkas.jvm.sequence.ArgumentPlace;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.suite.VersionOracle.Example;
@@ -196,8 +197,10 @@ public final class VersionSearch implements AutoCloseable {
           }
           // Only observers show the state of an object, and they take several runs.
           if (novel || random.nextInt(4) == 0 || !outputs(was).equals(outputs(now))) {
-            for (Kind kind : failures(run).keySet()) {
-              if (!found.containsKey(kind)) {
+            for (Failure each : failures(run).values()) {
+              Kind kind = each.example().kind();
+              Failure known = found.get(kind);
+              if (known == null || each.example().setUp().size() < known.example().setUp().size()) {
                 smallest(run, method, kind).ifPresent(it -> found.put(kind, it));
               }
             }
@@ -238,6 +241,18 @@ public final class VersionSearch implements AutoCloseable {
       return mutator.create(method);
     }
     Candidate parent = parents.get(random.nextInt(parents.size()));
+    List<ArgumentPlace> places = ArgumentPlace.ofLiterals(parent.sequence());
+    if (!places.isEmpty() && random.nextInt(4) == 0) {
+      // One high bit shows a narrowing conversion, to which no comparison leads.
+      ArgumentPlace place = places.get(random.nextInt(places.size()));
+      Object value = place.literal(parent.sequence());
+      if (value instanceof Long it) {
+        return place.with(parent.sequence(), it ^ (1L << Integer.SIZE));
+      }
+      if (value instanceof Integer it) {
+        return place.with(parent.sequence(), it ^ (1 << Short.SIZE));
+      }
+    }
     List<Messages.Comparison> hints = Objects.requireNonNull(parent.result()).comparisons();
     Sequence child =
         mutator.mutate(

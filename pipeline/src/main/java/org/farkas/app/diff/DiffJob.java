@@ -243,7 +243,7 @@ public final class DiffJob {
     for (Path file : changed) {
       if (read.contains(file)) {
         sides.put(root.relativize(file).toString(), SideBySide.of(versions.old(file), file));
-      } else if (Versions.isSource(file) && file.startsWith(root)) {
+      } else if (errors.isEmpty() && Versions.isSource(file) && file.startsWith(root)) {
         others.add(root.relativize(file).toString());
       }
     }
@@ -260,7 +260,7 @@ public final class DiffJob {
         Comparator.comparing((Place it) -> !first.contains(it))
             .thenComparing(it -> !sides.containsKey(it.file()))
             .thenComparing(Place::file)
-            .thenComparing(Place::line);
+            .thenComparingInt(Place::line);
     DiffReport report =
         new DiffReport(
             versions.name,

@@ -1,8 +1,6 @@
 package org.farkas.report.console;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.report.DiffReport;
@@ -29,7 +27,7 @@ public final class DiffText {
     List<Compared> shown = rows.stream().limit(MAX_ROWS).toList();
     int width =
         Math.min(MAX_NAME, shown.stream().mapToInt(it -> it.name().length()).max().orElse(1));
-    Set<String> told = new HashSet<>();
+
     for (Compared each : shown) {
       text.append(
           line(
@@ -37,9 +35,7 @@ public final class DiffText {
                   .formatted(
                       each.verdict(), each.name(), each.place().file(), each.place().line())));
       if (each.verdict() != Verdict.SAME) {
-        each.details().stream()
-            .filter(it -> it.equals(each.reason()) || told.add(it))
-            .forEach(it -> text.append(line("    " + it)));
+        each.details().stream().forEach(it -> text.append(line("    " + it)));
       }
     }
     if (shown.size() < rows.size()) {

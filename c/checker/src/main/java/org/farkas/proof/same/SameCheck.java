@@ -219,7 +219,8 @@ public final class SameCheck {
                             terms.not(terms.and(invariants.inStep(), agree(one, other, result)))),
                         loops > 0
                             ? "no invariant of its loops was found"
-                            : "the versions may differ in some surroundings"))
+                            : "the versions may differ for some state of memory or behaviour of"
+                                + " callees"))
             .or(
                 () ->
                     questions.obstacle(

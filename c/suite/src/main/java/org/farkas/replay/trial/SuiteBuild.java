@@ -88,6 +88,30 @@ public record SuiteBuild(
         toolchain.named());
   }
 
+  /** Links even if functions that no test reaches lack their stubs. */
+  public SuiteBuild withoutUnusedCode() {
+    List<String> sections = List.of("-ffunction-sections", "-fdata-sections");
+    return new SuiteBuild(
+        program,
+        needsClang,
+        Stream.concat(flags.stream(), sections.stream()).toList(),
+        parts.stream()
+            .map(
+                it ->
+                    it.cpp()
+                        ? new Part(
+                            it.source(),
+                            Stream.concat(it.flags().stream(), sections.stream()).toList())
+                        : it)
+            .toList(),
+        Stream.concat(libraries.stream(), Stream.of("-Wl,--gc-sections")).toList(),
+        pkgConfig,
+        needsUnity,
+        unity,
+        redirected,
+        compiler);
+  }
+
   public SuiteBuild withAccessHooks() {
     boolean ofCpp = ownParts().stream().allMatch(Part::cpp);
     return new SuiteBuild(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * usually a licence, are kept when the suite is replaced.
  */
 @NullMarked
-record InstalledSuite(String text) {
+public record InstalledSuite(String text) {
   static final String SUFFIX = "FarkasTest";
 
   private static final String STAMP = "// Farkas replaces this file unless you edit it. Checksum ";
@@ -125,7 +125,7 @@ record InstalledSuite(String text) {
   }
 
   /** A qualified name belongs to another class. */
-  private static String renamed(String text, String from, String to) {
+  public static String renamed(String text, String from, String to) {
     return TOKEN
         .matcher(text)
         .replaceAll(

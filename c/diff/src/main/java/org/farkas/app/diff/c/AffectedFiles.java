@@ -270,38 +270,32 @@ final class AffectedFiles {
         Reachable.fromAll(
             files,
             (Path file) ->
-                Stream.of(before, after)
-                    .flatMap(
-                        version ->
-                            version.code(Set.of(file)).stream()
-                                .flatMap(
-                                    code ->
-                                        code.definitions().values().stream()
-                                            .flatMap(it -> it.uses().stream())
-                                            .distinct()
-                                            .filter(
-                                                it ->
-                                                    affected.contains(it)
-                                                        || (recounted.contains(it)
-                                                            && files.contains(file)))
-                                            .filter(
-                                                it ->
-                                                    Optional.ofNullable(code.definitions().get(it))
-                                                        .map(
-                                                            own ->
-                                                                own.is(
-                                                                    Definition.Trait.REPLACEABLE))
-                                                        .orElse(true)))
-                                .flatMap(
-                                    it ->
-                                        version.exporters(it).stream()
-                                            .filter(other -> !other.equals(file))
-                                            .min(
-                                                Comparator.comparing(
-                                                        (Path other) -> !touched.contains(other))
-                                                    .thenComparing(
-                                                        other ->
-                                                            file.relativize(other).getNameCount()))
-                                            .stream()))));
+                Stream.of(before, after).flatMap(it -> callees(it, file, files.contains(file)))));
+  }
+
+  private Stream<Path> callees(ProjectVersion version, Path file, boolean withRecounted) {
+    Comparator<Path> nearest =
+        Comparator.comparing((Path it) -> !touched.contains(it))
+            .thenComparingInt(it -> file.relativize(it).getNameCount());
+    return version.code(Set.of(file)).stream()
+        .flatMap(AffectedFiles::linkedSymbols)
+        .filter(it -> affected.contains(it) || (withRecounted && recounted.contains(it)))
+        .flatMap(
+            it ->
+                version.exporters(it).stream()
+                    .filter(other -> !other.equals(file))
+                    .min(nearest)
+                    .stream());
+  }
+
+  /** Those that a file uses, and that another file may define. */
+  private static Stream<String> linkedSymbols(FileCode code) {
+    return code.definitions().values().stream()
+        .flatMap(it -> it.uses().stream())
+        .distinct()
+        .filter(
+            it ->
+                Stream.ofNullable(code.definitions().get(it))
+                    .allMatch(own -> own.is(Definition.Trait.REPLACEABLE)));
   }
 }

@@ -111,7 +111,8 @@ final class DifferenceTests {
     }
     suite.delivered().files().forEach(this::store);
     CommittedSuite other =
-        new CommittedSuite(in(!old, job.out.path().resolve(FOLDER)), suite.build().get());
+        new CommittedSuite(
+            in(!old, job.out.path().resolve(FOLDER)), suite.build().get().withoutUnusedCode());
     CommittedSuite.Outcome run =
         examples.stream().anyMatch(it -> it.predicted() || (old && it.privateData()))
             ? other.run(job.whole)

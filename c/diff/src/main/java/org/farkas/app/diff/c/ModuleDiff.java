@@ -328,7 +328,11 @@ final class ModuleDiff {
     }
     Set<String> names =
         Stream.concat(
-                pairs.stream().flatMap(it -> Stream.of(it.before().name(), it.after().name())),
+                pairs.stream()
+                    .flatMap(
+                        it ->
+                            Stream.of(
+                                it.before().name(), it.after().name(), it.after().qualifiedName())),
                 changes.edited().stream().map(it -> it.replace(now().input().prefix(), "")))
             .collect(Collectors.toSet());
     return new DifferenceSearch.Change(
@@ -375,7 +379,7 @@ final class ModuleDiff {
                         proofs.open(
                             pair,
                             search.runs(),
-                            search.hasFound()
+                            !search.examples().isEmpty()
                                 ? "a test could not confirm a suspected difference"
                                 : search.runs() == 0
                                     ? "no input was found that both versions can run"
@@ -400,14 +404,31 @@ final class ModuleDiff {
             pairs.stream().flatMap(it -> examples.getOrDefault(it, List.of()).stream()).toList(),
             before,
             after);
-    examples.forEach(
-        (pair, own) -> {
-          List<Difference> differences =
-              own.stream().flatMap(it -> Stream.ofNullable(confirmed.get(it.id()))).toList();
-          if (!differences.isEmpty()) {
-            verdicts.put(pair, Compared.different(pair.place(), "", differences));
-          }
-        });
+    Set<String> causes = new HashSet<>();
+
+    for (boolean alone : List.of(true, false)) {
+      for (Pair pair : pairs) {
+        List<Example> shown =
+            examples.getOrDefault(pair, List.of()).stream()
+                .filter(it -> confirmed.containsKey(it.id()) && it.setUp().isEmpty() == alone)
+                .toList();
+        if (shown.isEmpty() || (!alone && verdict(pair).verdict() != Verdict.OPEN)) {
+          continue;
+        }
+        List<String> setUp = shown.stream().flatMap(it -> it.setUp().stream()).distinct().toList();
+        boolean explained = !Collections.disjoint(causes, setUp);
+        verdicts.put(
+            pair,
+            Compared.after(
+                pair.place(),
+                setUp,
+                explained,
+                shown.stream().flatMap(it -> Stream.ofNullable(confirmed.get(it.id()))).toList()));
+        if (!explained) {
+          causes.add(pair.after().qualifiedName());
+        }
+      }
+    }
   }
 
   /**

@@ -206,7 +206,7 @@ public final class ProjectDiff {
 
   Place place(FileCode code, Path file, String symbol) {
     return job.place(
-        Demangler.readable(symbol.replace(code.input().prefix(), "")),
+        Demangler.readable(symbol.replace(code.input().prefix(), "")).replace("[abi:cxx11]", ""),
         file,
         Optional.ofNullable(code.definitions().get(symbol)).map(it -> it.where().line()).orElse(0));
   }

@@ -33,15 +33,19 @@ import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.SeedVectors;
+import org.farkas.search.shrink.InputPointer;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.source.FunctionInfo;
 import org.farkas.strategy.strengthen.NearbyInputs;
+import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.Stop;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioText;
+import org.farkas.testcase.scenario.ScenarioValue;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 
@@ -124,8 +128,31 @@ public final class DifferenceSearch implements AutoCloseable {
             current.module(), current.function(), current.function(), before.source, state, whole);
   }
 
+  /** Whether it has a plain example. A fault that is gone may hide a regression, so it is none. */
   public boolean hasFound() {
-    return !found.isEmpty();
+    return found.entrySet().stream()
+        .anyMatch(it -> it.getKey() != Kind.FIXED_FAULT && doubts(it.getValue()) == 0);
+  }
+
+  /** Counts other changed functions, and arguments that point into the middle of an object. */
+  private long doubts(Trial trial) {
+    return setUp(trial.scenario()).size()
+        + trial.scenario().operations().getLast().arguments().values().stream()
+            .filter(it -> it instanceof ScenarioValue.Address to && !to.path().isEmpty())
+            .count();
+  }
+
+  private List<String> setUp(Scenario scenario) {
+    String unit = scenario.operations().getLast().name();
+    return scenario.operations().stream()
+        .map(
+            it ->
+                it.form() == Scenario.Form.CONSTRUCT
+                    ? it.name() + "::" + it.name().replaceFirst(".*::", "")
+                    : it.name())
+        .filter(it -> !it.equals(unit) && change.functions().contains(it))
+        .distinct()
+        .toList();
   }
 
   /** The scenarios that both versions have run, and on which the old one is defined. */
@@ -218,26 +245,46 @@ public final class DifferenceSearch implements AutoCloseable {
   private void offer(Side origin, InputVector inputs) {
     origin
         .scenario(inputs)
+        .filter(it -> after.needsSetUp() || setUp(it).isEmpty())
         .filter(tried::add)
         .flatMap(it -> run(origin, inputs, it, false))
-        .ifPresent(
-            trial -> {
-              runs += trial.was().faults() ? 0 : 1;
-              if (!trial.was().faults()
-                  && parents.size() < MAX_PARENTS
-                  && paths.add(List.of(words(trial.was()), words(trial.now())))) {
-                parents.add(trial);
-                unsolved.add(trial);
-              }
-              boolean endless =
-                  trial.was().ending() == Behaviour.Ending.ENDLESS
-                      || trial.now().ending() == Behaviour.Ending.ENDLESS;
-              for (Kind kind : trial.mismatches().keySet()) {
-                if (!found.containsKey(kind) && (!endless || (!hasFound() && patience-- > 0))) {
-                  smallest(trial, kind).ifPresent(it -> found.put(kind, it));
-                }
-              }
-            });
+        .ifPresent(this::keep);
+  }
+
+  private void keep(Trial trial) {
+    runs += trial.was().faults() ? 0 : 1;
+    if (!trial.was().faults()
+        && parents.size() < MAX_PARENTS
+        && paths.add(List.of(words(trial.was()), words(trial.now())))) {
+      parents.add(trial);
+      unsolved.add(trial);
+    }
+    boolean endless =
+        trial.was().ending() == Behaviour.Ending.ENDLESS
+            || trial.now().ending() == Behaviour.Ending.ENDLESS;
+    for (Kind kind : trial.mismatches().keySet()) {
+      Trial known = found.get(kind);
+      if ((known == null || doubts(trial) < doubts(known))
+          && (!endless || (found.isEmpty() && patience-- > 0))) {
+        smallest(trial, kind).ifPresent(it -> found.put(kind, it));
+      }
+    }
+    if (trial.mismatches().containsKey(Kind.FIXED_FAULT) && !hasFound()) {
+      offer(trial.origin(), withoutNullArguments(trial.inputs()));
+    }
+  }
+
+  private static InputVector withoutNullArguments(InputVector inputs) {
+    InputVector valid = inputs;
+    for (InputPointer each : InputPointer.of(inputs).toList()) {
+      Optional<PointerTarget> target = each.slot().firstValid();
+      if (each.isNull(inputs)
+          && target.isPresent()
+          && inputs.object(each.object()).origin() instanceof InputObject.Parameter) {
+        valid = each.with(valid, target.get());
+      }
+    }
+    return valid;
   }
 
   /** Which marks a run has passed, and whether once, twice or more often. */
@@ -256,6 +303,7 @@ public final class DifferenceSearch implements AutoCloseable {
     BiFunction<InputVector, Boolean, Optional<Trial>> showing =
         (inputs, patient) ->
             side.scenario(inputs)
+                .filter(it -> setUp(trial.scenario()).containsAll(setUp(it)))
                 .flatMap(it -> run(side, inputs, it, patient))
                 .filter(
                     it ->
@@ -354,7 +402,8 @@ public final class DifferenceSearch implements AutoCloseable {
                   test.apply(trial.was()),
                   test.apply(trial.now()),
                   it.predicted(),
-                  after.hidesData()));
+                  after.hidesData(),
+                  setUp(trial.scenario())));
         });
     return all;
   }

@@ -1,5 +1,6 @@
 package org.farkas.app.diff.runs;
 
+import java.util.List;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.report.DiffReport.Difference;
 import org.jspecify.annotations.NullMarked;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param predicted whether it counts only once a test has failed on the other version
  * @param privateData whether a test may name data that the other version lacks
+ * @param setUp the other changed functions that it calls first, by their qualified names
  */
 @NullMarked
 public record Example(
@@ -16,7 +18,8 @@ public record Example(
     EmissionTest before,
     EmissionTest after,
     boolean predicted,
-    boolean privateData) {
+    boolean privateData,
+    List<String> setUp) {
   public String id() {
     return after.id();
   }

@@ -74,6 +74,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Side implements AutoCloseable {
   private static final long MAX_INSTRUCTIONS = 400_000;
+  private static final long SHORT_MILLIS = 50;
   private static final UnknownBytes ALL_KNOWN = new UnknownBytes(new BitSet(), Map.of(), Map.of());
 
   /** An optimised or refactored version may do without these, and still counts as the same. */
@@ -190,6 +191,11 @@ final class Side implements AutoCloseable {
     return state.differs;
   }
 
+  /** Whether only calls can make its state. */
+  boolean needsSetUp() {
+    return hidesData() || function.cpp().isPresent();
+  }
+
   /** The path of an object, as the new version calls it. */
   String shown(String path) {
     String first = path.replace("*", "").split("\\W", 2)[0];
@@ -282,6 +288,12 @@ final class Side implements AutoCloseable {
         || readsHiddenMember(inputs, seen)) {
       return Optional.empty();
     }
+    if (predicted.end() instanceof PathEnd.Cut && function.cpp().isPresent()) {
+      NativeRun run = runner.run(inputs, SHORT_MILLIS);
+      if (run.end().equals(RunEnd.RETURNED)) {
+        return sanitized(inputs, run);
+      }
+    }
     if (predicted.end() instanceof PathEnd.Cut) {
       NativeRun run =
           patient
@@ -301,7 +313,9 @@ final class Side implements AutoCloseable {
     NativeRun run =
         runner.run(
             inputs,
-            predicted.end() instanceof PathEnd.Returned ? UnitSearches.TEST_TIMEOUT_MILLIS : 50);
+            predicted.end() instanceof PathEnd.Returned
+                ? UnitSearches.TEST_TIMEOUT_MILLIS
+                : SHORT_MILLIS);
     if (run.trace().commonPrefix(predicted.trace())
             < Math.min(
                 predicted.trace().size(),
