@@ -74,6 +74,18 @@ class DiffCommandTest extends DiffFixture {
   }
 
   @Test
+  void theTestOfAnAddedCallFailsOnTheOldVersion() throws IOException {
+    file("bell.c", "void ring(void); void check(int a) { if (a «>¦>=» 5) ring(); }");
+
+    assertThat(diff("--budget=1s")).as(said()).isOne();
+
+    Path tests = results().resolve("differences/tests");
+    assertThat(shell(tests, "make test").exitCode()).isZero();
+    inProject("cp ../old/bell.c .");
+    assertThat(shell(tests, "make clean test").output()).contains("not ok");
+  }
+
+  @Test
   void anUnknownRevisionAndAShallowCloneGetOneMessage() throws IOException {
     file("a.c", "int a(void) { return 1; }");
     assertThat(since("HEAD")).isEqualTo(2);

@@ -1,6 +1,7 @@
 package org.farkas.report;
 
 import com.github.difflib.DiffUtils;
+import com.github.difflib.algorithm.Change;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.DeltaType;
@@ -29,24 +30,16 @@ public record SideBySide(List<Row> rows) {
     List<String> olds = lines(before);
     List<String> news = lines(after);
     List<Row> rows = new ArrayList<>();
-    for (AbstractDelta<String> delta :
-        DiffUtils.diff(
-                olds.stream().map(String::strip).toList(),
-                news.stream().map(String::strip).toList(),
-                new MyersDiffWithLinearSpace<>(),
-                null,
-                true)
-            .getDeltas()) {
-      boolean edited = delta.getType() != DeltaType.EQUAL;
-      int size = Math.max(delta.getSource().size(), delta.getTarget().size());
+    List<Change> parts = parts(olds, news);
+    for (Change part : parts) {
+      boolean edited = part.deltaType != DeltaType.EQUAL;
+      int size =
+          Math.max(part.endOriginal - part.startOriginal, part.endRevised - part.startRevised);
       int head = rows.isEmpty() ? 0 : CONTEXT;
-      int tail =
-          delta.getSource().last() + 1 == olds.size() && delta.getTarget().last() + 1 == news.size()
-              ? size
-              : size - CONTEXT;
+      int tail = part.equals(parts.getLast()) ? size : size - CONTEXT;
       for (int i = 0; i < size; i++) {
-        int old = i < delta.getSource().size() ? delta.getSource().getPosition() + i + 1 : 0;
-        int now = i < delta.getTarget().size() ? delta.getTarget().getPosition() + i + 1 : 0;
+        int old = part.startOriginal + i < part.endOriginal ? part.startOriginal + i + 1 : 0;
+        int now = part.startRevised + i < part.endRevised ? part.startRevised + i + 1 : 0;
         if (edited || i < head || i >= tail) {
           rows.add(
               new Row(
@@ -60,6 +53,31 @@ public record SideBySide(List<Row> rows) {
       }
     }
     return new SideBySide(rows);
+  }
+
+  /** Equal and edited parts in turn, so that a line stands beside the one that replaces it. */
+  private static List<Change> parts(List<String> olds, List<String> news) {
+    List<Change> parts = new ArrayList<>();
+    int old = 0;
+    int now = 0;
+    for (AbstractDelta<String> each :
+        DiffUtils.diff(
+                olds.stream().map(String::strip).toList(),
+                news.stream().map(String::strip).toList(),
+                new MyersDiffWithLinearSpace<>(),
+                null,
+                true)
+            .getDeltas()) {
+      DeltaType type = each.getType() == DeltaType.EQUAL ? DeltaType.EQUAL : DeltaType.CHANGE;
+      Change start =
+          !parts.isEmpty() && parts.getLast().deltaType == type
+              ? parts.removeLast()
+              : new Change(type, old, old, now, now);
+      old += each.getSource().size();
+      now += each.getTarget().size();
+      parts.add(start.withEndOriginal(old).withEndRevised(now));
+    }
+    return parts;
   }
 
   private static List<String> lines(Path file) {

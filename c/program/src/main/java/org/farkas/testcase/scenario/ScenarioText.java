@@ -127,6 +127,10 @@ public final class ScenarioText {
         && !named.contains(pointer.name())) {
       named.add(pointer.name());
     }
+    if (pointer.path().isEmpty()
+        && scenario.objects().get(pointer.name()) instanceof ScenarioValue.Text) {
+      return pointer.name();
+    }
     return ("&" + pointer.name() + pointer.path()).replaceFirst("^&\\*", "");
   }
 }

@@ -55,9 +55,7 @@ final class DifferenceTests {
     try {
       confirmed.putAll(
           suite(
-              examples.stream()
-                  .filter(it -> it.difference().kind() != Kind.FIXED_FAULT && !it.privateData())
-                  .toList(),
+              examples.stream().filter(it -> !it.onlyNewShows() && !it.privateData()).toList(),
               before,
               true));
       confirmed.putAll(

@@ -403,6 +403,9 @@ public final class DifferenceSearch implements AutoCloseable {
                   test.apply(trial.now()),
                   it.predicted(),
                   after.hidesData(),
+                  kind == Kind.FIXED_FAULT
+                      || (kind == Kind.CALLS
+                          && !trial.was().commands().containsAll(trial.now().commands())),
                   setUp(trial.scenario())));
         });
     return all;

@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param predicted whether it counts only once a test has failed on the other version
  * @param privateData whether a test may name data that the other version lacks
+ * @param onlyNewShows whether a test of the old version would check nothing that differs
  * @param setUp the other changed functions that it calls first, by their qualified names
  */
 @NullMarked
@@ -19,6 +20,7 @@ public record Example(
     EmissionTest after,
     boolean predicted,
     boolean privateData,
+    boolean onlyNewShows,
     List<String> setUp) {
   public String id() {
     return after.id();
