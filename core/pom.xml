@@ -13,6 +13,11 @@
   <artifactId>farkas-core</artifactId>
   <description>What all languages share: terms, criteria, scheduling and metaheuristics.</description>
 
+  <properties>
+    <!-- Without the names of local variables, to keep the Maven plugin small. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
     <!-- Constraint programs. Of Choco's dependencies, only Trove is needed -->
     <dependency>

@@ -13,6 +13,11 @@
   <artifactId>farkas-pipeline</artifactId>
   <description>The run of any language: options, jobs, the output folder and reports.</description>
 
+  <properties>
+    <!-- Without the names of local variables, to keep the Maven plugin small. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.farkas</groupId>

@@ -32,6 +32,10 @@ public record DiffPage(DiffReport report, List<Section> files, String style) {
                         changed.getOrDefault(name, new SideBySide(List.of())).rows()))
             .toList();
     return HtmlReport.template("diff")
-        .execute(new DiffPage(report, files, HtmlReport.resource("report.css")));
+        .execute(
+            new DiffPage(
+                report,
+                files,
+                HtmlReport.resource("report.css") + HtmlReport.resource("diff.css")));
   }
 }
