@@ -43,14 +43,14 @@ class DiffOracleTest extends DiffFixture {
       void emit(int v) { hash = (hash ^ hash >> 29 ^ (unsigned) v) * 0x9e3779b97f4a7c15ull + 1; }
       static void trapped(int number) { siglongjmp(back, 1); }
       int main(void) {
-        int (*all[])%s = {%s};
+        int (*all[])PARAMETERS = {NAMES};
         signal(SIGILL, trapped);
         for (unsigned f = 0; f < sizeof all / sizeof *all; f++, puts("")) {
           for (int bits = 0; bits < 1024; bits++) {
             g = bits >> 8;
             hash = 0x243f6a8885a308d3ull;
             if (sigsetjmp(back, 1)) hash = 0; else { emit(all[f](bits & 15, bits >> 4 & 15)); emit(g); }
-            printf("%%llx ", hash);
+            printf("%llx ", hash);
           }
         }
       }
@@ -83,7 +83,9 @@ class DiffOracleTest extends DiffFixture {
     file("unit.c", GeneratedChanges.DECLARATIONS + String.join("", texts));
     Files.writeString(
         folder.resolve("all.c"),
-        ENUMERATION.formatted(GeneratedChanges.PARAMETERS, String.join(", ", names)));
+        ENUMERATION
+            .replace("PARAMETERS", GeneratedChanges.PARAMETERS)
+            .replace("NAMES", String.join(", ", names)));
     List<String[]> before = enumerated("old");
     List<String[]> after = enumerated("new");
 

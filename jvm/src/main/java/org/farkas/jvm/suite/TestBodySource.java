@@ -162,15 +162,17 @@ final class TestBodySource {
 
   private void captureOutput() {
     statements.replaceAll(it -> new Statement(it.text().indent(2).stripTrailing(), it.check()));
-    String opening =
-        "%1$s realOutput = System.out;\n"
-            + "%2$s %3$s = new %2$s();\n"
-            + "System.setOut(new %1$s(%3$s));\n"
-            + "try {";
+
     statements.addFirst(
         new Statement(
-            opening.formatted(
-                types.of(PrintStream.class), types.of(ByteArrayOutputStream.class), PRINTED),
+            """
+            %1$s realOutput = System.out;
+            %2$s %3$s = new %2$s();
+            System.setOut(new %1$s(%3$s));
+            try {\
+            """
+                .formatted(
+                    types.of(PrintStream.class), types.of(ByteArrayOutputStream.class), PRINTED),
             null));
     statements.add(new Statement("} finally {\n  System.setOut(realOutput);\n}", null));
   }

@@ -281,7 +281,7 @@ public final class VersionSearch implements AutoCloseable {
    * classes.
    */
   private Optional<Failure> smallest(Candidate run, MethodFacts method, Kind kind) {
-    if (Stream.ofNullable(failures(run).get(kind))
+    if (Optional.ofNullable(failures(run).get(kind)).stream()
         .flatMap(it -> oracle.stable(List.of(it.test()), old, true).stream())
         .noneMatch(it -> checks.failures(it, fuel()).containsKey(kind))) {
       return Optional.empty();
@@ -294,8 +294,9 @@ public final class VersionSearch implements AutoCloseable {
                 it -> endsIn(method, it.test().sequence()) && failures(it.test()).containsKey(kind))
             .test();
     List<TestCase> failing =
-        Stream.ofNullable(failures(endsIn(method, small.sequence()) ? small : run).get(kind))
+        Optional.ofNullable(failures(endsIn(method, small.sequence()) ? small : run).get(kind))
             .map(Failure::test)
+            .stream()
             .toList();
     try (ChildJvm other = before.launcher().forCandidates(Environment.REHASHED)) {
       current.reload();

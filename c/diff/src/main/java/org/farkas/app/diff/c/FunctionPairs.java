@@ -101,9 +101,10 @@ final class FunctionPairs {
 
   /** Whether code outside its source file can call it by name. */
   boolean isPublic(FunctionInfo function) {
-    return function.cpp().isPresent() && function.helper()
-        ? function.cpp().get().symbol().isEmpty() && isInHeader(function)
-        : !function.fileLocal() || isInHeader(function);
+    if (function.cpp().isPresent() && function.helper()) {
+      return function.cpp().get().symbol().isEmpty() && isInHeader(function);
+    }
+    return !function.fileLocal() || isInHeader(function);
   }
 
   /**
