@@ -86,6 +86,25 @@ class DiffCommandTest extends DiffFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void aLongLoopOverResultsOfMathDoesNotHoldUpTheSearch() throws IOException {
+    file(
+        "sum.c",
+        """
+        #include <math.h>
+        double sum(double n, double x) {
+          double s = exp(x);
+          for (double j = 0; j < n; j++) s = s * x + pow(2, s);
+          return n == 3 ? «1¦2» : s;
+        }
+        """);
+
+    assertThat(diff()).as(said()).isOne();
+
+    assertThat(verdicts()).containsEntry("sum", "result");
+  }
+
+  @Test
   void anUnknownRevisionAndAShallowCloneGetOneMessage() throws IOException {
     file("a.c", "int a(void) { return 1; }");
     assertThat(since("HEAD")).isEqualTo(2);

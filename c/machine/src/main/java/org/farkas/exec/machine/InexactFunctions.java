@@ -21,6 +21,11 @@ record InexactFunctions(Execution x) {
   /** Each result takes time in proportion to the earlier ones of its run. */
   private static final int MAX_RESULTS = 2_100;
 
+  /** After each result, the terms of the next arguments are evaluated again. */
+  private static final long MAX_EVALUATIONS = 4_000_000;
+
+  static final String TOO_LONG = "a long computation with results of math.h";
+
   /** Calls a function; false if it is none of these. */
   boolean call(String name, Op.Call op) {
     if (!(op.resultType() instanceof Type.Float type)) {
@@ -41,12 +46,10 @@ record InexactFunctions(Execution x) {
       x.set(op.result(), 0, x.terms.constant(width, bitsOf(likely.getAsDouble(), width)));
       return true;
     }
-    if (x.state.suggested() > MAX_RESULTS) {
+    if (x.state.suggested() > MAX_RESULTS
+        || (long) x.state.suggested() * x.state.evaluator().size() > MAX_EVALUATIONS) {
       throw Interruption.end(
-          new PathEnd.Cut(
-              PathEnd.Limit.INSTRUCTIONS,
-              "more than " + MAX_RESULTS + " results of math.h",
-              x.state.where()));
+          new PathEnd.Cut(PathEnd.Limit.INSTRUCTIONS, TOO_LONG, x.state.where()));
     }
     Term result = x.unknownResult(name, width);
     x.state.suggest(Map.of(result, bitsOf(likely.getAsDouble(), width)));

@@ -454,10 +454,7 @@ public final class Machine {
       } else if (state.suggested() > 0 && program.terms().size() - knownTerms > MAX_INEXACT_TERMS) {
         return new Ended(
             state,
-            new PathEnd.Cut(
-                PathEnd.Limit.INSTRUCTIONS,
-                "a long computation with results of math.h",
-                state.where()),
+            new PathEnd.Cut(PathEnd.Limit.INSTRUCTIONS, InexactFunctions.TOO_LONG, state.where()),
             vouched);
       }
       if (state.instructions() >= look) {

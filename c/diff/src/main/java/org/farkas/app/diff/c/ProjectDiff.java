@@ -187,7 +187,7 @@ public final class ProjectDiff {
 
   /** Whether a function is in another file in the other version. */
   static boolean hasMoved(ProjectVersion own, ProjectVersion other, String symbol) {
-    return !left(other, own, symbol).isEmpty()
+    return !left(/* own= */ other, /* other= */ own, symbol).isEmpty()
         || other.compiled.values().stream()
             .anyMatch(it -> !it.exports(symbol) && it.definitions().containsKey(symbol));
   }

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
@@ -24,9 +24,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ProjectVersion {
   final ProjectModules project;
-  final SortedMap<Path, ModuleSource> sources = new TreeMap<>();
+  final NavigableMap<Path, ModuleSource> sources = new TreeMap<>();
   final Set<Path> inScope = new HashSet<>();
-  final SortedMap<Path, FileCode> compiled = new ConcurrentSkipListMap<>();
+  final NavigableMap<Path, FileCode> compiled = new ConcurrentSkipListMap<>();
 
   private final DiffJob job;
 
