@@ -105,6 +105,25 @@ class DiffCommandTest extends DiffFixture {
   }
 
   @Test
+  void aPrivateMethodStaysOpenIfAnotherChangeMayCauseTheDifference() throws IOException {
+    file(
+        "Price.java",
+        """
+        public class Price {
+          private static int fee() { return «1¦2»; }
+          private static int twice(int a) { return «a * 2¦a + a»; }
+          public static int total(int a) { return twice(a) + fee(); }
+        }
+        """);
+
+    assertThat(diff("--budget=1s")).as(said()).isOne();
+
+    assertThat(verdicts())
+        .containsEntry("Price.total(int)", "result")
+        .containsEntry("Price.twice(int)", "open");
+  }
+
+  @Test
   void anUnknownRevisionAndAShallowCloneGetOneMessage() throws IOException {
     file("a.c", "int a(void) { return 1; }");
     assertThat(since("HEAD")).isEqualTo(2);

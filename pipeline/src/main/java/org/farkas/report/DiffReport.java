@@ -118,6 +118,18 @@ public record DiffReport(
           : different(place, setUp.isEmpty() ? "" : "compared together with " + others, found);
     }
 
+    /**
+     * A function that tests cannot call, with the examples of a caller.
+     *
+     * @param shared whether they may stem from another edited function
+     */
+    public static Compared through(
+        Place place, String caller, boolean shared, List<Difference> found) {
+      return shared
+          ? open(place, caller + " is different, but it also runs other changed code", Map.of())
+          : different(place, "compared through " + caller, found);
+    }
+
     public static Compared removed(Place place) {
       return different(
           place,

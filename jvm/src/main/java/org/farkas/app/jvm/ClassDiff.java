@@ -121,6 +121,13 @@ record ClassDiff(
     return path.replaceAll(".*/|\\.java$", "");
   }
 
+  private boolean runsOtherEdit(String key, Set<Integer> covered) {
+    return methods.keySet().stream()
+        .filter(it -> !it.equals(key) && project.edited.contains(it))
+        .map(it -> Objects.requireNonNull(project.now.methods.get(it)))
+        .anyMatch(it -> !Collections.disjoint(it.lines(), covered));
+  }
+
   private static VersionSearch.Version version(OpenClass open) {
     return new VersionSearch.Version(open.catalog(), open.goals(), open.launcher());
   }
@@ -179,9 +186,11 @@ record ClassDiff(
                     .flatMap(it -> Stream.ofNullable(results.get(it.key())))
                     .anyMatch(it -> !alone(it).isEmpty()),
                 differences)
-            : Compared.different(
+            : Compared.through(
                 place,
-                "compared through " + methods.getOrDefault(caller, place).name(),
+                methods.getOrDefault(caller, place).name(),
+                examples.stream()
+                    .anyMatch(it -> runsOtherEdit(key, unit.coveredLines(it.probes()))),
                 differences);
       }
       runs += result.runs();

@@ -97,7 +97,7 @@ final class AffectedFiles {
             .toList());
     Set<String> sought = new HashSet<>();
     for (boolean grows = true; grows; ) {
-      affected.addAll(reaching(affected, Set.of()));
+      affected.addAll(reaching(affected));
       List<String> words =
           affected.stream()
               .filter(it -> !before.exporters(it).isEmpty() && sought.add(it) && !it.equals("main"))
@@ -138,8 +138,8 @@ final class AffectedFiles {
         .replaceFirst("\\W.*", "");
   }
 
-  /** Some symbols and all that reach them, except through those that are the same. */
-  Set<String> reaching(Set<String> symbols, Set<String> same) {
+  /** Some symbols and all that reach them. */
+  private Set<String> reaching(Set<String> symbols) {
     Map<String, List<String>> users = new HashMap<>();
     after
         .compiled
@@ -155,10 +155,7 @@ final class AffectedFiles {
                                         users
                                             .computeIfAbsent(used, _ -> new ArrayList<>())
                                             .add(name))));
-    return Reachable.fromAll(
-        symbols,
-        (String it) ->
-            users.getOrDefault(it, List.of()).stream().filter(user -> !same.contains(user)));
+    return Reachable.fromAll(symbols, (String it) -> users.getOrDefault(it, List.of()).stream());
   }
 
   private void scan(Path file) {

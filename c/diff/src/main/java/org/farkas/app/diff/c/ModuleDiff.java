@@ -288,6 +288,15 @@ final class ModuleDiff {
         .toList();
   }
 
+  private boolean hasOtherCause(Pair caller, Pair callee, List<Pair> pairs) {
+    return pairs.stream()
+        .filter(it -> it.edited() && verdict(it).verdict() != Verdict.SAME)
+        .flatMap(it -> it.symbols().stream())
+        .filter(it -> !caller.symbols().contains(it) && !callee.symbols().contains(it))
+        .anyMatch(
+            it -> !Collections.disjoint(Reachable.from(it, changes::users), caller.symbols()));
+  }
+
   private Compared verdict(Pair pair) {
     return Objects.requireNonNull(verdicts.get(pair));
   }
@@ -448,9 +457,10 @@ final class ModuleDiff {
             it ->
                 verdicts.put(
                     pair,
-                    Compared.different(
+                    Compared.through(
                         pair.place(),
-                        "compared through " + it.place().name(),
+                        it.place().name(),
+                        hasOtherCause(it, pair, pairs),
                         verdict(it).differences())));
   }
 }
