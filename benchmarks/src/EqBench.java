@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -185,7 +186,7 @@ public final class EqBench implements Callable<Integer> {
             ? "different"
             : report.isMissingNode() || !report.path("errors").isEmpty()
                 ? "failed"
-                : report.findValuesAsText("verdict").stream().allMatch("same"::equals)
+                : Set.copyOf(report.findValuesAsText("verdict")).equals(Set.of("same"))
                     ? "same"
                     : "open",
         kinds);

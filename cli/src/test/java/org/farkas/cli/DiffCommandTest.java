@@ -124,6 +124,74 @@ class DiffCommandTest extends DiffFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void anEditOfAnotherClassIsNotBlamedOnAPrivateMethod() throws IOException {
+    file("Fee.java", "public class Fee { public static int fee() { return «1¦2»; } }");
+    file(
+        "Price.java",
+        """
+        public class Price {
+          private static int twice(int a) { return «a * 2¦a + a»; }
+          public static int total(int a) { return twice(a) + Fee.fee(); }
+        }
+        """);
+
+    assertThat(diff("--budget=1s")).as(said()).isOne();
+
+    assertThat(verdicts())
+        .containsEntry("Price.total(int)", "result")
+        .containsEntry("Price.twice(int)", "open");
+    assertThat(results().resolve("differences/tests/PriceDiffTest.java"))
+        .content()
+        .contains("class PriceDiffTest");
+  }
+
+  @Test
+  void anEditOfTheCallerOrOfAnotherFileIsNotBlamedOnAHelper() throws IOException {
+    file("fee.c", "int fee(void) { return «1¦2»; }");
+    file(
+        "price.c",
+        """
+        int fee(void);
+        static int masked(int a«¦, int mask») { return a & «5¦mask»; }
+        int edited(int a) { return masked(a«¦, 5») + «1¦2»; }
+        static int low(«long¦int» a) { return a & 7; }
+        int total(int a) { return low(a) + fee(); }
+        """);
+
+    assertThat(diff("--budget=1s")).as(said()).isOne();
+
+    assertThat(verdicts())
+        .isEqualTo(
+            Map.of(
+                "fee", "result", "edited", "result", "total", "result", "masked", "open", "low",
+                "open"));
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aLongTextShowsAMissingCheckOfItsLength() throws IOException {
+    file(
+        "name.c",
+        """
+        #include <string.h>
+        int first(const char *name) {
+          char copy[256];
+          «if (strlen(name) >= sizeof copy) return -1;¦»
+          return strcpy(copy, name)[0];
+        }
+        """);
+
+    assertThat(diff()).as(said()).isOne();
+
+    assertThat(verdicts()).containsEntry("first", "new-fault");
+    assertThat(
+            shell(results().resolve("differences/tests"), "make test CFLAGS=-fsanitize=address")
+                .output())
+        .contains("stack-buffer-overflow");
+  }
+
+  @Test
   void anUnknownRevisionAndAShallowCloneGetOneMessage() throws IOException {
     file("a.c", "int a(void) { return 1; }");
     assertThat(since("HEAD")).isEqualTo(2);

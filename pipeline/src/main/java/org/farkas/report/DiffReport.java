@@ -126,7 +126,7 @@ public record DiffReport(
     public static Compared through(
         Place place, String caller, boolean shared, List<Difference> found) {
       return shared
-          ? open(place, caller + " is different, but it also runs other changed code", Map.of())
+          ? open(place, caller + " is different, but another change may be the cause", Map.of())
           : different(place, "compared through " + caller, found);
     }
 

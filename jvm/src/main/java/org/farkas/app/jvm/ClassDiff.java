@@ -1,7 +1,9 @@
 package org.farkas.app.jvm;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
-import org.farkas.app.jvm.install.InstalledSuite;
 import org.farkas.app.jvm.kept.SequenceJson;
 import org.farkas.base.Budget;
 import org.farkas.jvm.classes.ClassUnit;
@@ -96,13 +97,7 @@ record ClassDiff(
           OptionalStep.get(
                   "writing the tests",
                   job.user.warningOfFailures(entry.name(), Progress.NONE),
-                  () ->
-                      search.write(
-                          (path, text) ->
-                              job.store(
-                                  stored(path),
-                                  InstalledSuite.renamed(
-                                      text, className(path), className(stored(path))))))
+                  () -> search.write((path, text) -> job.store(TESTS + path, text)))
               .orElse(Map.of());
       methods.forEach((key, place) -> job.add(verdict(key, place, results, after.unit(), tests)));
     }
@@ -110,22 +105,6 @@ record ClassDiff(
 
   private static List<VersionOracle.Example> alone(VersionSearch.Result result) {
     return result.examples().stream().filter(it -> it.setUp().isEmpty()).toList();
-  }
-
-  /** The name must not clash with that of the project's own test class. */
-  private static String stored(String path) {
-    return TESTS + path.replaceFirst("Test\\.java$", "DiffTest.java");
-  }
-
-  private static String className(String path) {
-    return path.replaceAll(".*/|\\.java$", "");
-  }
-
-  private boolean runsOtherEdit(String key, Set<Integer> covered) {
-    return methods.keySet().stream()
-        .filter(it -> !it.equals(key) && project.edited.contains(it))
-        .map(it -> Objects.requireNonNull(project.now.methods.get(it)))
-        .anyMatch(it -> !Collections.disjoint(it.lines(), covered));
   }
 
   private static VersionSearch.Version version(OpenClass open) {
@@ -150,6 +129,7 @@ record ClassDiff(
             : project.now.reaching(List.of(key), project.was);
     BitSet probes = new BitSet();
     long runs = 0;
+    List<Compared> found = new ArrayList<>();
     for (String caller : callers) {
       if (!caller.equals(key) && results.containsKey(key) && project.edited.contains(caller)) {
         continue;
@@ -173,28 +153,32 @@ record ClassDiff(
                           it.what(),
                           it.was(),
                           it.now(),
-                          Optional.ofNullable(tests.get(it)).map(ClassDiff::stored).orElse("")))
+                          Optional.ofNullable(tests.get(it)).map(TESTS::concat).orElse("")))
               .toList();
       if (!differences.isEmpty()) {
         List<MethodFacts> setUp =
             examples.stream().flatMap(it -> it.setUp().stream()).distinct().toList();
-        return caller.equals(key)
-            ? Compared.after(
-                place,
-                setUp.stream().map(MethodFacts::title).toList(),
-                setUp.stream()
-                    .flatMap(it -> Stream.ofNullable(results.get(it.key())))
-                    .anyMatch(it -> !alone(it).isEmpty()),
-                differences)
-            : Compared.through(
-                place,
-                methods.getOrDefault(caller, place).name(),
-                examples.stream()
-                    .anyMatch(it -> runsOtherEdit(key, unit.coveredLines(it.probes()))),
-                differences);
+        found.add(
+            caller.equals(key)
+                ? Compared.after(
+                    place,
+                    setUp.stream().map(MethodFacts::title).toList(),
+                    setUp.stream()
+                        .flatMap(it -> Stream.ofNullable(results.get(it.key())))
+                        .anyMatch(it -> !alone(it).isEmpty()),
+                    differences)
+                : Compared.through(
+                    place,
+                    methods.getOrDefault(caller, place).name(),
+                    Stream.concat(Stream.of(caller), setUp.stream().map(MethodFacts::key))
+                        .anyMatch(project.affectedBesides(key)::contains),
+                    differences));
       }
       runs += result.runs();
       probes.or(result.probes());
+    }
+    if (!found.isEmpty()) {
+      return Collections.min(found, Comparator.comparing(Compared::verdict));
     }
     List<Integer> changed = method.lines().stream().filter(lines::contains).toList();
     long covered = changed.stream().filter(unit.coveredLines(probes)::contains).count();

@@ -53,7 +53,7 @@ public final class JavaDiff {
     this.now = new MethodGraph(after.ownEntries());
     this.edited = now.editedSince(was);
     this.affected = now.reaching(edited, was);
-    this.uncertain = now.uncertain(affected, was);
+    this.uncertain = now.uncertain(affected, was, _ -> false);
   }
 
   public static void run(DiffJob job, JavaInput input, Settings settings) {
@@ -88,6 +88,13 @@ public final class JavaDiff {
         new JavaInput(Optional.of(path), Optional.empty(), libraries),
         JavaCode.BuildUse.PREFERRED,
         notes);
+  }
+
+  /** The methods that may reach an edit without passing through this one. */
+  Set<String> affectedBesides(String key) {
+    Set<String> others = now.reaching(edited, was, key::equals);
+    others.addAll(now.uncertain(others, was, key::equals));
+    return others;
   }
 
   private void compare(FileFilter filter) {

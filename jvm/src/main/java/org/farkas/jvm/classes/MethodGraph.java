@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -326,21 +327,30 @@ public final class MethodGraph {
 
   /** These and all that depend on them in either version. */
   public Set<String> reaching(Collection<String> keys, MethodGraph old) {
+    return reaching(keys, old, _ -> false);
+  }
+
+  /** The same without some, and without what depends only on those. */
+  public Set<String> reaching(
+      Collection<String> keys, MethodGraph old, Predicate<String> excluded) {
     return Reachable.fromAll(
-        keys,
+        keys.stream().filter(excluded.negate()).toList(),
         (String it) ->
-            Stream.of(this, old).flatMap(graph -> graph.users.getOrDefault(it, Set.of()).stream()));
+            Stream.of(this, old)
+                .flatMap(graph -> graph.users.getOrDefault(it, Set.of()).stream())
+                .filter(excluded.negate()));
   }
 
   /**
    * The methods that may reach affected code through reflection or a library, which no type shows.
    */
-  public Set<String> uncertain(Set<String> affected, MethodGraph old) {
+  public Set<String> uncertain(Set<String> affected, MethodGraph old, Predicate<String> excluded) {
     boolean callbacks = affected.stream().anyMatch(it -> it.startsWith("callbacks of "));
     return reaching(
         affected.isEmpty()
             ? List.of()
             : callbacks ? List.of(ANYTHING, "any callback") : List.of(ANYTHING),
-        old);
+        old,
+        excluded);
   }
 }

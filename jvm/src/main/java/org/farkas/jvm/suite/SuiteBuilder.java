@@ -68,6 +68,7 @@ public final class SuiteBuilder {
   private final Set<Candidate> alone = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private Additions additions = Additions.NONE;
+  private String infix = "";
   private boolean accessorTests;
   private boolean trivial;
 
@@ -83,6 +84,12 @@ public final class SuiteBuilder {
   /** Says whether plain getters and setters get tests, because their mutants are targets. */
   public SuiteBuilder testingAccessors(boolean wanted) {
     accessorTests = wanted;
+    return this;
+  }
+
+  /** Adds a word to the names of the test classes, to keep them apart from the project's own. */
+  SuiteBuilder naming(String word) {
+    infix = word;
     return this;
   }
 
@@ -320,6 +327,7 @@ public final class SuiteBuilder {
         TestClassSource source =
             new TestClassSource(
                 catalog,
+                infix,
                 parameters,
                 TestTable.of(part, it -> tables && !alone.contains(it.run())),
                 staticWrites,

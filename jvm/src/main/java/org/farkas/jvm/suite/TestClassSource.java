@@ -97,11 +97,13 @@ final class TestClassSource {
   /**
    * Writes the class.
    *
+   * @param infix stands between the name of the tested class and the usual suffix
    * @param staticWrites the static state to restore after each test
    * @param apart see {@link Additions}
    */
   TestClassSource(
       Catalog catalog,
+      String infix,
       ParameterNames parameters,
       List<TestTable> tables,
       Collection<String> staticWrites,
@@ -113,7 +115,8 @@ final class TestClassSource {
     this.catalog = catalog;
     this.types = new TypeNames(catalog);
     boolean faults = tests.getFirst().fault();
-    this.simpleName = catalog.top().getSimpleName() + (faults ? Suite.FINDINGS_SUFFIX : "Test");
+    this.simpleName =
+        catalog.top().getSimpleName() + infix + (faults ? Suite.FINDINGS_SUFFIX : "Test");
     NamedConstants constants = new NamedConstants(catalog);
     this.context =
         new SourceContext(

@@ -313,6 +313,7 @@ public final class VersionSearch implements AutoCloseable {
   public Map<Example, String> write(BiConsumer<String, String> files) {
     SuiteBuilder builder =
         new SuiteBuilder(before.catalog(), before.goals(), before.launcher(), false)
+            .naming("Diff")
             .adding(new Additions(Map.of(), _ -> false, true));
     Suite suite =
         failures.isEmpty()

@@ -130,7 +130,7 @@ final class Stretch {
   }
 
   private Optional<Returned> leave(Activation at, Block block, Map<Integer, Term> guards) {
-    Map<Integer, Term> ways = new LinkedHashMap<>();
+    Map<Integer, Term> ways = Map.of();
     switch (block.terminator()) {
       case Terminator.Return t -> {
         return Optional.of(
@@ -141,24 +141,8 @@ final class Stretch {
                     .map(each -> state.registers.value(at, each))));
       }
       case Terminator.Unreachable _ -> {}
-      case Terminator.Unsupported t -> throw new Unrepresented(t.reason());
-      case Terminator.Jump t -> ways.put(t.target(), terms.bool(true));
-      case Terminator.Branch t -> {
-        Term condition = state.registers.value(at, t.condition());
-        ways.put(t.whenTrue(), condition);
-        ways.merge(t.whenFalse(), terms.not(condition), terms::or);
-      }
-      case Terminator.Switch t -> {
-        Term operand = state.registers.value(at, t.operand());
-        t.cases()
-            .forEach(
-                each ->
-                    ways.merge(
-                        each.target(),
-                        terms.eq(operand, terms.constant(operand.widthBits(), each.value())),
-                        terms::or));
-        ways.merge(t.defaultTarget(), terms.not(terms.any(ways.values())), terms::or);
-      }
+      default ->
+          ways = Successors.of(block.terminator(), terms, it -> state.registers.value(at, it));
     }
     ways.forEach(
         (to, condition) ->

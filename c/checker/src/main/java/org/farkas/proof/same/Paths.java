@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +23,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.farkas.proof.invariant.Successors;
 import org.farkas.proof.value.Unrepresented;
 import org.jspecify.annotations.NullMarked;
 
@@ -260,7 +260,7 @@ final class Paths {
   }
 
   private List<Edge> leave(Code code, Block block, State state) {
-    Map<Integer, Term> ways = new LinkedHashMap<>();
+    Map<Integer, Term> ways = Map.of();
     switch (block.terminator()) {
       case Terminator.Return it -> {
         return List.of(
@@ -274,24 +274,7 @@ final class Paths {
                         .orElse(Map.of()))));
       }
       case Terminator.Unreachable _ -> run.require(state, terms.bool(false));
-      case Terminator.Unsupported it -> throw new Unrepresented(it.reason());
-      case Terminator.Jump it -> ways.put(it.target(), terms.bool(true));
-      case Terminator.Branch it -> {
-        Term condition = steps.number(state, it.condition());
-        ways.put(it.whenTrue(), condition);
-        ways.merge(it.whenFalse(), terms.not(condition), terms::or);
-      }
-      case Terminator.Switch it -> {
-        Term operand = steps.number(state, it.operand());
-        it.cases()
-            .forEach(
-                each ->
-                    ways.merge(
-                        each.target(),
-                        terms.eq(operand, terms.constant(operand.widthBits(), each.value())),
-                        terms::or));
-        ways.merge(it.defaultTarget(), terms.not(terms.any(ways.values())), terms::or);
-      }
+      default -> ways = Successors.of(block.terminator(), terms, it -> steps.number(state, it));
     }
     List<Edge> edges = new ArrayList<>();
     ways.forEach(

@@ -1,6 +1,7 @@
 package org.farkas.cfg.linked;
 
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -13,9 +14,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ChangedSymbols {
   private final Set<String> edited = new TreeSet<>();
-  private final Map<String, Set<String>> users = new HashMap<>();
+  private final SymbolUsers users;
 
   public ChangedSymbols(Map<String, Definition> before, Map<String, Definition> after) {
+    users = new SymbolUsers(List.of(before, after));
     add(before, after);
     add(after, before);
   }
@@ -28,9 +30,6 @@ public final class ChangedSymbols {
             if (other == null || !other.hash().equals(definition.hash())) {
               edited.add(name);
             }
-            definition
-                .uses()
-                .forEach(it -> users.computeIfAbsent(it, _ -> new TreeSet<>()).add(name));
           }
         });
   }
@@ -42,13 +41,18 @@ public final class ChangedSymbols {
 
   /** The symbols that name one in either version. */
   public Set<String> users(String name) {
-    return users.getOrDefault(name, Set.of());
+    return users.of(name);
   }
 
-  /** The edited symbols and all that reach them, but not through one that is proved the same. */
-  public SequencedSet<String> affected(Set<String> same) {
+  /** Some symbols and all that reach them in either version, the nearest first. */
+  public SequencedSet<String> reaching(Collection<String> symbols) {
+    return users.reaching(symbols);
+  }
+
+  /** The edited symbols and all that reach them, but not through an excluded one. */
+  public SequencedSet<String> affected(Set<String> excluded) {
     return Reachable.fromAll(
-        edited.stream().filter(it -> !same.contains(it)).toList(),
-        name -> users(name).stream().filter(it -> !same.contains(it)));
+        edited.stream().filter(it -> !excluded.contains(it)).toList(),
+        name -> users(name).stream().filter(it -> !excluded.contains(it)));
   }
 }

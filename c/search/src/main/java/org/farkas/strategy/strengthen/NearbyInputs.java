@@ -38,11 +38,13 @@ public final class NearbyInputs {
   private final UsedInputs used;
   private final Variations variations;
   private final MutantRuns runs;
+  private final SplittableRandom random;
 
   public NearbyInputs(UnitTask task) {
     this.task = task;
     this.used = new UsedInputs(task.source());
-    this.variations = new Variations(used, task, new SplittableRandom(task.seed()));
+    this.random = new SplittableRandom(task.seed());
+    this.variations = new Variations(used, task, random);
     Machine machine = task.machine();
     machine.takeLikelyResults();
     this.runs = new MutantRuns(machine);
@@ -55,9 +57,12 @@ public final class NearbyInputs {
     return IntStream.iterate(0, i -> i + 1)
         .mapToObj(
             i ->
-                i % 4 == 0
-                    ? variations.crossed(run.planned(), cells, other)
-                    : variations.of(run, cells, other).inputs());
+                switch (i % 5) {
+                  case 0 -> Optional.of(variations.crossed(run.planned(), cells, other));
+                  case 1 -> LongTexts.stretched(run.planned(), cells, random);
+                  default -> Optional.of(variations.of(run, cells, other).inputs());
+                })
+        .flatMap(Optional::stream);
   }
 
   /**

@@ -125,7 +125,7 @@ public record InstalledSuite(String text) {
   }
 
   /** A qualified name belongs to another class. */
-  public static String renamed(String text, String from, String to) {
+  private static String renamed(String text, String from, String to) {
     return TOKEN
         .matcher(text)
         .replaceAll(

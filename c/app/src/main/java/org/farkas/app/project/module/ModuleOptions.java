@@ -60,14 +60,7 @@ public record ModuleOptions(
   /** The same with entries only for some C++ functions. */
   public ModuleOptions only(Predicate<FunctionInfo> functions) {
     SourceRequest source = general.source();
-    return new ModuleOptions(
-        general.withSource(source.withEntries(source.entries().only(functions))),
-        sections,
-        settings,
-        formerSettings,
-        fixedBudgets,
-        existing,
-        recorded);
+    return with(source.withEntries(source.entries().only(functions)));
   }
 
   /** A function has the criterion and the program of its module. */

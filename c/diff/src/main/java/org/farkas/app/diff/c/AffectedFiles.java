@@ -2,7 +2,6 @@ package org.farkas.app.diff.c;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,6 +24,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.Reachable;
 import org.farkas.base.text.Include;
 import org.farkas.cfg.linked.ChangedSymbols;
+import org.farkas.cfg.linked.SymbolUsers;
 import org.farkas.ir.Definition;
 import org.farkas.job.options.Values;
 import org.jspecify.annotations.NullMarked;
@@ -97,7 +97,9 @@ final class AffectedFiles {
             .toList());
     Set<String> sought = new HashSet<>();
     for (boolean grows = true; grows; ) {
-      affected.addAll(reaching(affected));
+      affected.addAll(
+          new SymbolUsers(after.compiled.values().stream().map(FileCode::definitions).toList())
+              .reaching(affected));
       List<String> words =
           affected.stream()
               .filter(it -> !before.exporters(it).isEmpty() && sought.add(it) && !it.equals("main"))
@@ -136,26 +138,6 @@ final class AffectedFiles {
         .findFirst()
         .orElse("")
         .replaceFirst("\\W.*", "");
-  }
-
-  /** Some symbols and all that reach them. */
-  private Set<String> reaching(Set<String> symbols) {
-    Map<String, List<String>> users = new HashMap<>();
-    after
-        .compiled
-        .values()
-        .forEach(
-            file ->
-                file.definitions()
-                    .forEach(
-                        (name, it) ->
-                            it.uses()
-                                .forEach(
-                                    used ->
-                                        users
-                                            .computeIfAbsent(used, _ -> new ArrayList<>())
-                                            .add(name))));
-    return Reachable.fromAll(symbols, (String it) -> users.getOrDefault(it, List.of()).stream());
   }
 
   private void scan(Path file) {

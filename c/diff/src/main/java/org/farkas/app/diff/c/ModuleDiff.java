@@ -4,43 +4,31 @@ import static org.farkas.report.DiffReport.LATE;
 
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
 import org.farkas.app.diff.c.FunctionPairs.Pair;
 import org.farkas.app.diff.runs.DifferenceSearch;
-import org.farkas.app.diff.runs.DifferenceSearch.Unit;
-import org.farkas.app.diff.runs.Example;
 import org.farkas.app.project.ProjectModules.Open;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
-import org.farkas.base.Category;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.Reachable;
 import org.farkas.cfg.linked.ChangedSymbols;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.ir.Definition;
 import org.farkas.report.DiffReport.Compared;
-import org.farkas.report.DiffReport.Difference;
 import org.farkas.report.DiffReport.Place;
-import org.farkas.report.DiffReport.Verdict;
-import org.farkas.report.console.Phrases;
-import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,7 +36,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ModuleDiff {
   private static final int MAX_LINKED = 8;
-  private static final int MAX_NEAREST = 3;
 
   final ProjectDiff project;
   final Path old;
@@ -58,9 +45,6 @@ final class ModuleDiff {
   private final DiffJob job;
   private final List<Path> oldFiles;
   private final List<Path> newFiles;
-  private final Map<Pair, Compared> verdicts = Collections.synchronizedMap(new IdentityHashMap<>());
-  private final Map<Pair, List<Example>> examples =
-      Collections.synchronizedMap(new IdentityHashMap<>());
 
   ModuleDiff(ProjectDiff project, Path old, Path file) {
     this.project = project;
@@ -99,7 +83,7 @@ final class ModuleDiff {
    * Of some symbols, those that both versions of this file have, and that no other module has
    * taken.
    */
-  private Stream<String> own(Set<String> symbols) {
+  Stream<String> own(Set<String> symbols) {
     return symbols.stream()
         .filter(
             it ->
@@ -146,12 +130,19 @@ final class ModuleDiff {
       Optional<Open> after = open(project.after, newFiles, opened);
       FunctionPairs functions = new FunctionPairs(this, earlier.result(), after);
       if (!functions.pairs.isEmpty()) {
-        compare(functions, earlier.result().orElseThrow(), after.orElseThrow(), time);
+        ModuleProofs proofs =
+            new ModuleProofs(
+                this,
+                project.before.code(oldFiles),
+                project.after.code(newFiles),
+                after.orElseThrow().engine().source());
+        new DiffSchedule(
+                this, functions, proofs, earlier.result().orElseThrow(), after.orElseThrow())
+            .run(time);
       }
       addOtherChanges(functions);
     } finally {
       opened.forEach(Open::close);
-      verdicts.values().forEach(job::add);
     }
   }
 
@@ -204,7 +195,7 @@ final class ModuleDiff {
           && !name.startsWith("_ZT")
           && (now().exports(name) || !was().exportedFunctions().contains(name))
           && !ProjectDiff.hasMoved(project.before, project.after, name)
-          && Collections.disjoint(Reachable.from(name, changes::users), compared)) {
+          && Collections.disjoint(changes.reaching(Set.of(name)), compared)) {
         job.add(
             Compared.open(
                 project.place(now(), file, name),
@@ -214,94 +205,7 @@ final class ModuleDiff {
     }
   }
 
-  private void compare(FunctionPairs functions, Open before, Open after, Budget time) {
-    ModuleProofs proofs =
-        new ModuleProofs(
-            this,
-            project.before.code(oldFiles),
-            project.after.code(newFiles),
-            after.engine().source());
-    // A callee has more users than its callers, and so comes first.
-    List<Pair> pairs =
-        functions.pairs.stream()
-            .sorted(
-                Comparator.comparingInt(
-                    it ->
-                        -Reachable.fromAll(
-                                it.symbols(), (String name) -> changes.users(name).stream())
-                            .size()))
-            .toList();
-    pairs.forEach(it -> verdicts.put(it, Compared.open(it.place(), LATE, Map.of())));
-
-    DifferenceSearch.Change change = change(pairs, before, after);
-    Function<Pair, DifferenceSearch> search =
-        it ->
-            new DifferenceSearch(
-                new Unit(before, it.before()), new Unit(after, it.after()), change, job.whole);
-    List<Pair> nearest = nearest(pairs);
-    Predicate<Pair> urgent =
-        it -> it.edited() || nearest.contains(it) || job.isNamed(it.place().name());
-    List<Pair> first = pairs.stream().filter(urgent).toList();
-    long start = job.whole.nowMillis();
-    for (Pair each : first) {
-      job.showFirst(each.place());
-      proofs.tryFirst(each, time);
-    }
-    job.forAll(
-        first, it -> it.place().name(), it -> decide(it, proofs, search, job.millis(true), time));
-    Budget rest = time.slice(job.forCallers(start).remainingMillis());
-    job.forAll(
-        pairs.stream().filter(urgent.negate()).toList(),
-        it -> it.place().name(),
-        it -> {
-          proofs.tryFirst(it, rest);
-          decide(it, proofs, search, job.millis(false), rest);
-        });
-    for (Pair each : pairs) {
-      if (!functions.isPublic(each.after())
-          && !each.after().addressTaken()
-          && !each.before().addressTaken()
-          && proofs.tryThroughCallers(each)) {
-        examples.remove(each);
-        verdicts.put(each, proofs.same(each).orElseThrow());
-      }
-    }
-    confirm(pairs, before, after);
-    pairs.stream()
-        .filter(it -> !it.callable() && verdict(it).verdict() == Verdict.OPEN)
-        .forEach(it -> throughCallers(it, pairs));
-    pairs.stream()
-        .filter(it -> verdict(it).verdict() == Verdict.SAME)
-        .forEach(it -> project.same.addAll(it.symbols()));
-    proofs.write();
-  }
-
-  /** Some users of the changes that tests cannot call, such as tables and private methods. */
-  private List<Pair> nearest(List<Pair> pairs) {
-    Set<String> hidden = own(changes.edited()).collect(Collectors.toCollection(HashSet::new));
-    pairs.stream().filter(Pair::callable).forEach(it -> it.symbols().forEach(hidden::remove));
-    Set<String> users =
-        Reachable.fromAll(List.copyOf(hidden), (String it) -> changes.users(it).stream());
-    return pairs.stream()
-        .filter(it -> it.callable() && !Collections.disjoint(users, it.symbols()))
-        .limit(MAX_NEAREST)
-        .toList();
-  }
-
-  private boolean hasOtherCause(Pair caller, Pair callee, List<Pair> pairs) {
-    return pairs.stream()
-        .filter(it -> it.edited() && verdict(it).verdict() != Verdict.SAME)
-        .flatMap(it -> it.symbols().stream())
-        .filter(it -> !caller.symbols().contains(it) && !callee.symbols().contains(it))
-        .anyMatch(
-            it -> !Collections.disjoint(Reachable.from(it, changes::users), caller.symbols()));
-  }
-
-  private Compared verdict(Pair pair) {
-    return Objects.requireNonNull(verdicts.get(pair));
-  }
-
-  private DifferenceSearch.Change change(List<Pair> pairs, Open before, Open after) {
+  DifferenceSearch.Change change(List<Pair> pairs, Open before, Open after) {
     Set<String> unlinked = new HashSet<>();
     for (String symbol :
         Stream.concat(affected().stream(), project.files.recounted.stream()).toList()) {
@@ -349,118 +253,5 @@ final class ModuleDiff {
         it ->
             changes.edited().contains(it) || changes.edited().contains(now().input().prefix() + it),
         unlinked::contains);
-  }
-
-  /** A quick search comes before the slow proofs, and those before the slow search. */
-  private void decide(
-      Pair pair,
-      ModuleProofs proofs,
-      Function<Pair, DifferenceSearch> start,
-      long millis,
-      Budget time) {
-    proofs.same(pair).ifPresent(it -> verdicts.put(pair, it));
-    if (time.exhausted() || proofs.isFinal(pair) || !job.wants(pair.place().name())) {
-      return;
-    }
-    verdicts.put(pair, proofs.same(pair).orElse(proofs.open(pair, 0, "its search has failed")));
-    String obstacle =
-        pair.after()
-            .cpp()
-            .map(CppFunction::obstacle)
-            .filter(it -> !it.isEmpty())
-            .orElse("its signature has changed");
-    if (pair.callable()) {
-      try (DifferenceSearch search = start.apply(pair)) {
-        search.natively(job.whole.slice(millis / 5));
-        if (!search.hasFound()) {
-          proofs.tryOthers(pair, time.slice(millis));
-        }
-        if (!proofs.isFinal(pair)) {
-          search.thoroughly(time.slice(proofs.same(pair).isPresent() ? millis / 5 : millis));
-        }
-        examples.put(pair, search.examples());
-        verdicts.put(
-            pair,
-            proofs
-                .same(pair)
-                .orElseGet(
-                    () ->
-                        proofs.open(
-                            pair,
-                            search.runs(),
-                            !search.examples().isEmpty()
-                                ? "a test could not confirm a suspected difference"
-                                : search.runs() == 0
-                                    ? "no input was found that both versions can run"
-                                    : "no difference in " + Phrases.count(search.runs(), "run"))));
-        return;
-      } catch (DiagnosticException e) {
-        if (e.diagnostic().category() != Category.UNSUPPORTED) {
-          throw e;
-        }
-        obstacle = job.shown(e).diagnostic().message();
-      }
-    }
-    proofs.tryOthers(pair, time.slice(millis));
-    verdicts.put(
-        pair,
-        proofs.same(pair).orElse(proofs.open(pair, 0, "it was not run, because " + obstacle)));
-  }
-
-  private void confirm(List<Pair> pairs, Open before, Open after) {
-    Map<String, Difference> confirmed =
-        project.tests.write(
-            pairs.stream().flatMap(it -> examples.getOrDefault(it, List.of()).stream()).toList(),
-            before,
-            after);
-    Set<String> causes = new HashSet<>();
-
-    for (boolean alone : List.of(true, false)) {
-      for (Pair pair : pairs) {
-        List<Example> shown =
-            examples.getOrDefault(pair, List.of()).stream()
-                .filter(it -> confirmed.containsKey(it.id()) && it.setUp().isEmpty() == alone)
-                .toList();
-        if (shown.isEmpty() || (!alone && verdict(pair).verdict() != Verdict.OPEN)) {
-          continue;
-        }
-        List<String> setUp = shown.stream().flatMap(it -> it.setUp().stream()).distinct().toList();
-        boolean explained = !Collections.disjoint(causes, setUp);
-        verdicts.put(
-            pair,
-            Compared.after(
-                pair.place(),
-                setUp,
-                explained,
-                shown.stream().flatMap(it -> Stream.ofNullable(confirmed.get(it.id()))).toList()));
-        if (!explained) {
-          causes.add(pair.after().qualifiedName());
-        }
-      }
-    }
-  }
-
-  /**
-   * A function that tests cannot call gets the examples of an instance or of its nearest caller.
-   */
-  private void throughCallers(Pair pair, List<Pair> pairs) {
-    Stream<Pair> callers =
-        Reachable.fromAll(pair.symbols(), (String it) -> changes.users(it).stream()).stream()
-            .flatMap(name -> pairs.stream().filter(it -> it.symbols().contains(name)));
-    Stream.concat(
-            pairs.stream()
-                .filter(it -> it.after().template().equals(Optional.of(pair.after().name()))),
-            callers)
-        .filter(it -> it.callable() && verdict(it).verdict() == Verdict.DIFFERENT)
-        .findFirst()
-        .ifPresent(
-            it ->
-                verdicts.put(
-                    pair,
-                    Compared.through(
-                        pair.place(),
-                        it.place().name(),
-                        hasOtherCause(it, pair, pairs),
-                        verdict(it).differences())));
   }
 }

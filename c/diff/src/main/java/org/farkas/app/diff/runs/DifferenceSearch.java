@@ -7,45 +7,31 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.app.delivery.Masks;
-import org.farkas.app.diff.runs.Behaviour.Mismatch;
+import org.farkas.app.diff.runs.Trials.Trial;
 import org.farkas.app.project.ProjectModules;
 import org.farkas.app.search.Strategies;
-import org.farkas.app.search.UnitSearches;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
-import org.farkas.emit.request.EmissionTest;
-import org.farkas.report.DiffReport.Difference;
 import org.farkas.report.DiffReport.Kind;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.search.shrink.InputPointer;
-import org.farkas.search.shrink.PlainValues;
-import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.source.FunctionInfo;
 import org.farkas.strategy.strengthen.NearbyInputs;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ShapeGuess;
-import org.farkas.testcase.Stop;
 import org.farkas.testcase.scenario.Scenario;
-import org.farkas.testcase.scenario.ScenarioText;
-import org.farkas.testcase.scenario.ScenarioValue;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,8 +43,6 @@ import org.jspecify.annotations.NullMarked;
 public final class DifferenceSearch implements AutoCloseable {
   private static final int BATCH = 12;
   private static final int MAX_PARENTS = 200;
-  private static final int MAX_SHRINKING_TRIALS = 400;
-  private static final long SHRINKING_MILLIS = 1_500;
 
   /** A function in an open module. */
   public record Unit(ProjectModules.Open module, FunctionInfo function) {
@@ -77,17 +61,9 @@ public final class DifferenceSearch implements AutoCloseable {
   public record Change(
       Set<String> functions, Predicate<String> edited, Predicate<String> unlinked) {}
 
-  /** Inputs of one version, and what both have done with their scenario. */
-  private record Trial(
-      Side origin,
-      InputVector inputs,
-      Scenario scenario,
-      Behaviour was,
-      Behaviour now,
-      Map<Kind, Mismatch> mismatches) {}
-
   private final Side before;
   private final Side after;
+  private final Trials trials;
   private final Change change;
   private final Budget whole;
   private final SplittableRandom random;
@@ -126,33 +102,13 @@ public final class DifferenceSearch implements AutoCloseable {
     this.after =
         new Side(
             current.module(), current.function(), current.function(), before.source, state, whole);
+    this.trials = new Trials(before, after, change, whole);
   }
 
   /** Whether it has a plain example. A fault that is gone may hide a regression, so it is none. */
   public boolean hasFound() {
     return found.entrySet().stream()
-        .anyMatch(it -> it.getKey() != Kind.FIXED_FAULT && doubts(it.getValue()) == 0);
-  }
-
-  /** Counts other changed functions, and arguments that point into the middle of an object. */
-  private long doubts(Trial trial) {
-    return setUp(trial.scenario()).size()
-        + trial.scenario().operations().getLast().arguments().values().stream()
-            .filter(it -> it instanceof ScenarioValue.Address to && !to.path().isEmpty())
-            .count();
-  }
-
-  private List<String> setUp(Scenario scenario) {
-    String unit = scenario.operations().getLast().name();
-    return scenario.operations().stream()
-        .map(
-            it ->
-                it.form() == Scenario.Form.CONSTRUCT
-                    ? it.name() + "::" + it.name().replaceFirst(".*::", "")
-                    : it.name())
-        .filter(it -> !it.equals(unit) && change.functions().contains(it))
-        .distinct()
-        .toList();
+        .anyMatch(it -> it.getKey() != Kind.FIXED_FAULT && trials.doubts(it.getValue()) == 0);
   }
 
   /** The scenarios that both versions have run, and on which the old one is defined. */
@@ -245,9 +201,9 @@ public final class DifferenceSearch implements AutoCloseable {
   private void offer(Side origin, InputVector inputs) {
     origin
         .scenario(inputs)
-        .filter(it -> after.needsSetUp() || setUp(it).isEmpty())
+        .filter(it -> after.needsSetUp() || trials.setUp(it).isEmpty())
         .filter(tried::add)
-        .flatMap(it -> run(origin, inputs, it, false))
+        .flatMap(it -> trials.run(origin, inputs, it, false))
         .ifPresent(this::keep);
   }
 
@@ -264,9 +220,9 @@ public final class DifferenceSearch implements AutoCloseable {
             || trial.now().ending() == Behaviour.Ending.ENDLESS;
     for (Kind kind : trial.mismatches().keySet()) {
       Trial known = found.get(kind);
-      if ((known == null || doubts(trial) < doubts(known))
+      if ((known == null || trials.doubts(trial) < trials.doubts(known))
           && (!endless || (found.isEmpty() && patience-- > 0))) {
-        smallest(trial, kind).ifPresent(it -> found.put(kind, it));
+        trials.smallest(trial, kind).ifPresent(it -> found.put(kind, it));
       }
     }
     if (trial.mismatches().containsKey(Kind.FIXED_FAULT) && !hasFound()) {
@@ -296,119 +252,9 @@ public final class DifferenceSearch implements AutoCloseable {
     return counts;
   }
 
-  /** Shrinks an example, and runs it once more. A run that is merely long ends by then. */
-  private Optional<Trial> smallest(Trial trial, Kind kind) {
-    Side side = trial.origin();
-    Budget budget = whole.slice(SHRINKING_MILLIS);
-    BiFunction<InputVector, Boolean, Optional<Trial>> showing =
-        (inputs, patient) ->
-            side.scenario(inputs)
-                .filter(it -> setUp(trial.scenario()).containsAll(setUp(it)))
-                .flatMap(it -> run(side, inputs, it, patient))
-                .filter(
-                    it ->
-                        it.mismatches().containsKey(kind)
-                            && it.was().ending() == trial.was().ending()
-                            && it.now().ending() == trial.now().ending());
-    return showing.apply(
-        new VectorShrinker(
-                trial.inputs(),
-                new PlainValues(side.taskOf(trial.inputs()).options()),
-                it -> !budget.exhausted() && showing.apply(it, false).isPresent(),
-                MAX_SHRINKING_TRIALS)
-            .shrink(),
-        true);
-  }
-
-  private Optional<Trial> run(Side origin, InputVector inputs, Scenario scenario, boolean patient) {
-    return after
-        .inputs(scenario)
-        .flatMap(
-            current ->
-                before
-                    .inputs(scenario)
-                    .flatMap(it -> before.run(it, patient))
-                    .filter(was -> was.ending() != Behaviour.Ending.UNDEFINED && isComparable(was))
-                    .flatMap(
-                        was ->
-                            after
-                                .run(current, patient)
-                                .filter(this::isComparable)
-                                .map(
-                                    now -> {
-                                      Map<Kind, Mismatch> all = was.against(now);
-                                      if (all.isEmpty()) {
-                                        order(was, now).ifPresent(it -> all.put(Kind.CALLS, it));
-                                      }
-                                      return new Trial(origin, inputs, scenario, was, now, all);
-                                    })));
-  }
-
-  private boolean isComparable(Behaviour behaviour) {
-    return behaviour.run().stubCalls().entrySet().stream()
-        .noneMatch(it -> it.getValue() > 0 && change.unlinked().test(it.getKey()));
-  }
-
-  /** Native runs that stop in each call show whether the same commands come in another order. */
-  private Optional<Mismatch> order(Behaviour was, Behaviour now) {
-    if (was.commands().equals(now.commands())
-        || !was.run().stubCalls().equals(now.run().stubCalls())
-        || !was.commands().stream()
-            .sorted()
-            .toList()
-            .equals(now.commands().stream().sorted().toList())) {
-      return Optional.empty();
-    }
-    Function<Behaviour, String> text =
-        it -> it.commands().stream().map(ScenarioText::stub).collect(Collectors.joining(" "));
-    return IntStream.rangeClosed(1, BATCH)
-        .mapToObj(Stop::inStubCall)
-        .filter(
-            stop ->
-                !before
-                    .runner
-                    .run(was.inputs().with(stop), UnitSearches.TEST_TIMEOUT_MILLIS)
-                    .stubCalls()
-                    .equals(
-                        after
-                            .runner
-                            .run(now.inputs().with(stop), UnitSearches.TEST_TIMEOUT_MILLIS)
-                            .stubCalls()))
-        .findFirst()
-        .map(
-            _ ->
-                new Mismatch(
-                    Kind.CALLS, "the order of calls", text.apply(was), text.apply(now), false));
-  }
-
   /** The smallest example of each kind. */
   public List<Example> examples() {
-    List<Example> all = new ArrayList<>();
-    found.forEach(
-        (kind, trial) -> {
-          Mismatch it = Objects.requireNonNull(trial.mismatches().get(kind));
-          Difference difference =
-              new Difference(
-                  kind, ScenarioText.of(trial.scenario()), it.what(), it.was(), it.now(), "");
-          String id =
-              trial.now().inputs().kind().unit() + "_" + kind.name().toLowerCase(Locale.ROOT);
-          Function<Behaviour, EmissionTest> test =
-              run ->
-                  EmissionTest.of(id, id, run.inputs(), run.run(), List.of(difference.text()))
-                      .skipping(Masks.of(run.unknown()));
-          all.add(
-              new Example(
-                  difference,
-                  test.apply(trial.was()),
-                  test.apply(trial.now()),
-                  it.predicted(),
-                  after.hidesData(),
-                  kind == Kind.FIXED_FAULT
-                      || (kind == Kind.CALLS
-                          && !trial.was().commands().containsAll(trial.now().commands())),
-                  setUp(trial.scenario())));
-        });
-    return all;
+    return found.entrySet().stream().map(it -> trials.example(it.getKey(), it.getValue())).toList();
   }
 
   @Override
