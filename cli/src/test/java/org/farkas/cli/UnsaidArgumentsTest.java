@@ -66,8 +66,17 @@ class UnsaidArgumentsTest extends SequenceFixture {
     tests(text, "decided", "--strategy", strategy);
     assertThat(notCovered("decided"))
         .as(said())
-        .contains("value == 5 true open", "hits != before true open")
+        .contains("value == 5 true open")
         .noneMatch(item -> item.endsWith("infeasible"));
+    if (strategy.equals("portfolio")
+        && !notCovered("decided").contains("hits != before true open")) {
+      // Only the portfolio lets stubs set variables, if it has time left.
+      assertThat(unit("decided").resolve("tests/test_decided.c"))
+          .content()
+          .contains("farkas_stub_sets(fill, ", "expect_int(result, 2)");
+    } else {
+      assertThat(notCovered("decided")).as(said()).contains("hits != before true open");
+    }
     assertThat(result("decided").get("replayMismatches")).isEmpty();
   }
 

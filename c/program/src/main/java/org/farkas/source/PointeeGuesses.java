@@ -1,6 +1,5 @@
 package org.farkas.source;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.farkas.base.Reachable;
 import org.farkas.source.PointeeTypes.Container;
 import org.jspecify.annotations.NullMarked;
 
@@ -81,15 +81,12 @@ public record PointeeGuesses(
   }
 
   private Stream<Container> reached(String pointer, Predicate<Flow> followed) {
-    List<String> reached = new ArrayList<>(List.of(pointer));
-    for (int i = 0; i < reached.size(); i++) {
-      for (Flow flow : flows.getOrDefault(reached.get(i), List.of())) {
-        if (followed.test(flow) && !reached.contains(flow.to())) {
-          reached.add(flow.to());
-        }
-      }
-    }
-    return reached.stream().flatMap(each -> casts.getOrDefault(each, List.of()).stream());
+    return Reachable.fromAll(
+            List.of(pointer),
+            (String it) ->
+                flows.getOrDefault(it, List.of()).stream().filter(followed).map(Flow::to))
+        .stream()
+        .flatMap(each -> casts.getOrDefault(each, List.of()).stream());
   }
 
   public Stream<CType> all() {

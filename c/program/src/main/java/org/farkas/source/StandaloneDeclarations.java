@@ -20,6 +20,7 @@ public final class StandaloneDeclarations {
   private static final int REGISTER_BYTES = 16;
 
   private final boolean usersNames;
+  private int members;
   private final Map<CType.Record, String> names = new HashMap<>();
   private final StringBuilder text = new StringBuilder();
 
@@ -115,9 +116,7 @@ public final class StandaloneDeclarations {
     StringBuilder body = new StringBuilder(" {");
     for (CType.Field field : record.fields()) {
       String name =
-          usersNames || field.name().isEmpty()
-              ? field.name()
-              : "__farkas_%d_%d".formatted(facts.size(), body.length());
+          usersNames || field.name().isEmpty() ? field.name() : "__farkas_member_" + members++;
       long offsetBytes = startBytes + field.offsetBits() / Byte.SIZE;
       if (field.bitField()) {
         body.append(" %s : %d;".formatted(declaration(field.type(), name), field.bitWidth()));

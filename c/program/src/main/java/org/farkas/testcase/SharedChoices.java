@@ -39,13 +39,14 @@ public final class SharedChoices {
    */
   static void addTo(
       List<ObjectDraft> drafts, BiPredicate<SlotDraft, ObjectDraft> wanted, boolean ends) {
+    PlacesMemo memo = new PlacesMemo();
     for (ObjectDraft owner : drafts) {
       for (SlotDraft slot : owner.slots) {
         if (slot.type.pointee() instanceof CType.Function) {
           continue;
         }
         for (Own own : own(owner, slot, drafts)) {
-          addTo(slot, own, drafts, wanted, ends);
+          addTo(slot, own, drafts, wanted, ends, memo);
         }
       }
     }
@@ -56,7 +57,8 @@ public final class SharedChoices {
       Own own,
       List<ObjectDraft> drafts,
       BiPredicate<SlotDraft, ObjectDraft> wanted,
-      boolean ends) {
+      boolean ends,
+      PlacesMemo memo) {
     Set<PointerTarget> known = new HashSet<>(slot.choices);
     for (ObjectDraft other : drafts) {
       if (slot.choices.size() >= MAX_CHOICES) {
@@ -64,10 +66,13 @@ public final class SharedChoices {
       }
       if (!wanted.test(slot, other)
           || !shareable(other.origin)
-          || other.id == own.object() && !ledIntoByOthers(drafts, other)) {
+          || other.id == own.object() && !ledIntoByOthers(drafts, other, memo)) {
         continue;
       }
       InputObject.Contents contents = other.contents();
+      if (memo.of(own.pointee(), contents.element()).isEmpty()) {
+        continue;
+      }
       List<Long> offsets = places(own.pointee(), contents.element(), contents.count());
       boolean stream = other.element.equals(CType.Int.INPUT);
       if ((ends || !other.guessedCount()) && !offsets.isEmpty() && !stream) {
@@ -91,13 +96,14 @@ public final class SharedChoices {
    * Whether a pointer that leads to parts of this object's elements may come from before the
    * elements that the object's own pointer leads to: that one can't lead into the other's object.
    */
-  private static boolean ledIntoByOthers(List<ObjectDraft> drafts, ObjectDraft object) {
+  private static boolean ledIntoByOthers(
+      List<ObjectDraft> drafts, ObjectDraft object, PlacesMemo memo) {
     for (ObjectDraft owner : drafts) {
       for (SlotDraft slot : owner.slots) {
         if (ownTarget(slot.choices) >= 0
             && !(slot.type.pointee() instanceof CType.Function)
-            && !places(slot.type.pointee(), object.element, 1).isEmpty()
-            && places(object.element, slot.type.pointee().voidAsBytes(), 1).isEmpty()) {
+            && !memo.of(slot.type.pointee(), object.element).isEmpty()
+            && memo.of(object.element, slot.type.pointee().voidAsBytes()).isEmpty()) {
           return true;
         }
       }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.farkas.source.CType;
 import org.farkas.source.PointeeGuesses;
 import org.farkas.source.PointeeTypes.Container;
@@ -23,7 +24,7 @@ public record PointerPlaces(SourceModel source, UsedMembers members) {
   /**
    * A pointer in an object.
    *
-   * @param pointees what the file takes it for, if that is not its declared type
+   * @param guesses what the file takes it for, if that is not its declared type
    * @param used whether the unit names its member
    * @param mayBeNumber whether a union may hold a number there
    */
@@ -31,9 +32,13 @@ public record PointerPlaces(SourceModel source, UsedMembers members) {
       long offset,
       String path,
       CType.Pointer type,
-      List<Container> pointees,
+      Supplier<List<Container>> guesses,
       boolean used,
-      boolean mayBeNumber) {}
+      boolean mayBeNumber) {
+    public List<Container> pointees() {
+      return guesses.get();
+    }
+  }
 
   /**
    * The pointers in some elements.
@@ -79,7 +84,8 @@ public record PointerPlaces(SourceModel source, UsedMembers members) {
       return;
     }
     if (part.type() instanceof CType.Pointer pointer) {
-      List<Container> pointees = part.member().map(this::pointees).orElse(ofElements);
+      Supplier<List<Container>> pointees =
+          () -> part.member().map(this::pointees).orElse(ofElements);
       places.add(new Place(part.offset(), part.path(), pointer, pointees, part.used(), false));
     } else if (part.type() instanceof CType.Record union) {
       BitSet numbers = TypeBytes.values(union);
@@ -90,7 +96,7 @@ public record PointerPlaces(SourceModel source, UsedMembers members) {
                 part.offset() + start,
                 leaf.path(),
                 leaf.type(),
-                pointees(leaf.member()),
+                () -> pointees(leaf.member()),
                 part.used(),
                 !numbers.get(start, start + source.pointerBytes()).isEmpty()));
       }

@@ -1,9 +1,9 @@
 package org.farkas.testcase.scenario;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.farkas.source.CType;
 import org.farkas.testcase.SeedFit.Misfit;
 
@@ -57,22 +57,24 @@ final class ObjectPaths {
 
   /** A member of a structure or of its anonymous members, with its offset in the whole. */
   static CType.Field member(CType type, String name) throws Misfit {
-    return members(type, 0)
-        .filter(each -> each.name().equals(name))
-        .findFirst()
+    return find(type, name, 0)
         .orElseThrow(
             () -> new Misfit("'%s' has no member '%s'".formatted(ElementTypes.name(type), name)));
   }
 
-  private static Stream<CType.Field> members(CType type, long bits) {
+  private static Optional<CType.Field> find(CType type, String name, long bits) {
     List<CType.Field> fields = type instanceof CType.Record record ? record.fields() : List.of();
-    return fields.stream()
-        .flatMap(
-            each ->
-                each.name().isEmpty()
-                    ? members(each.type(), bits + each.offsetBits())
-                    : Stream.of(
-                        new CType.Field(
-                            each.name(), each.type(), bits + each.offsetBits(), each.bitWidth())));
+    for (CType.Field each : fields) {
+      long offset = bits + each.offsetBits();
+      if (each.name().isEmpty()) {
+        Optional<CType.Field> inner = find(each.type(), name, offset);
+        if (inner.isPresent()) {
+          return inner;
+        }
+      } else if (each.name().equals(name)) {
+        return Optional.of(new CType.Field(name, each.type(), offset, each.bitWidth()));
+      }
+    }
+    return Optional.empty();
   }
 }

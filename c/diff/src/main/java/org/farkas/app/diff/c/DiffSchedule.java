@@ -66,11 +66,13 @@ final class DiffSchedule {
         it -> it.edited() || nearest.contains(it) || job.isNamed(it.place().name());
     List<Pair> first = pairs.stream().filter(urgent).toList();
     long start = job.whole.nowMillis();
-    for (Pair each : first) {
-      job.showFirst(each.place());
-      proofs.tryFirst(each, time);
+    first.forEach(it -> job.showFirst(it.place()));
+    // One macro, or a shift of line numbers, can edit many functions.
+    for (boolean rewritten : List.of(true, false)) {
+      List<Pair> some = first.stream().filter(it -> it.rewritten() == rewritten).toList();
+      some.forEach(it -> proofs.tryFirst(it, time));
+      job.forAll(some, it -> it.place().name(), it -> decide(it, job.millis(true), time));
     }
-    job.forAll(first, it -> it.place().name(), it -> decide(it, job.millis(true), time));
     Budget rest = time.slice(job.forCallers(start).remainingMillis());
     job.forAll(
         pairs.stream().filter(urgent.negate()).toList(),
@@ -124,7 +126,7 @@ final class DiffSchedule {
               new Unit(before, pair.before()), new Unit(after, pair.after()), change, job.whole)) {
         search.natively(job.whole.slice(millis / 5));
         if (!search.hasFound()) {
-          proofs.tryOthers(pair, time.slice(millis));
+          proofs.tryOthers(pair, time.slice(Math.min(millis, time.remainingMillis() / 5)));
         }
         if (!proofs.isFinal(pair)) {
           search.thoroughly(time.slice(proofs.same(pair).isPresent() ? millis / 5 : millis));

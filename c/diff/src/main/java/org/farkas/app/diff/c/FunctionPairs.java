@@ -35,6 +35,7 @@ final class FunctionPairs {
    * A function that both versions have.
    *
    * @param symbols of its code in either version
+   * @param rewritten whether its own text has changed
    * @param edited whether its own text or code has changed
    * @param callable whether tests can call both with the same arguments
    * @param obstacle why it can have no proof
@@ -44,6 +45,7 @@ final class FunctionPairs {
       FunctionInfo after,
       Place place,
       List<String> symbols,
+      boolean rewritten,
       boolean edited,
       boolean callable,
       Optional<String> obstacle) {}
@@ -166,11 +168,11 @@ final class FunctionPairs {
     boolean callable = types.add(old, now);
     boolean resigned =
         now.cpp().isPresent() ? types.reinterprets() : !signs(old).equals(signs(now));
+    boolean rewritten =
+        (!file(old).equals(file(now)) || job.changed.contains(file(now)))
+            && !tokens(old).equals(tokens(now));
     boolean edited =
-        resigned
-            || symbols.stream().anyMatch(module.changes.edited()::contains)
-            || ((!file(old).equals(file(now)) || job.changed.contains(file(now)))
-                && !tokens(old).equals(tokens(now)));
+        rewritten || resigned || symbols.stream().anyMatch(module.changes.edited()::contains);
     boolean changed =
         edited
             || symbols.stream().anyMatch(affected::contains)
@@ -189,7 +191,7 @@ final class FunctionPairs {
                                   symbols.isEmpty()
                                       || now.template().isPresent()
                                       || isTemplate(after)));
-      pairs.add(new Pair(old, now, place, symbols, edited, callable, obstacle));
+      pairs.add(new Pair(old, now, place, symbols, rewritten, edited, callable, obstacle));
     }
   }
 

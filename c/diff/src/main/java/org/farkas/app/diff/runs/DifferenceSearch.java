@@ -22,6 +22,7 @@ import org.farkas.base.Budget;
 import org.farkas.report.DiffReport.Kind;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
+import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.search.shrink.InputPointer;
@@ -159,20 +160,13 @@ public final class DifferenceSearch implements AutoCloseable {
     }
   }
 
+  /** With large inputs, one batch could take all the time. */
   private void vary(Budget budget) {
-    Side side = random.nextBoolean() ? before : after;
-    List<UnitTask> tasks = List.copyOf(side.tasks.values());
-    UnitTask task =
-        tasks.get(side.hidesData() || random.nextInt(4) == 0 ? random.nextInt(tasks.size()) : 0);
-    ShapeGuess guess = random.nextBoolean() ? ShapeGuess.FIRST : ShapeGuess.ROOMY;
-    SeedVectors vectors =
-        seeds.computeIfAbsent(
-            List.of(side, task.function().name(), guess),
-            _ -> SeedVectors.of(task, guess, random.nextLong()));
-    Stream.generate(vectors::next)
-        .limit(BATCH)
-        .takeWhile(_ -> !budget.exhausted())
-        .forEach(it -> offer(side, it));
+    varyParent(budget.slice(budget.remainingMillis() * 2 / 3));
+    sample(budget.slice(budget.remainingMillis() / 3 + 1));
+  }
+
+  private void varyParent(Budget budget) {
     if (!parents.isEmpty()) {
       Trial parent = parents.get(random.nextInt(parents.size()));
       near(parent.origin(), parent.inputs())
@@ -181,6 +175,22 @@ public final class DifferenceSearch implements AutoCloseable {
           .takeWhile(_ -> !budget.exhausted())
           .forEach(it -> offer(parent.origin(), it));
     }
+  }
+
+  private void sample(Budget budget) {
+    Side side = random.nextBoolean() ? before : after;
+    List<UnitTask> tasks = List.copyOf(side.tasks.values());
+    UnitTask task =
+        tasks.get(side.hidesData() || random.nextInt(4) == 0 ? random.nextInt(tasks.size()) : 0);
+    ShapeGuess guess = random.nextBoolean() ? ShapeGuess.FIRST : ShapeGuess.ROOMY;
+    SeedVectors vectors =
+        seeds.computeIfAbsent(
+            List.of(side, task.function().name(), guess),
+            _ -> SeedVectors.of(task, FirstGuess.enlarged(task, guess), random.nextLong()));
+    Stream.generate(vectors::next)
+        .limit(BATCH)
+        .takeWhile(_ -> !budget.exhausted())
+        .forEach(it -> offer(side, it));
   }
 
   private NearbyInputs near(Side side, InputVector inputs) {

@@ -164,7 +164,14 @@ final class Side implements AutoCloseable {
    * With the new names of the parameters, and without the variables that keep their initial values.
    */
   Optional<Scenario> scenario(InputVector inputs) {
-    return Scenario.of(inputs, source).map(it -> adapted(it, renamed));
+    return Scenario.of(inputs, source).filter(this::endsInFunction).map(it -> adapted(it, renamed));
+  }
+
+  /** A random sequence may make no call of it. */
+  private boolean endsInFunction(Scenario scenario) {
+    return !scenario.operations().isEmpty()
+        && (function.cpp().isPresent()
+            || scenario.operations().getLast().name().equals(function.name()));
   }
 
   private Scenario adapted(Scenario scenario, Map<String, String> names) {

@@ -41,11 +41,11 @@ public final class Definitions {
               + ")((?s:.*?))\\n}|^module asm .*+");
   private static final Pattern TOKEN =
       Pattern.compile(
-          "(?d)@__assert(?:_fail|_func)?\\(.*+|[@#]"
+          "(?d)(?=[@#%\"!;])(?:@__assert(?:_fail|_func)?\\(.*+|[@#]"
               + NAME
               + "|%(?!\\d)"
               + NAME
-              + "|\"[^\"]*+\"|![\\w.]++ !\\d++|;.*+");
+              + "|\"[^\"]*+\"|![\\w.]++ !\\d++|;.*+)");
   private static final Pattern LOW_LEVEL =
       Pattern.compile(" (?:atomic|atomicrmw|cmpxchg|fence|asm) ");
   private static final String INITIALISER = "@__cxx_global_var_init";
