@@ -45,6 +45,9 @@ public final class DifferenceSearch implements AutoCloseable {
   private static final int BATCH = 12;
   private static final int MAX_PARENTS = 200;
 
+  /** Following a longer run symbolically can take all the time of a function. */
+  private static final int MAX_SOLVED_MARKS = 2_000;
+
   /** A function in an open module. */
   public record Unit(ProjectModules.Open module, FunctionInfo function) {
     public UnitCode code() {
@@ -223,7 +226,10 @@ public final class DifferenceSearch implements AutoCloseable {
         && parents.size() < MAX_PARENTS
         && paths.add(List.of(words(trial.was()), words(trial.now())))) {
       parents.add(trial);
-      unsolved.add(trial);
+      if (Math.max(trial.was().run().trace().size(), trial.now().run().trace().size())
+          <= MAX_SOLVED_MARKS) {
+        unsolved.add(trial);
+      }
     }
     boolean endless =
         trial.was().ending() == Behaviour.Ending.ENDLESS
