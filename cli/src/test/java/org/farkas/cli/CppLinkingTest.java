@@ -89,7 +89,8 @@ class CppLinkingTest extends ProjectFixture {
     assertThat(said()).doesNotContain("mismatch");
     assertThat(project().at("/targets/infeasible").asInt()).isOne();
     assertThat(text("farkas-out/tests/test_a.cpp"))
-        .contains("fits(12)", "port_read(", "-x c ../../clamp.c")
+        .containsPattern("area_is_151\\(\\) \\{ CASE_OF_fits_\\w+\\(0, 12, 0\\)")
+        .contains("EXPECT_EQ(fits(ARGUMENT), EXPECTED)", "port_read(", "-x c ../../clamp.c")
         .doesNotContain("Box::area", " sense() {");
     moveCheckout();
     assertThat(shell("make -C farkas-out/tests test CFLAGS=-O2")).isZero();

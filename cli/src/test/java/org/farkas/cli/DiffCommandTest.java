@@ -192,6 +192,26 @@ class DiffCommandTest extends DiffFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void aCallerWithOtherSignsAloneCountsAsAnotherEdit() throws IOException {
+    file(
+        "a.cpp",
+        """
+        class Price {
+          static int low(int a);
+        public:
+          static «int¦unsigned» total(int a);
+        };
+        int Price::low(int a) { return «a¦a ^ 256»; }
+        «int¦unsigned» Price::total(int a) { return (low(a) & 255) - 300; }
+        """);
+
+    assertThat(diff("--budget=1s")).as(said()).isOne();
+
+    assertThat(verdicts()).isEqualTo(Map.of("Price::total", "result", "Price::low", "open"));
+  }
+
+  @Test
   void anUnknownRevisionAndAShallowCloneGetOneMessage() throws IOException {
     file("a.c", "int a(void) { return 1; }");
     assertThat(since("HEAD")).isEqualTo(2);

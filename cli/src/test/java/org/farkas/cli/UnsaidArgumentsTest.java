@@ -68,9 +68,9 @@ class UnsaidArgumentsTest extends SequenceFixture {
         .as(said())
         .contains("value == 5 true open")
         .noneMatch(item -> item.endsWith("infeasible"));
-    if (strategy.equals("portfolio")
-        && !notCovered("decided").contains("hits != before true open")) {
-      // Only the portfolio lets stubs set variables, if it has time left.
+    if (strategy.equals("portfolio")) {
+      // Only the portfolio lets stubs set variables.
+      assertThat(notCovered("decided")).as(said()).containsExactly("value == 5 true open");
       assertThat(unit("decided").resolve("tests/test_decided.c"))
           .content()
           .contains("farkas_stub_sets(fill, ", "expect_int(result, 2)");

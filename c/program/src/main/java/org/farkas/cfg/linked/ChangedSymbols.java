@@ -49,10 +49,15 @@ public final class ChangedSymbols {
     return users.reaching(symbols);
   }
 
+  /** The same, but not through an excluded symbol. */
+  public SequencedSet<String> reaching(Collection<String> symbols, Set<String> excluded) {
+    return Reachable.fromAll(
+        symbols.stream().filter(it -> !excluded.contains(it)).toList(),
+        name -> users(name).stream().filter(it -> !excluded.contains(it)));
+  }
+
   /** The edited symbols and all that reach them, but not through an excluded one. */
   public SequencedSet<String> affected(Set<String> excluded) {
-    return Reachable.fromAll(
-        edited.stream().filter(it -> !excluded.contains(it)).toList(),
-        name -> users(name).stream().filter(it -> !excluded.contains(it)));
+    return reaching(edited, excluded);
   }
 }

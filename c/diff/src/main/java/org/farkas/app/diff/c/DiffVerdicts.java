@@ -18,6 +18,7 @@ import org.farkas.app.project.ProjectModules.Open;
 import org.farkas.cfg.linked.ChangedSymbols;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Difference;
+import org.farkas.report.DiffReport.Kind;
 import org.farkas.report.DiffReport.Verdict;
 import org.jspecify.annotations.NullMarked;
 
@@ -96,9 +97,6 @@ final class DiffVerdicts {
 
   /** Takes the examples of an instance, or of the nearest caller that reaches no other edit. */
   private void throughCallers(Pair pair) {
-    Set<String> excluded = new HashSet<>(pair.symbols());
-    proved().forEach(excluded::add);
-    Set<String> others = changes.affected(excluded);
     Stream<Pair> instances =
         pairs.stream().filter(it -> it.after().template().equals(Optional.of(pair.after().name())));
     Stream<Pair> callers =
@@ -111,10 +109,22 @@ final class DiffVerdicts {
                 Compared.through(
                     pair.place(),
                     it.place().name(),
-                    called(it).anyMatch(others::contains),
+                    hasOtherCause(it, pair),
                     verdict(it).differences()))
         .min(Comparator.comparing(Compared::verdict))
         .ifPresent(it -> put(pair, it));
+  }
+
+  private boolean hasOtherCause(Pair caller, Pair callee) {
+    Set<String> excluded = new HashSet<>(callee.symbols());
+    // A function that is proved the same may still have lost a fault.
+    if (verdict(caller).differences().stream().noneMatch(it -> it.kind() == Kind.FIXED_FAULT)) {
+      proved().forEach(excluded::add);
+    }
+    // The compiled code does not show every edit of a type.
+    Set<String> edits = new HashSet<>(changes.edited());
+    pairs.stream().filter(Pair::edited).forEach(it -> edits.addAll(it.symbols()));
+    return called(caller).anyMatch(changes.reaching(edits, excluded)::contains);
   }
 
   /** The symbols of a function, and of the changed ones that its examples call first. */

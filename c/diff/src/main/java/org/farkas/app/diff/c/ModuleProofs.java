@@ -13,7 +13,6 @@ import org.farkas.app.diff.DiffJob;
 import org.farkas.app.diff.c.FunctionPairs.Pair;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
-import org.farkas.base.Reachable;
 import org.farkas.cfg.linked.ChangedSymbols;
 import org.farkas.proof.same.Method;
 import org.farkas.proof.same.SameCheck;
@@ -123,10 +122,10 @@ final class ModuleProofs {
     if (result.obstacle().isEmpty()) {
       claims.stream()
           .filter(it -> !check.holdsBackwards(it, Math.min(millis, LEAST_MILLIS)))
-          .forEach(it -> widened.addAll(Reachable.from(it.symbol(), changes::users)));
+          .forEach(it -> widened.addAll(changes.reaching(Set.of(it.symbol()))));
       proofs.put(pair.place(), new SameCertificate.Proof(pair.place(), claims, List.of()));
       claims.forEach(check::accept);
-      claims.forEach(it -> helped.addAll(Reachable.from(it.symbol(), changes::users)));
+      helped.addAll(changes.reaching(pair.symbols()));
     }
     return result;
   }

@@ -54,6 +54,7 @@ final class Side implements AutoCloseable {
   final ChangedTypes types;
   final List<VariableInfo> compared;
   final NativeReplay runner;
+  final SideRuns runs;
 
   /** By the name of an entry, the simplest first. */
   final SequencedMap<String, UnitTask> tasks = new LinkedHashMap<>();
@@ -63,7 +64,6 @@ final class Side implements AutoCloseable {
   private final GenerateOptions options;
   private final SharedState state;
   private final Machine machine;
-  private final TestPlanner planner;
   private final Set<InputVector> known = new LinkedHashSet<>();
   private final Map<String, InputLayout> layouts = new HashMap<>();
 
@@ -88,11 +88,12 @@ final class Side implements AutoCloseable {
         source.variables().stream().filter(it -> state.compared.contains(it.irName())).toList();
     this.machine = engine.machine();
     machine.takeLikelyResults();
-    this.planner =
+    TestPlanner planner =
         new TestPlanner(
             source,
             options.assertedCalls(engine.program().module(), source),
             engine.program().doubles().stubs());
+    this.runs = new SideRuns(this, machine, planner, function.cpp().isPresent());
     Iterator<String> names = Scenario.parameters(current).keySet().iterator();
     Scenario.parameters(function).keySet().forEach(it -> renamed.put(it, names.next()));
     this.runner = engine.runner();
@@ -236,10 +237,6 @@ final class Side implements AutoCloseable {
       }
     }
     return Optional.empty();
-  }
-
-  Optional<Behaviour> run(InputVector inputs, boolean patient) {
-    return new SideRuns(this, machine, planner, function.cpp().isPresent()).run(inputs, patient);
   }
 
   @Override

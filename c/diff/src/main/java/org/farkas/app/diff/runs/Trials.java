@@ -93,11 +93,12 @@ record Trials(Side before, Side after, DifferenceSearch.Change change, Budget wh
             current ->
                 before
                     .inputs(scenario)
-                    .flatMap(it -> before.run(it, patient))
+                    .flatMap(it -> before.runs.run(it, patient))
                     .filter(was -> was.ending() != Behaviour.Ending.UNDEFINED && isComparable(was))
                     .flatMap(
                         was ->
                             after
+                                .runs
                                 .run(current, patient)
                                 .filter(this::isComparable)
                                 .map(
