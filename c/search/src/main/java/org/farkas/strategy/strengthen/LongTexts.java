@@ -14,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
 final class LongTexts {
   private static final int MAX_BYTES = 2_048;
   private static final int[] REPEATS = {20, 40, 70, 140, 300, 1_100};
-  private static final int[] WIDTHS = {7, 8, 15, 16, 30, 31, 32, 62, 63};
 
   private LongTexts() {}
 
@@ -26,16 +25,10 @@ final class LongTexts {
     if (bytes.isEmpty()) {
       return Optional.empty();
     }
-    List<InputCell> digits =
-        bytes.stream().filter(it -> Character.isDigit((int) it.bits(inputs))).toList();
-    boolean number = !digits.isEmpty() && random.nextBoolean();
-    List<InputCell> places = number ? digits : bytes;
-    InputCell place = places.get(random.nextInt(places.size()));
+    InputCell place = bytes.get(random.nextInt(bytes.size()));
     String part =
-        number
-            ? boundary(random)
-            : Character.toString(place.bits(inputs) == 0 ? 'a' : (int) place.bits(inputs))
-                .repeat(REPEATS[random.nextInt(REPEATS.length)]);
+        Character.toString(place.bits(inputs) == 0 ? 'a' : (int) place.bits(inputs))
+            .repeat(REPEATS[random.nextInt(REPEATS.length)]);
     InputVector longer = replaced(inputs, place, part);
     List<InputCell> lengths =
         used.stream().filter(it -> it.length() && random.nextInt(3) > 0).toList();
@@ -50,11 +43,6 @@ final class LongTexts {
     return UsedInputs.isResizable(object)
         && object.elementType().isByte()
         && object.count() < MAX_BYTES;
-  }
-
-  /** A decimal number at which an integer type, or twice its value, overflows. */
-  private static String boundary(SplittableRandom random) {
-    return Long.toUnsignedString((1L << WIDTHS[random.nextInt(WIDTHS.length)]) - random.nextInt(2));
   }
 
   private static InputVector replaced(InputVector inputs, InputCell place, String part) {
