@@ -5,6 +5,7 @@ import static org.farkas.source.stubs.StubSummary.RESULT;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +56,10 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
   void write(MessageWriter message) {
     List<long[]> calls = new ArrayList<>();
     List<long[]> outputs = new ArrayList<>();
+    // Repeated steps plan thousands of calls with the same few names.
+    Map<String, Optional<Long>> keys = new HashMap<>();
     for (StubCall call : inputs.stubCalls()) {
-      Optional<Long> planned = key(call.function());
+      Optional<Long> planned = keys.computeIfAbsent(call.function(), this::key);
       if (planned.isEmpty()) {
         continue;
       }
@@ -119,8 +122,10 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
 
   private void addEffects(List<long[]> calls, List<long[]> outputs) {
     Map<List<Integer>, List<long[]>> byCall = new LinkedHashMap<>();
+    Map<String, Optional<Effect>> effects = new HashMap<>();
     for (StubCall call : inputs.stubCalls()) {
-      Effect.named(call.function())
+      effects
+          .computeIfAbsent(call.function(), Effect::named)
           .filter(it -> program.stubs().contains(it.stub()))
           .ifPresent(
               it ->
