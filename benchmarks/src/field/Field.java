@@ -119,6 +119,10 @@ public final class Field implements Callable<Integer> {
       throw new IOException(
           manifest + " has no such code base; check --language, --set and --only");
     }
+    if (fixes && language.equals("c") && !blind()) {
+      List<String> fixed = allFixes().stream().map(Fix::repository).toList();
+      selected = selected.stream().filter(base -> fixed.contains(base.repository())).toList();
+    }
     // A missing code base stops the run, because totals without it would not be comparable.
     for (CodeBase base : selected) {
       base.workingCopy(folder);
@@ -213,12 +217,16 @@ public final class Field implements Callable<Integer> {
     return measure.finish(bases.size());
   }
 
+  private List<Fix> allFixes() throws IOException {
+    return List.of(JSON.readValue(manifest.resolveSibling("fixes.json").toFile(), Fix[].class));
+  }
+
   private void measureFixes(List<CodeBase> bases, Generator generator, Path results)
       throws IOException {
-    Fix[] all = JSON.readValue(manifest.resolveSibling("fixes.json").toFile(), Fix[].class);
+
     FixMeasure measure = new FixMeasure(generator, System.out);
     for (CodeBase base : bases) {
-      for (Fix fix : all) {
+      for (Fix fix : allFixes()) {
         if (fix.repository().equals(base.repository())) {
           Path scratch = newFolder(results.resolve(base.repository()).resolve(fix.name()));
           if (diff) {
