@@ -41,16 +41,14 @@ class ManualTest {
   private static final Pattern DURATION = Pattern.compile("\\b(\\d+ min )?\\d+(\\.\\d)? m?s\\b");
   private static final String SHOW_STATUS = "echo $?";
 
-  /** Starts the classes under test with the launcher's options, and makes searches repeatable. */
+  /** Starts the jar that {@code ./test} has built, and makes searches repeatable. */
   private static final String LAUNCHER =
       """
       #!/usr/bin/env bash
-      root=$MANUAL_CHECKOUT
-      . "$root/scripts/environment.sh"
       if [ "$1" = generate ] && [[ " $* " != *" --deterministic "* ]]; then
         set -- generate --deterministic "${@:2}"
       fi
-      exec "$MANUAL_JDK/bin/java" "${java_options[@]}" -cp "$MANUAL_CLASSES" org.farkas.cli.Main "$@"
+      FARKAS_NO_BUILD=1 exec "$MANUAL_CHECKOUT/farkas" "$@"
       """;
 
   /** Several pages start with it. */
@@ -202,8 +200,7 @@ class ManualTest {
     Map<String, String> environment = shell.environment();
     environment.put("PATH", tools + ":" + System.getenv("PATH"));
     environment.put("MANUAL_CHECKOUT", CHECKOUT.toString());
-    environment.put("MANUAL_JDK", System.getProperty("java.home"));
-    environment.put("MANUAL_CLASSES", System.getProperty("java.class.path"));
+
     Process process = shell.start();
     try {
       process.getOutputStream().close();
