@@ -76,6 +76,12 @@ maven() {
   )
 }
 
+# compiling_maven ARGUMENT...: on our JDK, Maven compiles all modules in its own process, instead of
+# starting javac for each.
+compiling_maven() {
+  JAVA_HOME=$jdk MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}" maven "$@"
+}
+
 # The Maven modules of the product, lowest first.
 product_modules=(
   core pipeline solver c/program c/checker c/machine c/frontend c/search c/systems c/suite c/app
@@ -188,9 +194,7 @@ package_jar() {
   rm -f "$jar" "${jar%/*}"/lib/farkas-*.jar "$stamp" "$own_start_cache" || return 5
   local sources
   sources=$(fingerprint) || return 5
-  # On this JDK Maven compiles all modules in its own process, instead of starting javac for each.
-  JAVA_HOME=$jdk MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}" \
-    maven -Dmaven.test.skip=true "$@" package || return
+  compiling_maven -Dmaven.test.skip=true "$@" package || return
   prelink && rm -f "$jar" "${jar%/*}"/lib/farkas-*.jar || return 5
   maven -q -Dmaven.test.skip=true -Dmaven.main.skip "$@" package || return
   printf '%s\n' "$sources" >"$stamp"

@@ -55,11 +55,12 @@ class ErrorPageTest {
   void noCodeStandsUnderTheWrongExitCode() throws IOException {
     String sources = sources().replace("new Kind(", ""); // a kind has no category
     String page = Files.readString(PAGE);
+    Set<String> codes = all(CODE, sources);
     for (Category category : Category.values()) {
       String ofCategory =
           "(?:\\.%s\\(|Category\\.%s,)\\s*\"([a-z0-9-]+)\""
               .formatted(category.name().toLowerCase(Locale.ROOT), category);
-      Set<String> others = all(CODE, sources);
+      Set<String> others = new TreeSet<>(codes);
       others.removeAll(all(Pattern.compile(ofCategory), sources));
       int start = page.indexOf("give exit code " + ExitStatus.of(category).code());
       String section = page.substring(start).split("\n## ", 2)[0];

@@ -190,6 +190,7 @@ class JavaBuildsTest extends ProjectFixture {
     Tools.require("gradle");
     threeModules();
     file("gradlew", "exit 1");
+    file("gradle.properties", "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     file("settings.gradle", "include 'core', 'engine', 'app'");
     file("build.gradle", "subprojects { apply plugin: 'java'; repositories { mavenCentral() } }");
     file(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class OnePipelineTest extends ProjectFixture {
   /** The targets after the assembly stay open. */
   private static final String RATIO =
-      "int ratio(int a) { if (a > 5) { __asm__(\"cpuid\"); if (a > 9) return 2; } return 0; }\n";
+      "int ratio(int a) { if (a > 5) { __asm__(\"rdtsc\"); if (a > 9) return 2; } return 0; }\n";
 
   private static final String GATE =
       """
