@@ -116,9 +116,11 @@ class DiffCommandTest extends DiffFixture {
     file(
         "a.c",
         """
-        static unsigned «sum¦negated»;
-        void add(unsigned a) { «sum += a¦negated -= a»; }
-        int over(unsigned a) { if («sum¦-negated» > a) return 1; return 0; }
+        int over(void) {
+          static unsigned «sum¦negated»;
+          if («++sum¦-(--negated)» > 100) return 1;
+          return 0;
+        }
         """);
 
     assertThat(diff("--budget=3s", "--function=over")).as(said()).isOne();
