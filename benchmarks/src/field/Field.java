@@ -223,7 +223,6 @@ public final class Field implements Callable<Integer> {
 
   private void measureFixes(List<CodeBase> bases, Generator generator, Path results)
       throws IOException {
-
     FixMeasure measure = new FixMeasure(generator, System.out);
     for (CodeBase base : bases) {
       for (Fix fix : allFixes()) {
