@@ -13,6 +13,8 @@ final class Domain {
 
   static final int GREATEST_TYPICAL_EXPONENT = 24;
 
+  private static final int MAX_SMALL_WIDTH = 1 << 16;
+
   private final Gene gene;
   private final long first;
   private final long last;
@@ -36,6 +38,11 @@ final class Domain {
   double width() {
     double width = difference(gene.least(), gene.greatest());
     return width < Double.MAX_VALUE ? width : Double.MAX_VALUE;
+  }
+
+  /** Whether steps of 1 % of the width would hardly ever meet an equality. */
+  boolean isWide() {
+    return width() > MAX_SMALL_WIDTH;
   }
 
   /** All values; only for small domains. */

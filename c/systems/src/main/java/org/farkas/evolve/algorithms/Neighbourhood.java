@@ -11,9 +11,6 @@ enum Neighbourhood {
   /** By a step of any order of magnitude. */
   ALL_SCALES;
 
-  /** In a wider domain, steps of 1 % would hardly ever meet an equality. */
-  private static final int MAX_SMALL_WIDTH = 1 << 16;
-
   /** Changes one relevant gene in place, and then each time another with probability one half. */
   void mutate(long[] values, SearchRun run) {
     RandomGenerator random = run.random();
@@ -22,7 +19,7 @@ enum Neighbourhood {
       int gene = genes[random.nextInt(genes.length)];
       Domain domain = run.domain(gene);
       values[gene] =
-          switch (domain.width() > MAX_SMALL_WIDTH ? ALL_SCALES : this) {
+          switch (domain.isWide() ? ALL_SCALES : this) {
             case ONE_PERCENT ->
                 domain.plus(
                     values[gene], random.nextDouble(-1, 1) * Math.max(1, domain.width() / 100));

@@ -3,6 +3,7 @@ package org.farkas.evolve.algorithms;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -78,12 +79,23 @@ final class SimulatedAnnealing extends Metaheuristic {
     return values;
   }
 
+  /**
+   * Large distances are all about 1 when normalised, so a warm search wanders through a wide domain
+   * at random, and its time may end before it cools. There, only restarts are warm.
+   */
+  private static boolean startsCold(SearchRun run) {
+    return run.evaluations() == 0
+        && IntStream.of(run.influence().relevantGenes())
+            .mapToObj(run::domain)
+            .anyMatch(Domain::isWide);
+  }
+
   private void anneal(SearchRun run) {
+    double temperature = startsCold(run) ? 0 : FIRST_TEMPERATURE;
     Individual current = Collections.min(run.evaluate(run.freshCandidates(BATCH)));
     // A short run must cool down too, with a third of its evaluations left.
     long batches = Math.clamp(run.maxEvaluations() / BATCH * 2 / 3, 1, COOLING_BATCHES);
     double cooling = StrictMath.pow(LAST_TEMPERATURE / FIRST_TEMPERATURE, 1.0 / batches);
-    double temperature = FIRST_TEMPERATURE;
     int idle = 0;
     while (idle < IDLE_BATCHES && !run.isOver()) {
       Individual before = current;

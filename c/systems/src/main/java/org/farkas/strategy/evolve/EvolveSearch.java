@@ -324,7 +324,7 @@ public final class EvolveSearch implements Search {
                       "the program could not be built with branch distances")
                   : new OpenReason.OutOfBudget(
                       "the search found no test, which proves nothing; try a larger --budget,"
-                          + " --range or the default strategy"),
+                          + " a --range around the likely values, or the default strategy"),
               SourceSpan.UNKNOWN);
     }
   }

@@ -60,6 +60,17 @@ class AlgorithmTest {
   }
 
   @Test
+  void annealingMeetsEqualitiesOfWholeIntsLongBeforeItWouldHaveCooled() {
+    NumericProblem problem =
+        new NumericProblem(
+            List.of(INT, INT, INT), x -> all(same(x[0], x[1] + 7_000), same(x[2], 90_210)));
+
+    assertHits(Algorithm.ANNEALING, problem);
+
+    assertThat(problem.evaluations).isLessThan(6_000);
+  }
+
+  @Test
   void labelsAreTheValuesOfTheOption() {
     assertThat(Arrays.stream(Algorithm.values()).map(Algorithm::label))
         .containsExactly("annealing", "ea", "dcs-et", "egaf", "avm");
