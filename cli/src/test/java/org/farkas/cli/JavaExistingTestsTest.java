@@ -74,13 +74,24 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
   void mcdcCountsOnlyTheConditionsThatDecide() throws IOException {
     file(
         "src/main/java/t/Gate.java",
-        "package t; class Gate { static boolean of(boolean a, boolean b) { return a && b; } }");
-    test("ATest", "@Test public void shut() { Gate.of(true, false); }");
+        """
+        package t;
+        class Gate {
+          static boolean of(boolean a, boolean b) { return a && b; }
+          static int lane(int k) { switch (k) { case 1: case 2: return 1; default: return 0; } }
+        }
+        """);
+    test("ATest", "@Test public void shut() { Gate.of(true, false); Gate.lane(2); }");
     compile();
     measure("--criterion=mcdc");
     assertThat(notCovered(result(output(), "t.Gate")))
         .as(said())
-        .containsExactly("a true open", "a false open", "b true open");
+        .containsExactly(
+            "a true open",
+            "a false open",
+            "b true open",
+            "case 1 taken open",
+            "default taken open");
   }
 
   @Test

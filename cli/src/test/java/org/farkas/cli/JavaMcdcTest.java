@@ -16,6 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Unstrengthened
 class JavaMcdcTest extends JavaFixture {
+  private static final String SWITCHES =
+      """
+
+      if (c != 2) switch (c) { case 1: case 2: r++; case 4: break; case 6: default: r--; }
+      switch (a & 0xf00) { case 0x100: case 'a': r++; break; case -1: case 0: break; }
+      """;
+
   @Test
   void generatedDecisionsHaveTheTargetsAndVerdictsOfC() throws IOException {
     compare(1, 5);
@@ -37,7 +44,9 @@ class JavaMcdcTest extends JavaFixture {
             .limit(decisions)
             .collect(
                 Collectors.joining(
-                    "\n", "int unit(int a, int b, int c) { int r = 0;\n", "\nreturn r; }"));
+                    "\n",
+                    "int unit(int a, int b, int c) { int r = 0;\n",
+                    SWITCHES + "return r; }"));
     generate(body, "--function=unit", "--criterion=condition,mcdc", "--minimise=greedy");
     List<String> ofC = verdicts(result("unit"));
     generateFor(
@@ -73,7 +82,10 @@ class JavaMcdcTest extends JavaFixture {
   }
 
   private static List<String> verdicts(JsonNode result) {
-    return conditionItems(result).stream()
+    return result
+        .get("items")
+        .valueStream()
+        .filter(it -> !it.get("kind").asText().equals("entry"))
         .map(
             it ->
                 Stream.of("line", "column", "text", "outcome")
@@ -83,6 +95,76 @@ class JavaMcdcTest extends JavaFixture {
                     + " "
                     + it.get("verdict").asText())
         .toList();
+  }
+
+  @Test
+  void eachLabelOfASwitchIsATarget() throws IOException {
+    generateFor(
+        java(
+            "Labels",
+            """
+            import java.time.DayOfWeek;
+            class Labels {
+              enum Gear { A, B, C, D, E }
+              static int gear(Gear g) {
+                if (g == Gear.B) return 3;
+                switch (g) { case A: case B: return 1; case C: return 2; case E: default: return 0; }
+              }
+              static Object day(DayOfWeek d) {
+                return new StringBuilder(switch (d) { case SUNDAY, FRIDAY -> "a"; default -> "b"; });
+              }
+              static long text(long sum, String s) {
+                try { sum /= 2; } finally {
+                  switch (s) { case "x", "y": sum++; break; default: case "z": sum--; }
+                }
+                return sum;
+              }
+              static int computed(int k) {
+                return switch (k & 6) { case 1 << 1, 1 + 2 -> 1; default -> 0; };
+              }
+            }
+            """),
+        "--criterion=mcdc",
+        "--budget=2s");
+
+    assertThat(
+            result("Labels")
+                .get("items")
+                .valueStream()
+                .filter(
+                    it ->
+                        it.get("kind").asText().equals("case")
+                            && it.get("verdict").asText().equals("covered"))
+                .map(it -> it.get("text").asText()))
+        .as(said())
+        .containsExactlyInAnyOrder(
+            "case A",
+            "case C",
+            "case E",
+            "default",
+            "case SUNDAY",
+            "case FRIDAY",
+            "default",
+            "case \"x\"",
+            "case \"y\"",
+            "case \"z\"",
+            "default",
+            "switch (k & 6) case 2",
+            "switch (k & 6) default");
+    assertThat(notCovered(result("Labels")))
+        .containsExactly("case B taken open", "switch (k & 6) case 3 taken infeasible");
+  }
+
+  @Test
+  void theSummarySaysThatAnEvaluationWhichThrowsDoesNotCount() throws IOException {
+    generateFor(
+        java(
+            "Cut", "class Cut { static boolean f(int[] v, int i) { return i > 0 && v[-i] > 0; } }"),
+        "--criterion=condition",
+        "--budget=1s");
+
+    assertThat(notCovered(result("Cut"))).contains("i > 0 true infeasible");
+    assertThat(said()).contains("only if its decision is evaluated to the end");
   }
 
   @Test

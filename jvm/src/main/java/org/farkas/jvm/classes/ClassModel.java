@@ -11,13 +11,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
+import org.farkas.jvm.decisions.SourceBody;
 import org.farkas.model.Condition;
 import org.farkas.model.ControlFlow;
 import org.farkas.model.Decision;
@@ -115,15 +115,14 @@ public final class ClassModel implements DecisionModel {
   }
 
   private void adopt(DecisionGoals source) {
-    UnaryOperator<SourceSpan> placed =
-        it -> new SourceSpan(file.toString(), it.line(), it.column());
+
     for (Decision it : source.decisions) {
       decisions.add(
           new Decision(
               it.id(),
               it.function(),
               it.kind(),
-              placed.apply(it.where()),
+              placed(it.where()),
               it.text(),
               it.tree(),
               it.conditions(),
@@ -135,7 +134,7 @@ public final class ClassModel implements DecisionModel {
         it ->
             conditions.add(
                 new Condition(
-                    it.id(), it.decision(), placed.apply(it.where()), it.text(), it.constant())));
+                    it.id(), it.decision(), placed(it.where()), it.text(), it.constant())));
     goals.putAll(source.labels);
     source.rows.forEach((goal, row) -> words.put(goal, wordsOf(row)));
   }
@@ -182,11 +181,11 @@ public final class ClassModel implements DecisionModel {
   private void addSwitch(List<Goal> all, int first) {
     Goal head = all.get(first);
     List<SwitchInfo.CaseLabel> cases = new ArrayList<>();
+    Optional<SwitchLabels.Match> match =
+        unit.decisions().flatMap(it -> head.instruction().flatMap(it.switches::match));
     for (int i = first; i < all.size() && all.get(i).site() == head.site(); i++) {
       int position = i - first;
-      String text = "switch (%s) %s".formatted(head.text(), all.get(i).outcome());
-      cases.add(
-          new SwitchInfo.CaseLabel(at(all.get(i).line()), text, false, false, position, position));
+      cases.add(label(all.get(i), match, position));
       words.put(i, new int[] {TraceWord.switchOn(switches.size()), position, 0});
       goals.put(new Label.SwitchCase(switches.size(), position), i);
       addBranch(
@@ -198,12 +197,29 @@ public final class ClassModel implements DecisionModel {
         new SwitchInfo(
             switches.size(),
             head.method().title(),
-            at(head.line()),
-            head.text(),
+            match.map(it -> placed(it.source().where())).orElse(at(head.line())),
+            match.map(it -> it.source().text()).orElse(head.text()),
             Integer.SIZE,
             true,
             cases,
             Evaluation.RUN_TIME));
+  }
+
+  private SwitchInfo.CaseLabel label(Goal goal, Optional<SwitchLabels.Match> match, int position) {
+    Optional<SourceBody.Case> written = match.flatMap(it -> it.labelOf(goal));
+    return new SwitchInfo.CaseLabel(
+        written.map(it -> placed(it.where())).orElse(at(goal.line())),
+        written
+            .map(SourceBody.Case::text)
+            .orElse("switch (%s) %s".formatted(goal.text(), goal.outcome())),
+        false,
+        match.isPresent() && written.isEmpty(),
+        position,
+        position);
+  }
+
+  private SourceSpan placed(SourceSpan it) {
+    return new SourceSpan(file.toString(), it.line(), it.column());
   }
 
   public SourceSpan at(int line) {

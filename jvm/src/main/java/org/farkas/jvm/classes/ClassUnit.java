@@ -22,6 +22,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.decisions.ParsedSource;
 import org.farkas.jvm.decisions.RowProbes;
+import org.farkas.jvm.decisions.SeparateCases;
 import org.farkas.model.Decision;
 import org.jacoco.core.analysis.Analyzer;
 import org.jacoco.core.analysis.CoverageBuilder;
@@ -90,7 +91,8 @@ public final class ClassUnit {
                 new DecisionGoals(
                     ParsedSource.bodies(
                         it, name.substring(name.lastIndexOf('.') + 1), classPath.entries()),
-                    goals));
+                    goals,
+                    classPath));
     this.classPath = classPath;
     this.top = classPath.read(name);
     analyse(name, top);
@@ -147,7 +149,9 @@ public final class ClassUnit {
     node.fields.stream()
         .flatMap(each -> Stream.ofNullable(each.value))
         .forEach(fieldConstants::add);
-    byte[] bytes = classPath.bytes(name).orElseThrow();
+    byte[] compiled = classPath.bytes(name).orElseThrow();
+    byte[] bytes =
+        decisions.map(it -> SeparateCases.in(compiled, it.switches::sharingKeys)).orElse(compiled);
     Map<String, List<Integer>> sites = new HashMap<>();
     Map<String, List<Map<Fault, Integer>>> faultSites = new HashMap<>();
     Set<String> nonNullFields = FaultAnalysis.nonNullFields(node);
@@ -266,6 +270,13 @@ public final class ClassUnit {
   /** The number in the unit of the first probe of one of its classes. */
   public int firstProbe(String className) {
     return Objects.requireNonNull(parts.get(className)).firstProbe();
+  }
+
+  /**
+   * The code that the goals refer to. With the source, each switch label has an edge of its own.
+   */
+  public byte[] bytes(String className) {
+    return Objects.requireNonNull(parts.get(className)).bytes();
   }
 
   public RowProbes rowProbes(String className) {

@@ -42,12 +42,15 @@ final class DecisionGoals {
   /** By the number of a goal that shows a row, that row. */
   final Map<Integer, DecisionRow> rows = new HashMap<>();
 
+  final SwitchLabels switches;
+
   private final List<SourceBody> bodies;
   private final List<Goal> goals;
   private final Set<SourceBody> matched = new HashSet<>();
 
   /** Adds its goals to those of the unit. */
-  DecisionGoals(List<SourceBody> bodies, List<Goal> goals) {
+  DecisionGoals(List<SourceBody> bodies, List<Goal> goals, ClassPath classPath) {
+    this.switches = new SwitchLabels(bodies, classPath);
     this.bodies = bodies;
     this.goals = goals;
   }

@@ -17,6 +17,7 @@ import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.SwitchExpressionTree;
+import com.sun.source.tree.SwitchTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.VariableTree;
@@ -47,6 +48,7 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
   private final ParsedSource file;
   private List<Jump> jumps = new ArrayList<>();
   private List<Choice> decisions = new ArrayList<>();
+  private List<SourceBody.Switch> switches = new ArrayList<>();
 
   /** Empty in code that a constant excludes, for which javac writes nothing. */
   private List<Integer> here = REACHED;
@@ -107,6 +109,18 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
     return null;
   }
 
+  @Override
+  public @Nullable Void visitSwitch(SwitchTree tree, @Nullable Void unused) {
+    switches.add(file.switchOn(tree.getExpression(), tree.getCases(), statementLine));
+    return super.visitSwitch(tree, null);
+  }
+
+  @Override
+  public @Nullable Void visitSwitchExpression(SwitchExpressionTree tree, @Nullable Void unused) {
+    switches.add(file.switchOn(tree.getExpression(), tree.getCases(), statementLine));
+    return super.visitSwitchExpression(tree, null);
+  }
+
   private void member(Tree member) {
     switch (member) {
       case MethodTree it -> body(it.getName().toString(), it, it.getBody());
@@ -126,6 +140,8 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
     }
     List<Jump> outerJumps = jumps;
     List<Choice> outerDecisions = decisions;
+    List<SourceBody.Switch> outerSwitches = switches;
+    switches = new ArrayList<>();
     jumps = new ArrayList<>();
     decisions = new ArrayList<>();
     SourceSpan where =
@@ -136,10 +152,17 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
     statementLine = where.line();
     bodies.add(
         new SourceBody(
-            name, whole instanceof MethodTree, where, file.lastLine(whole), jumps, decisions));
+            name,
+            whole instanceof MethodTree,
+            where,
+            file.lastLine(whole),
+            jumps,
+            decisions,
+            switches));
     within(REACHED, () -> scan(code, null));
     jumps = outerJumps;
     decisions = outerDecisions;
+    switches = outerSwitches;
   }
 
   private void within(List<Integer> edges, Runnable scanning) {

@@ -1,9 +1,14 @@
 package org.farkas.jvm.decisions;
 
 import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.CaseLabelTree;
+import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ConstantCaseLabelTree;
+import com.sun.source.tree.DefaultCaseLabelTree;
 import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
@@ -14,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.lang.model.element.VariableElement;
@@ -108,6 +114,40 @@ public record ParsedSource(String text, CompilationUnitTree unit, Trees trees) {
       };
     }
     return value(tree) instanceof Boolean it ? Optional.of(it) : Optional.empty();
+  }
+
+  SourceBody.Switch switchOn(ExpressionTree operand, List<? extends CaseTree> arms, int firstLine) {
+    List<SourceBody.Case> cases = new ArrayList<>();
+    Optional<SourceBody.Case> fallback = Optional.empty();
+    for (CaseTree arm : arms) {
+      for (CaseLabelTree label : arm.getLabels()) {
+        SourceSpan where = where(label.equals(arm.getLabels().getFirst()) ? arm : label);
+        if (label instanceof DefaultCaseLabelTree) {
+          fallback = Optional.of(new SourceBody.Case(where, "default", Optional.empty()));
+        } else {
+          cases.add(
+              new SourceBody.Case(
+                  where,
+                  "case " + textOf(label),
+                  label instanceof ConstantCaseLabelTree it
+                      ? caseValue(it.getConstantExpression())
+                      : Optional.empty()));
+        }
+      }
+    }
+    return new SourceBody.Switch(
+        where(bare(operand)), textOf(bare(operand)), firstLine, lastLine(operand), cases, fallback);
+  }
+
+  private Optional<Object> caseValue(ExpressionTree tree) {
+    return switch (value(tree)) {
+      case Character it -> Optional.of((int) it);
+      case null ->
+          tree instanceof IdentifierTree it
+              ? Optional.of(it.getName().toString())
+              : Optional.empty();
+      case Object it -> Optional.of(it);
+    };
   }
 
   private @Nullable Object value(ExpressionTree tree) {

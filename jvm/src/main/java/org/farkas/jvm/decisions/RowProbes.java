@@ -19,7 +19,6 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.AnalyzerAdapter;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The probes for the entries and rows of one class. They follow JaCoCo's in its array. A local
@@ -82,19 +81,7 @@ public final class RowProbes {
           if (!entries.containsKey(key) && !decisions.containsKey(key)) {
             return method;
           }
-          MethodNode copy =
-              new MethodNode(
-                  method.access,
-                  method.name,
-                  method.desc,
-                  method.signature,
-                  method.exceptions.toArray(new String[0]));
-          method.accept(
-              new Inserter(
-                  new AnalyzerAdapter(node.name, method.access, method.name, method.desc, copy),
-                  key,
-                  method.maxLocals));
-          return copy;
+          return Rewriting.of(node, method, out -> new Inserter(out, key, method.maxLocals));
         });
     ClassWriter writer = new ClassWriter(0);
     node.accept(writer);
@@ -136,7 +123,7 @@ public final class RowProbes {
     public void visitFrame(
         int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
       List<Object> all = new ArrayList<>(Arrays.asList(locals).subList(0, localCount));
-      int used = all.stream().mapToInt(RowProbes::size).sum();
+      int used = all.stream().mapToInt(Rewriting::size).sum();
       all.addAll(Collections.nCopies(firstLocal - used, Opcodes.TOP));
       all.addAll(Collections.nCopies(own.size(), Opcodes.INTEGER));
       out.visitFrame(type, all.size(), all.toArray(), stackCount, stack);
@@ -157,8 +144,8 @@ public final class RowProbes {
       int inverted = opcode == (original & 0xff) ? 0 : 1;
       Label next = new Label();
       out.visitJumpInsn(opcode >= Opcodes.IFNULL ? opcode ^ 1 : ((opcode + 1) ^ 1) - 1, next);
-      Object[] locals = types(out.locals);
-      Object[] stack = types(out.stack);
+      Object[] locals = Rewriting.types(out.locals);
+      Object[] stack = Rewriting.types(out.stack);
       take(edge + 1 - inverted);
       out.visitJumpInsn(Opcodes.GOTO, target);
       out.visitLabel(next);
@@ -217,18 +204,5 @@ public final class RowProbes {
       out.visitInsn(Opcodes.ICONST_1);
       out.visitInsn(Opcodes.BASTORE);
     }
-  }
-
-  /** A frame lists a wide value once. Class files before Java 6 have no frames. */
-  private static Object[] types(@Nullable List<Object> slots) {
-    List<Object> types = new ArrayList<>();
-    for (int i = 0; slots != null && i < slots.size(); i += size(slots.get(i))) {
-      types.add(slots.get(i));
-    }
-    return types.toArray();
-  }
-
-  private static int size(Object type) {
-    return Opcodes.LONG.equals(type) || Opcodes.DOUBLE.equals(type) ? 2 : 1;
   }
 }

@@ -22,7 +22,8 @@ public record SourceBody(
     SourceSpan where,
     int lastLine,
     List<Jump> jumps,
-    List<Choice> decisions) {
+    List<Choice> decisions,
+    List<Switch> switches) {
   /** In the place of an edge, where code is reached without a jump. */
   static final int START = -1;
 
@@ -43,6 +44,27 @@ public record SourceBody(
       return value ? whenTrue : whenFalse;
     }
   }
+
+  /**
+   * A switch, whose instruction has one of these lines.
+   *
+   * @param text of its operand
+   * @param fallback its {@code default}, if it has one
+   */
+  public record Switch(
+      SourceSpan where,
+      String text,
+      int firstLine,
+      int lastLine,
+      List<Case> cases,
+      Optional<Case> fallback) {}
+
+  /**
+   * One label.
+   *
+   * @param value a number, a string or the name of an enum constant; empty for anything else
+   */
+  public record Case(SourceSpan where, String text, Optional<Object> value) {}
 
   /** A condition. */
   public record Leaf(SourceSpan where, String text, Optional<Boolean> constant, Exits exits) {}

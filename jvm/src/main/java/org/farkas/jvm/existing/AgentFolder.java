@@ -16,6 +16,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import org.farkas.jvm.agent.existing.MeterAgent;
+import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.RecordedProbes;
 import org.farkas.jvm.decisions.RowProbes;
 import org.jspecify.annotations.NullMarked;
@@ -47,15 +48,18 @@ public final class AgentFolder {
    *
    * @return empty if it cannot take probes
    */
-  public OptionalInt add(String className, byte[] bytes, RowProbes rows) throws IOException {
+  public OptionalInt add(ClassUnit unit, String className) throws IOException {
+    RowProbes rows = unit.rowProbes(className);
     int slot = index.size();
     byte[] probed;
     try {
-      probed = rows.addTo(new RecordedProbes(bytes, slot).bytes());
+      probed = rows.addTo(new RecordedProbes(unit.bytes(className), slot).bytes());
     } catch (IndexOutOfBoundsException | IllegalStateException _) {
       return OptionalInt.empty();
     }
-    Files.write(folder.resolve(slot + MeterAgent.ORIGINAL), bytes);
+    Files.write(
+        folder.resolve(slot + MeterAgent.ORIGINAL),
+        unit.classPath().bytes(className).orElseThrow());
     Files.write(folder.resolve(slot + MeterAgent.PROBED), probed);
     index.add(className.replace('.', '/') + "\t" + rows.count());
     return OptionalInt.of(slot);

@@ -112,8 +112,7 @@ public final class ClassMutants {
   /** A method that becomes too large keeps its code, so its mutants are never reached. */
   private byte[] mutated(String name, Set<String> tooLarge) {
     ClassNode node = new ClassNode();
-    new ClassReader(unit.classPath().bytes(name).orElseThrow())
-        .accept(node, ClassReader.EXPAND_FRAMES);
+    new ClassReader(unit.bytes(name)).accept(node, ClassReader.EXPAND_FRAMES);
     for (MethodNode method : node.methods) {
       var sites = changes.getOrDefault(name + "." + method.name + method.desc, Map.of());
       if (!sites.isEmpty() && !tooLarge.contains(method.name + method.desc)) {

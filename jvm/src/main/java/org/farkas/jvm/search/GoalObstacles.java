@@ -119,7 +119,8 @@ public final class GoalObstacles {
     List<Operation> entries = catalog.entryPoints().nearest(goal.method());
     if (goal.kind() == Goal.Kind.UNMATCHED) {
       return new OpenReason.Unsupported(
-          "Farkas cannot match this decision with the bytecode; see the limits for Java");
+          "Farkas cannot match this decision with the bytecode; move record patterns and switches"
+              + " inside conditions to methods of their own, and put each lambda on its own line");
     }
     if (!initialisation.isEmpty()) {
       return new OpenReason.Unsupported("the static initialiser " + initialisation);

@@ -241,18 +241,13 @@ public final class Summary {
       return;
     }
     line("");
-    boolean deciding =
-        items.stream()
-            .anyMatch(
-                item -> item.kind() == Target.Kind.CONDITION && item.criteria().contains("mcdc"));
+
     line(
         style.bold(title)
             + " ("
             + Phrases.count(items.size(), isMutant(items.getFirst()) ? "mutant" : "target")
             + ")"
-            + (deciding
-                ? ": for MC/DC, a condition counts only where it determines the outcome"
-                : ""));
+            + whenConditionsCount(items));
     List<PlaceLines.Line> lines = PlaceLines.of(items, report.criteria(), this::why);
     int listed = withReasons(lines, PlaceLines.Line::text, PlaceLines.Line::reason);
     more(
@@ -296,6 +291,18 @@ public final class Summary {
     if (assumed > 0) {
       line("  " + Phrases.count(assumed, "target") + " infeasible only under accepted assumptions");
     }
+  }
+
+  /** A run may give a condition its value, and still not cover it. */
+  private static String whenConditionsCount(List<Report.Item> items) {
+    List<Report.Item> conditions =
+        items.stream().filter(item -> item.kind() == Target.Kind.CONDITION).toList();
+    if (conditions.stream().anyMatch(item -> item.criteria().contains("mcdc"))) {
+      return ": for MC/DC, a condition counts only where it determines the outcome";
+    }
+    return conditions.isEmpty()
+        ? ""
+        : ": a condition counts only if its decision is evaluated to the end";
   }
 
   private String why(Report.Item item) {

@@ -143,7 +143,7 @@ public final class JavaMeter implements ExistingTests.Meter {
       }
       for (String name : unit.classNames()) {
         agent
-            .add(name, each.classPath().bytes(name).orElseThrow(), unit.rowProbes(name))
+            .add(unit, name)
             .ifPresentOrElse(
                 slot -> slots.put(slot, new Slot(each, unit.firstProbe(name))),
                 () -> skip(each, "JaCoCo cannot instrument " + name, into));
