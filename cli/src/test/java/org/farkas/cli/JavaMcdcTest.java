@@ -168,6 +168,28 @@ class JavaMcdcTest extends JavaFixture {
   }
 
   @Test
+  void exceptionsAfterADecisionBelongToTheirOwnOperations() throws IOException {
+    generateFor(
+        java(
+            "Late",
+            """
+            class Late {
+              static int f(int a, int b, Object name) {
+                if (a > 0 && b > 0) return ((String) name).length();
+                return 7 / a;
+              }
+            }
+            """),
+        "--criterion=mcdc,exceptions",
+        "--budget=2s");
+
+    assertThat(notCovered(result("Late"))).as(said()).isEmpty();
+    assertThat(result("Late").get("items").findValuesAsText("kind"))
+        .filteredOn("exception"::equals)
+        .hasSize(2);
+  }
+
+  @Test
   void rowsSurviveRecursionAndCopiesAndAnUnmatchedDecisionStaysOpen() throws IOException {
     generateFor(
         java(

@@ -65,10 +65,15 @@ final class FaultInstrumenter {
     }
   }
 
+  /** Whether it ends {@code probes[n] = true}, or {@code probes[n + row] = true}. */
   private static boolean isProbe(AbstractInsnNode node, int probes) {
-    return node.getOpcode() == Opcodes.BASTORE
-        && node.getPrevious().getPrevious().getPrevious() instanceof VarInsnNode load
-        && load.var == probes;
+    if (node.getOpcode() != Opcodes.BASTORE) {
+      return false;
+    }
+    AbstractInsnNode index = node.getPrevious().getPrevious();
+    AbstractInsnNode number =
+        index.getOpcode() == Opcodes.IADD ? index.getPrevious().getPrevious() : index;
+    return number.getPrevious() instanceof VarInsnNode load && load.var == probes;
   }
 
   private static void add(InsnList list, AbstractInsnNode site, Fault fault, int edge) {
