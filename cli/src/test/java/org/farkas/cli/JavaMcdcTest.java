@@ -190,6 +190,33 @@ class JavaMcdcTest extends JavaFixture {
   }
 
   @Test
+  void patternsOverSeveralLinesAndInOneArmMatchTheBytecode() throws IOException {
+    generateFor(
+        java(
+            "Kinds",
+            """
+            class Kinds {
+              static boolean isWord(Object o) {
+                return o instanceof String text
+                    && text.length() > 1
+                    && text.length() < 9;
+              }
+              static int size(Object o, boolean big) {
+                return switch (o) {
+                  case Integer _, String _ -> big ? 2 : 1;
+                  default -> 0;
+                };
+              }
+            }
+            """),
+        "--criterion=condition",
+        "--budget=2s");
+
+    assertThat(conditionItems(result("Kinds"))).hasSize(8);
+    assertThat(notCovered(result("Kinds"))).as(said()).isEmpty();
+  }
+
+  @Test
   void rowsSurviveRecursionAndCopiesAndAnUnmatchedDecisionStaysOpen() throws IOException {
     generateFor(
         java(

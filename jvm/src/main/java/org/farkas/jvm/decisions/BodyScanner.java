@@ -15,6 +15,7 @@ import com.sun.source.tree.IfTree;
 import com.sun.source.tree.InstanceOfTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.PatternCaseLabelTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.SwitchTree;
@@ -55,6 +56,9 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
 
   private int statementLine;
 
+  /** The end of the operators so far. javac may give a pattern's jump the line of a later one. */
+  private int operatorLine;
+
   BodyScanner(ParsedSource file) {
     this.file = file;
   }
@@ -64,6 +68,9 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
     int outer = statementLine;
     if (tree instanceof StatementTree && file.isWritten(tree)) {
       statementLine = file.where(tree).line();
+    }
+    if (tree instanceof ConditionalExpressionTree) {
+      operatorLine = Math.max(operatorLine, file.lastLine(tree));
     }
     switch (tree) {
       case null -> {}
@@ -95,6 +102,11 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
         scan(it.getStatement(), null);
       }
       case CaseTree it -> {
+        // javac tests the patterns again if an arm has several.
+        if (it.getLabels().size() > 1
+            && it.getLabels().getFirst() instanceof PatternCaseLabelTree) {
+          it.getLabels().forEach(_ -> jump(Optional.empty(), it, here));
+        }
         choose(Decision.Kind.IF, it.getGuard(), it.getBody(), null);
         scan(it.getStatements(), null);
       }
@@ -207,6 +219,7 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
 
   private Exits decision(Decision.Kind kind, ExpressionTree given, List<Integer> in) {
     ExpressionTree tree = ParsedSource.bare(given);
+    operatorLine = Math.max(operatorLine, file.lastLine(tree));
     List<Leaf> leaves = new ArrayList<>();
     decisions.add(
         new Choice(
@@ -268,7 +281,7 @@ final class BodyScanner extends TreeScanner<@Nullable Void, @Nullable Void> {
       return new Exits(in, in);
     }
     int edge = 2 * jumps.size();
-    jumps.add(new Jump(relation, statementLine, file.lastLine(tree)));
+    jumps.add(new Jump(relation, statementLine, Math.max(operatorLine, file.lastLine(tree))));
     return new Exits(List.of(edge), List.of(edge + 1));
   }
 
