@@ -156,6 +156,7 @@ class JavaMcdcTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theSummarySaysThatAnEvaluationWhichThrowsDoesNotCount() throws IOException {
     generateFor(
         java(
@@ -190,6 +191,7 @@ class JavaMcdcTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void patternsOverSeveralLinesAndInOneArmMatchTheBytecode() throws IOException {
     generateFor(
         java(
