@@ -169,6 +169,24 @@ class JavaMcdcTest extends JavaFixture {
   }
 
   @Test
+  void aDefaultThatOnlyAGapReachesIsNotInfeasible() throws IOException {
+    generateFor(
+        java(
+            "Gap",
+            """
+            class Gap {
+              static int f(int k) {
+                switch (k & 3) { case 0: return 4; case 1: return 5; case 1 + 2: default: return 6; }
+              }
+            }
+            """),
+        "--criterion=mcdc",
+        "--budget=1s");
+
+    assertThat(notCovered(result("Gap"))).containsExactly("switch (k & 3) default taken open");
+  }
+
+  @Test
   void exceptionsAfterADecisionBelongToTheirOwnOperations() throws IOException {
     generateFor(
         java(

@@ -115,7 +115,6 @@ public final class ClassModel implements DecisionModel {
   }
 
   private void adopt(DecisionGoals source) {
-
     for (Decision it : source.decisions) {
       decisions.add(
           new Decision(

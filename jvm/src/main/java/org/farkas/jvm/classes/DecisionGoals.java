@@ -103,8 +103,9 @@ final class DecisionGoals {
     }
   }
 
-  /** Adds the decisions that no method has taken. Their targets stay open. */
+  /** Adds the decisions that no method has taken. They and incomplete defaults get no proofs. */
   void finish(List<MethodFacts> methods) {
+    goals.replaceAll(it -> switches.isIncompleteDefault(it) ? it.unprovable() : it);
     for (SourceBody body : bodies) {
       if (!matched.contains(body) && !methods.isEmpty()) {
         MethodFacts method =

@@ -104,9 +104,24 @@ public record Goal(
 
   /** Whether it is infeasible if no call takes one of its paths. */
   public boolean isProvable() {
-    return kind == Kind.LABEL
-        ? !paths.contains(List.<List<Integer>>of())
-        : isBranch() && !edges.isEmpty();
+    return !paths.contains(List.<List<Integer>>of())
+        && (kind == Kind.LABEL || (isBranch() && !edges.isEmpty()));
+  }
+
+  /** The same goal with an empty path, which no proof can refute. */
+  Goal unprovable() {
+    return new Goal(
+        kind,
+        method,
+        site,
+        line,
+        text,
+        outcome,
+        probes,
+        edges,
+        List.of(List.of()),
+        guards,
+        inHandler);
   }
 
   public boolean isBranch() {

@@ -60,6 +60,18 @@ record SwitchLabels(List<SourceBody> bodies, ClassPath classPath) {
     return sharing;
   }
 
+  /** Whether it is a default from which gaps may have been separated. */
+  boolean isIncompleteDefault(Goal goal) {
+    return goal.kind() == Goal.Kind.CASE
+        && goal.instruction()
+            .filter(
+                it ->
+                    goal.edges().contains(goal.method().code().edge(it, 0)) && match(it).isEmpty())
+            .filter(
+                it -> near(it).anyMatch(each -> each.cases().size() < keysBesideDefault(it).size()))
+            .isPresent();
+  }
+
   /** Empty unless exactly one switch of the source has the line and the keys of the instruction. */
   Optional<Match> match(AbstractInsnNode choice) {
     List<Match> all = near(choice).flatMap(it -> match(choice, it).stream()).toList();

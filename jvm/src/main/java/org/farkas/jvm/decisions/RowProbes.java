@@ -81,7 +81,7 @@ public final class RowProbes {
           if (!entries.containsKey(key) && !decisions.containsKey(key)) {
             return method;
           }
-          return Rewriting.of(node, method, out -> new Inserter(out, key, method.maxLocals));
+          return MethodRewriting.of(node, method, out -> new Inserter(out, key, method.maxLocals));
         });
     ClassWriter writer = new ClassWriter(0);
     node.accept(writer);
@@ -123,7 +123,7 @@ public final class RowProbes {
     public void visitFrame(
         int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
       List<Object> all = new ArrayList<>(Arrays.asList(locals).subList(0, localCount));
-      int used = all.stream().mapToInt(Rewriting::size).sum();
+      int used = all.stream().mapToInt(RowProbes::size).sum();
       all.addAll(Collections.nCopies(firstLocal - used, Opcodes.TOP));
       all.addAll(Collections.nCopies(own.size(), Opcodes.INTEGER));
       out.visitFrame(type, all.size(), all.toArray(), stackCount, stack);
@@ -144,8 +144,8 @@ public final class RowProbes {
       int inverted = opcode == (original & 0xff) ? 0 : 1;
       Label next = new Label();
       out.visitJumpInsn(opcode >= Opcodes.IFNULL ? opcode ^ 1 : ((opcode + 1) ^ 1) - 1, next);
-      Object[] locals = Rewriting.types(out.locals);
-      Object[] stack = Rewriting.types(out.stack);
+      Object[] locals = MethodRewriting.types(out.locals);
+      Object[] stack = MethodRewriting.types(out.stack);
       take(edge + 1 - inverted);
       out.visitJumpInsn(Opcodes.GOTO, target);
       out.visitLabel(next);
@@ -204,5 +204,9 @@ public final class RowProbes {
       out.visitInsn(Opcodes.ICONST_1);
       out.visitInsn(Opcodes.BASTORE);
     }
+  }
+
+  private static int size(Object type) {
+    return Opcodes.LONG.equals(type) || Opcodes.DOUBLE.equals(type) ? 2 : 1;
   }
 }

@@ -51,7 +51,7 @@ public final class SeparateCases extends MethodVisitor {
                   .toList();
           return keys.stream().allMatch(Set::isEmpty)
               ? method
-              : Rewriting.of(node, method, out -> new SeparateCases(out, keys));
+              : MethodRewriting.of(node, method, out -> new SeparateCases(out, keys));
         });
     if (node.methods.equals(before)) {
       return bytes;
@@ -76,8 +76,8 @@ public final class SeparateCases extends MethodVisitor {
 
   private void separate(int[] keys, Label[] targets, Consumer<Label[]> writeSwitch) {
     Set<Integer> chosen = keysBySwitch.next();
-    Object[] locals = Rewriting.types(out.locals);
-    Object[] stack = Rewriting.types(out.stack);
+    Object[] locals = MethodRewriting.types(out.locals);
+    Object[] stack = MethodRewriting.types(out.stack);
     Label[] own = new Label[keys.length];
     Arrays.setAll(own, i -> chosen.contains(keys[i]) ? new Label() : targets[i]);
     writeSwitch.accept(own);

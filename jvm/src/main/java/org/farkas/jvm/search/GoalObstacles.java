@@ -119,8 +119,8 @@ public final class GoalObstacles {
     List<Operation> entries = catalog.entryPoints().nearest(goal.method());
     if (goal.kind() == Goal.Kind.UNMATCHED) {
       return new OpenReason.Unsupported(
-          "Farkas cannot match this decision with the bytecode; move record patterns and switches"
-              + " inside conditions to methods of their own, and put each lambda on its own line");
+          "Farkas cannot match this decision with the bytecode; the usual causes are a record"
+              + " pattern, a switch as a condition, several lambdas on a line, or over 4,096 rows");
     }
     if (!initialisation.isEmpty()) {
       return new OpenReason.Unsupported("the static initialiser " + initialisation);

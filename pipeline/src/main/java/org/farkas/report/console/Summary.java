@@ -86,6 +86,9 @@ public final class Summary {
     list("Open", item -> !isMutant(item) && item.verdict() instanceof Verdict.Open);
     list("Covered, but not in the suite", Report.Item::notInSuite);
     list("Infeasible", item -> !isMutant(item) && item.verdict() instanceof Verdict.Infeasible);
+    if (report.items().stream().anyMatch(Summary::isInfeasibleValue)) {
+      line("  A condition counts only if its decision is evaluated to the end.");
+    }
     list("Not killed", item -> isMutant(item) && item.verdict() instanceof Verdict.Open);
     list("Equivalent", item -> isMutant(item) && item.verdict() instanceof Verdict.Infeasible);
     if (!sharedAssumptions.isEmpty()) {
@@ -97,6 +100,13 @@ public final class Summary {
     preconditions();
     faults();
     remarks();
+  }
+
+  /** A run may give the condition this value, but then throws or exits within the decision. */
+  private static boolean isInfeasibleValue(Report.Item item) {
+    return item.kind() == Target.Kind.CONDITION
+        && !item.criteria().contains("mcdc")
+        && item.verdict() instanceof Verdict.Infeasible;
   }
 
   private static boolean isMutant(Report.Item item) {
@@ -241,13 +251,18 @@ public final class Summary {
       return;
     }
     line("");
-
+    boolean deciding =
+        items.stream()
+            .anyMatch(
+                item -> item.kind() == Target.Kind.CONDITION && item.criteria().contains("mcdc"));
     line(
         style.bold(title)
             + " ("
             + Phrases.count(items.size(), isMutant(items.getFirst()) ? "mutant" : "target")
             + ")"
-            + whenConditionsCount(items));
+            + (deciding
+                ? ": for MC/DC, a condition counts only where it determines the outcome"
+                : ""));
     List<PlaceLines.Line> lines = PlaceLines.of(items, report.criteria(), this::why);
     int listed = withReasons(lines, PlaceLines.Line::text, PlaceLines.Line::reason);
     more(
@@ -291,18 +306,6 @@ public final class Summary {
     if (assumed > 0) {
       line("  " + Phrases.count(assumed, "target") + " infeasible only under accepted assumptions");
     }
-  }
-
-  /** A run may give a condition its value, and still not cover it. */
-  private static String whenConditionsCount(List<Report.Item> items) {
-    List<Report.Item> conditions =
-        items.stream().filter(item -> item.kind() == Target.Kind.CONDITION).toList();
-    if (conditions.stream().anyMatch(item -> item.criteria().contains("mcdc"))) {
-      return ": for MC/DC, a condition counts only where it determines the outcome";
-    }
-    return conditions.isEmpty()
-        ? ""
-        : ": a condition counts only if its decision is evaluated to the end";
   }
 
   private String why(Report.Item item) {

@@ -40,7 +40,7 @@ public final class Alternatives {
   }
 
   /** In a frame, a long or double is one entry. */
-  private static Object[] compact(List<Object> slots) {
+  public static Object[] compact(List<Object> slots) {
     return IntStream.range(0, slots.size())
         .filter(i -> i == 0 || !List.of(Opcodes.LONG, Opcodes.DOUBLE).contains(slots.get(i - 1)))
         .mapToObj(slots::get)
