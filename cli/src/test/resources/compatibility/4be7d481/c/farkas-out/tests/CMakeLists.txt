@@ -1,0 +1,12 @@
+# The suites in this folder as CTest tests. Written by Farkas.
+#   cmake -S . -B build && cmake --build build && ctest --test-dir build
+# A project can also take them with add_subdirectory().
+cmake_minimum_required(VERSION 3.13)
+project(farkas_tests C)
+enable_testing()
+
+add_library(farkas_test_valve.0 OBJECT "test_valve.c")
+target_compile_options(farkas_test_valve.0 PRIVATE "SHELL:-DLIMIT=80 -O0 -ffp-contract=off")
+add_executable(farkas_test_valve $<TARGET_OBJECTS:farkas_test_valve.0>)
+target_link_libraries(farkas_test_valve PRIVATE -lm)
+add_test(NAME test_valve COMMAND farkas_test_valve)

@@ -1,0 +1,55 @@
+/*
+ * Tests of ../../../../new/fare.c, written by Farkas.
+ *
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
+ *
+ * Build and run in this folder; clang takes the same flags as gcc:
+ *     gcc -O0 -ffp-contract=off -o test_fare_before test_fare_before.c -lm
+ *     ./test_fare_before      runs all tests, each in its own process
+ *     ./test_fare_before 3    runs only test 3, without fork(), for debugging
+ *
+ * Where fork() is available, tests are isolated and may exit, abort or hang.
+ * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Tests
+ * that end it are then skipped, and so are tests that need the initial value of a
+ * variable that an earlier test uses. -DFARKAS_ONLY=3 runs only test 3.
+ *
+ * A cross-compiler builds this file for a board: see 'farkas run --help'.
+ */
+
+/* Without an operating system, or with -DFARKAS_BOARD=1, the suite runs on a board. */
+#if defined(FARKAS_BOARD) ? FARKAS_BOARD \
+    : !(defined(__unix__) || defined(__linux__) || defined(__APPLE__) || defined(_WIN32))
+#define FARKAS_FREESTANDING
+#endif
+
+/* The source under test. */
+#include "../../../../new/fare.c"
+
+#include "farkas_test.h"
+
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
+static void farkas_reset(void)
+{
+    farkas_differences = 0;
+    farkas_index = -1;
+}
+
+/* is_child(12): was 0, now 1 */
+static void test_is_child_result(void)
+{
+    int result = is_child(12);
+
+    expect_int(result, 0);
+}
+
+#define FARKAS_TEST_THAT(test, end, code) FARKAS_ROW(#test, test, end, code)
+#define FARKAS_TEST(test) FARKAS_ROW(#test, test, FARKAS_RETURNS, 0)
+static const struct farkas_test farkas_tests[] = {
+    FARKAS_TEST(test_is_child_result),
+};
+
+int main(int argc, char **argv)
+{
+    return farkas_main(farkas_tests, sizeof farkas_tests / sizeof farkas_tests[0], argc, argv);
+}
