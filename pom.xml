@@ -23,12 +23,14 @@
     <module>pipeline</module>
     <module>solver</module>
     <module>c/program</module>
+    <module>c/clang</module>
+    <module>c/entries</module>
+    <module>c/frontend</module>
     <module>c/checker</module>
     <module>c/machine</module>
-    <module>c/frontend</module>
+    <module>c/suite</module>
     <module>c/search</module>
     <module>c/systems</module>
-    <module>c/suite</module>
     <module>c/app</module>
     <module>c/diff</module>
     <module>agent</module>
@@ -44,7 +46,7 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- FAST, GATE or ALL; the tests' TierFilter reads it. -->
-    <farkas.tier>GATE</farkas.tier>
+    <farkas.tier>FAST</farkas.tier>
     <farkas.tier.anyTest>false</farkas.tier.anyTest>
 
     <llvm.version>20.1.7-1.5.12</llvm.version>

@@ -148,6 +148,27 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-c-checker</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-c-machine</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.farkas</groupId>
+          <artifactId>farkas-c-search</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- Reads the CI jobs of the manual -->
           <groupId>com.fasterxml.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-yaml</artifactId>

@@ -84,8 +84,8 @@ compiling_maven() {
 
 # The Maven modules of the product, lowest first.
 product_modules=(
-  core pipeline solver c/program c/checker c/machine c/frontend c/search c/systems c/suite c/app
-  c/diff agent jvm cli
+  core pipeline solver c/program c/clang c/entries c/frontend c/checker c/machine c/suite
+  c/search c/systems c/app c/diff agent jvm cli
 )
 
 # The product of a build, and a stamp with the fingerprint of the sources that it was made from.
@@ -246,7 +246,7 @@ make_start_cache() {
   trap "rm -rf '$scratch'" EXIT # of the subshell that holds the lock
   made=$scratch/farkas.aot
   "$jdk/bin/java" "${java_options[@]}" "-XX:AOTCacheOutput=$made" -cp "$jar" \
-    org.farkas.cli.StartCacheTraining "$root/examples" "$scratch/out" \
+    org.farkas.cli.release.StartCacheTraining "$root/examples" "$scratch/out" \
     >"$scratch/log" 2>&1
   [ -s "$made" ] || : >"$made"
   mv -f "$made" "$start_cache" 2>/dev/null

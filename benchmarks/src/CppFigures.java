@@ -142,7 +142,7 @@ public final class CppFigures {
   }
 
   private void differential() throws Exception {
-    long differences = count(oracle("CppDifferential", hierarchies), "difference: ");
+    long differences = count(oracle("c/machine", "CppDifferential", hierarchies), "difference: ");
     missed |= differences > 0;
     text.append(
         "%nThe differential oracle finds %d differences on %d hierarchies.%n"
@@ -150,7 +150,7 @@ public final class CppFigures {
   }
 
   private void verdicts() throws Exception {
-    String output = oracle("CppVerdictOracle", states);
+    String output = oracle("c/app", "CppVerdictOracle", states);
     long wrong = count(output, "wrong: ");
     missed |= wrong > 0;
     text.append(
@@ -163,7 +163,7 @@ public final class CppFigures {
   }
 
   /** An oracle is part of the tests; it runs from its source. */
-  private String oracle(String name, int seeds) throws Exception {
+  private String oracle(String module, String name, int seeds) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
@@ -175,7 +175,7 @@ public final class CppFigures {
             "-Dorg.bytedeco.javacpp.nopointergc=true",
             "-cp",
             System.getProperty("java.class.path"),
-            root.resolve("c/app/src/test/java/org/farkas/oracle/" + name + ".java").toString(),
+            root.resolve(module + "/src/test/java/org/farkas/oracle/" + name + ".java").toString(),
             Integer.toString(seeds),
             scratch.toString(),
             root.resolve("farkas").toString()));

@@ -17,21 +17,8 @@
   <dependencies>
     <dependency>
       <groupId>org.farkas</groupId>
-      <artifactId>farkas-c-program</artifactId>
+      <artifactId>farkas-c-entries</artifactId>
       <version>${project.version}</version>
-    </dependency>
-
-    <!-- clang, libclang and LLVM-C -->
-    <dependency>
-      <groupId>org.bytedeco</groupId>
-      <artifactId>llvm</artifactId>
-      <version>${llvm.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.bytedeco</groupId>
-      <artifactId>llvm</artifactId>
-      <version>${llvm.version}</version>
-      <classifier>linux-x86_64</classifier>
     </dependency>
   </dependencies>
 

@@ -32,7 +32,7 @@ class LayerTest {
                 .map(
                     rule ->
                         DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(product)));
-    // These two are initialised while the options are read, before other threads start.
+    // This one is initialised while the options are read, before other threads start.
     DynamicTest deadlocks =
         DynamicTest.dynamicTest(
             "no deadlock in class initialisation",
@@ -41,7 +41,7 @@ class LayerTest {
                         product.stream()
                             .filter(LayerTest::initialisesASubtype)
                             .map(JavaClass::getSimpleName))
-                    .containsExactlyInAnyOrder("Criterion", "TestFramework"));
+                    .containsExactly("TestFramework"));
     return Stream.concat(layers, Stream.of(deadlocks));
   }
 

@@ -5,13 +5,14 @@ import static org.farkas.job.options.Values.bad;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.search.Strategies;
+import org.farkas.cli.options.CriterionArgument;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.source.FurtherArguments;
-import org.farkas.source.Preparations;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
+import org.farkas.source.entries.Preparations;
 
 /** How tests call a function, and what they do to it meanwhile. */
 final class CallArguments {

@@ -8,6 +8,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Platform;
+import org.farkas.cli.options.GenerateHelp;
 import org.farkas.cli.strategy.StrategyHelp;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.job.ExitStatus;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParseResult;
 
 /** Runs commands; knows nothing of the process it runs in, so that tests can call it. */
-final class Cli {
+public final class Cli {
   private Cli() {}
 
   /** Runs a command; everything that goes wrong becomes one message and an exit status. */
@@ -67,7 +68,7 @@ final class Cli {
     return result;
   }
 
-  static CommandLine program(Session session) {
+  public static CommandLine program(Session session) {
     CommandLine program = new CommandLine(new FarkasCommand());
     program.addSubcommand(new GenerateCommand(session));
     program.addSubcommand(new CheckCommand(session));

@@ -14,6 +14,7 @@ import org.farkas.app.jvm.JavaDiff;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
+import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;

@@ -8,7 +8,7 @@ import org.farkas.base.Budget;
  * Ctrl-C: cancels the budget and lets the program finish what it has, for a while. The JVM then
  * ends with 128 + the signal's number, 130 for an interrupt.
  */
-final class Interrupts {
+public final class Interrupts {
   private static final long PATIENCE_SECONDS = 30;
 
   /** For what is found to be written when no child process holds it up any more. */
@@ -19,7 +19,7 @@ final class Interrupts {
   private Interrupts() {}
 
   /** From now on, an interrupt cancels the budget. */
-  static Interrupts cancelling(Budget budget) {
+  public static Interrupts cancelling(Budget budget) {
     Interrupts interrupts = new Interrupts();
     Thread hook =
         new Thread(
@@ -50,7 +50,7 @@ final class Interrupts {
   }
 
   /** The program has written everything. */
-  void finished() {
+  public void finished() {
     finished.countDown();
   }
 }

@@ -9,7 +9,8 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ListJob;
 import org.farkas.app.jvm.ClassList;
 import org.farkas.app.project.ProjectListing;
-import org.farkas.criteria.Criterion;
+import org.farkas.cli.options.OptionSpecs;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
@@ -57,7 +58,7 @@ final class ListCommand extends Subcommand {
 
   /** What any criterion asks for, to be counted. */
   private static final Set<Decision.Kind> ALL =
-      Criterion.ALL.stream()
+      Criteria.ALL.stream()
           .flatMap(criterion -> criterion.onRequest().stream())
           .collect(Collectors.toSet());
 

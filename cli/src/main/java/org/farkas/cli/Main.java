@@ -23,7 +23,7 @@ public final class Main {
     System.exit(status.code());
   }
 
-  static ExitStatus run(List<String> arguments, Budget budget) {
+  public static ExitStatus run(List<String> arguments, Budget budget) {
     boolean verbose = !VerboseLog.without(arguments).equals(arguments);
     Style style = TerminalStyle.of(System.console(), System.getenv());
     if (verbose) {

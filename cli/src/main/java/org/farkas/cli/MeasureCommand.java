@@ -2,6 +2,7 @@ package org.farkas.cli;
 
 import java.util.List;
 import java.util.Map;
+import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;

@@ -18,6 +18,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
+import org.farkas.cli.options.CriterionArgument;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;

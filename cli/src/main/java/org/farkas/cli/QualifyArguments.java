@@ -16,6 +16,7 @@ import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.qualify.QualifyJob;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
+import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Interruption;
 import org.farkas.job.board.Board;

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import java.util.List;
 import org.farkas.app.report.FormatArguments;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;

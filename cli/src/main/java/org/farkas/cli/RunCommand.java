@@ -12,6 +12,7 @@ import org.farkas.app.jvm.ClassReplay;
 import org.farkas.app.report.ReportJob;
 import org.farkas.app.run.RunJob;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cli.options.OptionSpecs;
 import org.farkas.criteria.Contradiction;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.board.Board;

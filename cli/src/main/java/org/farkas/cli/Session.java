@@ -10,5 +10,5 @@ import org.farkas.base.Budget;
  * @param budget of the whole run, cancelled when the user interrupts
  * @param clangFlags what stands behind {@code --}
  */
-record Session(
+public record Session(
     TerminalConsole console, UnitEngine.Factory engines, Budget budget, List<String> clangFlags) {}

@@ -22,7 +22,7 @@ import org.farkas.report.console.Summary;
 import org.farkas.schedule.Progress;
 
 /** Writes to the terminal: results and progress to standard output, problems to standard error. */
-final class TerminalConsole implements UserInterface {
+public final class TerminalConsole implements UserInterface {
   private final PrintWriter out;
   private final PrintWriter err;
   private final Style style;
@@ -35,7 +35,7 @@ final class TerminalConsole implements UserInterface {
   private boolean allFindings;
   private Optional<String> exitCause = Optional.empty();
 
-  TerminalConsole(PrintWriter out, PrintWriter err, Style style, List<String> arguments) {
+  public TerminalConsole(PrintWriter out, PrintWriter err, Style style, List<String> arguments) {
     this.out = out;
     this.err = err;
     this.style = style;

@@ -25,21 +25,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The whole command line on C files in a temporary folder, and what it says and leaves there. */
 @InTier(Tier.GATE)
-abstract class CommandLineFixture {
+public abstract class CommandLineFixture {
   private static final String SCHEMA = "../docs/formats/result.schema.json";
 
-  @TempDir Path folder;
+  @TempDir protected Path folder;
 
   /** What the last command printed. */
-  final StringWriter out = new StringWriter();
+  protected final StringWriter out = new StringWriter();
 
   /** What the last command said beside it. */
-  final StringWriter errors = new StringWriter();
+  protected final StringWriter errors = new StringWriter();
 
   private final long mostMillis;
   private boolean unstrengthened;
 
-  CommandLineFixture() {
+  protected CommandLineFixture() {
     this(120_000);
   }
 
@@ -48,7 +48,7 @@ abstract class CommandLineFixture {
    *
    * @param mostMillis real time for the parts of a command that do not count work
    */
-  CommandLineFixture(long mostMillis) {
+  protected CommandLineFixture(long mostMillis) {
     this.mostMillis = mostMillis;
   }
 
@@ -63,7 +63,7 @@ abstract class CommandLineFixture {
    * Runs a command and returns its exit code. {@code generate} uses counted work, and otherwise has
    * the defaults that users get, unless the test is {@link Unstrengthened}.
    */
-  int farkas(List<String> arguments) {
+  protected int farkas(List<String> arguments) {
     List<String> counted = new ArrayList<>(arguments);
     if (counted.indexOf("generate") == 0) {
       if (!counted.contains("--deterministic")) {
@@ -77,7 +77,7 @@ abstract class CommandLineFixture {
   }
 
   /** Runs a command as given. The caller may only assert what holds under any load. */
-  int farkasInRealTime(List<String> arguments) {
+  protected int farkasInRealTime(List<String> arguments) {
     out.getBuffer().setLength(0);
     errors.getBuffer().setLength(0);
     TerminalConsole console =
@@ -88,12 +88,12 @@ abstract class CommandLineFixture {
     return code;
   }
 
-  int farkas(String... arguments) {
+  protected int farkas(String... arguments) {
     return farkas(List.of(arguments));
   }
 
   /** Makes a text the C file, generates for it into {@link #results()}; the exit code. */
-  int generate(String text, String... options) throws IOException {
+  protected int generate(String text, String... options) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("generate", source(text).toString()));
     arguments.addAll(List.of("--out", results().toString(), "--force"));
     arguments.addAll(List.of(options));
@@ -101,24 +101,24 @@ abstract class CommandLineFixture {
   }
 
   /** All that the last command said, to explain a failure. */
-  String said() {
+  protected String said() {
     return out + "" + errors;
   }
 
-  Path source(String text) throws IOException {
+  protected Path source(String text) throws IOException {
     return Files.writeString(folder.resolve("unit.c"), text);
   }
 
-  Path results() {
+  protected Path results() {
     return folder.resolve("out");
   }
 
   /** A unit's result, which must be of the published form. */
-  JsonNode result(String unit) throws IOException {
+  protected JsonNode result(String unit) throws IOException {
     return result(results(), unit);
   }
 
-  static JsonNode result(Path results, String unit) throws IOException {
+  public static JsonNode result(Path results, String unit) throws IOException {
     JsonNode result =
         StoredJson.mapper().readTree(results.resolve(unit).resolve("result.json").toFile());
     assertThat(JsonSchema.validate(Path.of(SCHEMA), result)).isEmpty();
@@ -126,18 +126,18 @@ abstract class CommandLineFixture {
   }
 
   /** The units that have results, in the order of their names. */
-  List<String> units() throws IOException {
+  protected List<String> units() throws IOException {
     try (Stream<Path> units = Files.list(results())) {
       return units.map(unit -> unit.getFileName().toString()).sorted().toList();
     }
   }
 
-  String suite(String unit) throws IOException {
+  protected String suite(String unit) throws IOException {
     return Files.readString(results().resolve("%s/tests/test_%s.c".formatted(unit, unit)));
   }
 
   /** The targets that are not covered: text, outcome, verdict. */
-  static List<String> notCovered(JsonNode result) {
+  public static List<String> notCovered(JsonNode result) {
     List<String> found = new ArrayList<>();
     for (JsonNode item : result.get("items")) {
       String verdict = item.get("verdict").asText();
@@ -149,7 +149,7 @@ abstract class CommandLineFixture {
   }
 
   /** The covered targets that the delivered suite does not show: text, outcome. */
-  static List<String> notInSuite(JsonNode result) {
+  public static List<String> notInSuite(JsonNode result) {
     List<String> found =
         result
             .get("items")
@@ -162,7 +162,7 @@ abstract class CommandLineFixture {
   }
 
   /** The items other than the switch labels and function entries that MC/DC adds. */
-  static List<JsonNode> conditionItems(JsonNode result) {
+  public static List<JsonNode> conditionItems(JsonNode result) {
     return result
         .get("items")
         .valueStream()
@@ -174,7 +174,7 @@ abstract class CommandLineFixture {
    * Generates for all functions of a text; the targets that are not covered, each behind its unit's
    * name. All tests must stand in the test programs as they should.
    */
-  List<String> notCoveredIn(String text, String... options) throws IOException {
+  protected List<String> notCoveredIn(String text, String... options) throws IOException {
     List<String> all = new ArrayList<>(List.of("--all"));
     all.addAll(List.of(options));
     if (!all.contains("--budget")) {

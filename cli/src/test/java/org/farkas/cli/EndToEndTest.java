@@ -371,7 +371,7 @@ class EndToEndTest extends CommandLineFixture {
   }
 
   @Test
-  @InTier(Tier.ALL)
+  @InTier(Tier.FAST)
   void theDoctorTriesEverything() {
     int code = farkas("doctor");
     assertThat(out.toString())

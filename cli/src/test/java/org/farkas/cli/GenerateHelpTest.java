@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.farkas.cli.options.GenerateHelp;
+import org.farkas.cli.release.CommandDocuments;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ctrl-C, in a process of its own. */
+@InTier(Tier.GATE)
 class InterruptTest {
   @TempDir Path folder;
 

@@ -13,15 +13,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.farkas.cli.release.CommandDocuments;
 import org.farkas.testing.Modules;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Every option and command that a text of the tool names exists on its command line. */
-class MessageOptionsTest {
-  static final String OPTION = "(?<![^\\s'`(>])(--[a-z][a-z0-9-]*)";
-  static final String COMMAND = "(?:^|[\\s'`>])farkas ([a-z]+)";
+public class MessageOptionsTest {
+  public static final String OPTION = "(?<![^\\s'`(>])(--[a-z][a-z0-9-]*)";
+  public static final String COMMAND = "(?:^|[\\s'`>])farkas ([a-z]+)";
 
   /** Texts that run another program, or give advice about one. */
   private static final Pattern OTHER_PROGRAMS =
@@ -48,7 +49,7 @@ class MessageOptionsTest {
   }
 
   /** The texts in which the pattern's group matches an unknown word. */
-  static List<String> unknown(List<String> texts, String regex, Set<String> known) {
+  public static List<String> unknown(List<String> texts, String regex, Set<String> known) {
     Pattern pattern = Pattern.compile(regex);
     assertThat(texts).anyMatch(pattern.asPredicate());
     return texts.stream()
@@ -58,7 +59,7 @@ class MessageOptionsTest {
         .toList();
   }
 
-  static Set<String> options() throws ReflectiveOperationException {
+  public static Set<String> options() throws ReflectiveOperationException {
     CommandLine program = CommandDocuments.program();
     Set<String> options = new HashSet<>(program.getCommandSpec().optionsMap().keySet());
     program
@@ -68,7 +69,7 @@ class MessageOptionsTest {
     return options;
   }
 
-  static Set<String> commands() throws ReflectiveOperationException {
+  public static Set<String> commands() throws ReflectiveOperationException {
     Set<String> commands = new HashSet<>(CommandDocuments.program().getSubcommands().keySet());
     commands.add("help");
     return commands;

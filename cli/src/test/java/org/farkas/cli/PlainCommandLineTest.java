@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.cli.options.OptionSpecs;
+import org.farkas.cli.release.CommandDocuments;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.farkas.app.config.FileKey;
 import org.farkas.cli.manual.CommandReference;
 import org.farkas.cli.manual.KeyReference;
+import org.farkas.cli.release.CommandDocuments;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.testing.InTier;

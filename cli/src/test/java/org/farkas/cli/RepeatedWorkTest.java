@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.base.FrontEndPass;
+import org.farkas.cli.release.StartCacheTraining;
 import org.farkas.report.console.Style;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;

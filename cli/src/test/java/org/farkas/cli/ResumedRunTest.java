@@ -15,6 +15,7 @@ import org.farkas.app.project.module.UnfinishedRun;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.base.Budget;
 import org.farkas.base.json.RecordJson;
+import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectOptions;

@@ -18,6 +18,7 @@ import org.farkas.app.project.CProject;
 import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.Version;
 import org.farkas.job.options.Settings;
 import org.farkas.report.ProjectReport;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
+import org.farkas.cli.release.CommandDocuments;
 import org.farkas.job.CrashReport;
 import org.farkas.report.console.Style;
 import org.junit.jupiter.api.AfterEach;

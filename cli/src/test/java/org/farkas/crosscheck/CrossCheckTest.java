@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.farkas.cli.Main;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.farkas.testing.Tools;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The coverage that Farkas claims is the coverage that gcov and clang count; {@code
  * benchmarks/crosscheck} compares all examples and subjects.
  */
+@InTier(Tier.GATE)
 class CrossCheckTest {
   private static final List<String> FUNCTIONS = List.of("choices", "shapes", "macros", "ends");
 

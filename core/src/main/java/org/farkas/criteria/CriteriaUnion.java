@@ -1,12 +1,9 @@
 package org.farkas.criteria;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,19 +18,6 @@ import org.farkas.model.Mutant;
 record CriteriaUnion(List<Criterion> parts) implements Criterion {
   CriteriaUnion {
     parts = List.copyOf(parts);
-  }
-
-  /** {@code branch,mcdc}: nothing if a name is unknown or stands twice. */
-  static Optional<Criterion> parse(String names) {
-    List<Optional<Criterion>> parts =
-        Arrays.stream(names.split(",", -1))
-            .map(name -> Criterion.withTargets(name.strip()))
-            .toList();
-    boolean known = parts.stream().allMatch(Optional::isPresent);
-    if (!known || new LinkedHashSet<>(parts).size() < parts.size()) {
-      return Optional.empty();
-    }
-    return Optional.of(new CriteriaUnion(parts.stream().map(Optional::get).toList()));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package org.farkas.criteria;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
@@ -9,19 +8,6 @@ import org.farkas.model.Mutant;
 
 /** Turns a unit into targets. */
 public interface Criterion {
-  /** The control-flow criteria with targets, in the order in which they are shown. */
-  List<Criterion> ALL =
-      List.of(
-          new StatementCriterion(),
-          new BranchCriterion(),
-          new ConditionCriterion(),
-          new ConditionDecisionCriterion(),
-          new MultipleConditionCriterion(),
-          new MaskingMcdcCriterion(),
-          new UniqueCauseMcdcCriterion(),
-          new ValuesCriterion(),
-          new UnconstrainedEdgesCriterion());
-
   /** The name on the command line and in results. */
   String name();
 
@@ -73,28 +59,8 @@ public interface Criterion {
     return (int) shown + pairs(source, functions).size() + mutants(source, functions).size();
   }
 
-  /** The criterion of this name, or the union of several whose names are parted by commas. */
-  static Optional<Criterion> named(String name) {
-    return withTargets(name)
-        .or(() -> PathsCriterion.parse(name))
-        .or(() -> CriteriaUnion.parse(name));
-  }
-
   /** Several criteria in one run. */
   static Criterion union(List<Criterion> parts) {
     return parts.size() == 1 ? parts.getFirst() : new CriteriaUnion(parts);
-  }
-
-  /** The single criterion of this name, unless it is about paths. */
-  static Optional<Criterion> withTargets(String name) {
-    return ALL.stream()
-        .filter(criterion -> criterion.name().equals(name))
-        .findFirst()
-        .or(() -> ProbeCriterion.parse(name))
-        .or(
-            () ->
-                name.equals(MutationCriterion.NAME)
-                    ? Optional.of(new MutationCriterion())
-                    : Optional.empty());
   }
 }

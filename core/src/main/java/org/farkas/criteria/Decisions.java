@@ -14,7 +14,7 @@ import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
 
 /** Targets that several criteria make of a decision. */
-final class Decisions {
+public final class Decisions {
   private Decisions() {}
 
   /** The decisions in the bodies of these functions that are not constant. */
@@ -40,7 +40,7 @@ final class Decisions {
   }
 
   /** What was marked on request in the bodies of these functions. */
-  static List<Decision> of(Decision.Kind kind, DecisionModel source, Set<String> functions) {
+  public static List<Decision> of(Decision.Kind kind, DecisionModel source, Set<String> functions) {
     return GroupedList.among(source.decisions(), Decision::function, functions).stream()
         .filter(decision -> decision.kind() == kind && decision.hasTargets())
         .toList();
@@ -107,12 +107,12 @@ final class Decisions {
   }
 
   /** The targets by their place in the source. */
-  static List<Target> inOrder(List<Target> targets) {
+  public static List<Target> inOrder(List<Target> targets) {
     return targets.stream().sorted(Comparator.comparing(Target::where)).toList();
   }
 
   /** The target of a mark, which is covered where its only condition is true. */
-  static Target mark(DecisionModel source, Decision mark, Target.Kind kind, String outcome) {
+  public static Target mark(DecisionModel source, Decision mark, Target.Kind kind, String outcome) {
     return value(mark, source.conditions().get(mark.conditions().getFirst()), kind, true, outcome);
   }
 }

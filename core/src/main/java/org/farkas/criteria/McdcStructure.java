@@ -13,13 +13,13 @@ import org.jspecify.annotations.NullMarked;
  * every switch takes each of its labels.
  */
 @NullMarked
-final class McdcStructure {
-  static final Set<Decision.Kind> MARKS = Set.of(Decision.Kind.ENTRY);
+public final class McdcStructure {
+  public static final Set<Decision.Kind> MARKS = Set.of(Decision.Kind.ENTRY);
 
   private McdcStructure() {}
 
   /** The entry and label targets of these functions, by place in the source. */
-  static List<Target> targets(DecisionModel source, Set<String> functions) {
+  public static List<Target> targets(DecisionModel source, Set<String> functions) {
     Stream<Target> entries =
         Decisions.of(Decision.Kind.ENTRY, source, functions).stream()
             .map(entry -> Decisions.mark(source, entry, Target.Kind.ENTRY, "entered"));

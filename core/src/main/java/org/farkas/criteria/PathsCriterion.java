@@ -18,7 +18,7 @@ public record PathsCriterion(Optional<Integer> iterations) implements Criterion 
   private static final String LIMITED = "k-paths=";
 
   /** {@code paths}, or {@code k-paths=3}. */
-  static Optional<Criterion> parse(String name) {
+  public static Optional<Criterion> parse(String name) {
     if (name.equals(NAME)) {
       return Optional.of(new PathsCriterion(Optional.empty()));
     }

@@ -5,10 +5,17 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.engine.UniqueId;
 
-/** Skips the tests and cases whose {@link Rotation} does not have the seed of this run. */
+/**
+ * Skips the tests and cases whose {@link Rotation} does not have the seed of this run, and the
+ * {@link PassedTests}.
+ */
 final class RotationCondition implements ExecutionCondition {
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+    if (context.getTestMethod().isPresent()
+        && PassedTests.EARLIER.contains(context.getUniqueId())) {
+      return ConditionEvaluationResult.disabled("passed before the run was stopped");
+    }
     Class<?> test = context.getRequiredTestClass();
     return context
         .getTestMethod()

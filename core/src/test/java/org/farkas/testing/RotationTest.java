@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.platform.engine.UniqueId;
 
 /** Which tests and cases the gate runs with a seed. */
-@InTier(Tier.FAST)
 class RotationTest {
   private static final UniqueId METHOD = UniqueId.forEngine("junit-jupiter");
 

@@ -3,72 +3,45 @@ package org.farkas.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Which tier a test gets. */
-@InTier(Tier.FAST)
+/** Which tier a test gets, and which runs include it. */
 class TierTest {
-  @Test
-  void aTestWithoutFixturesIsFast() {
-    assertThat(TierFilter.tierOf(Tier.class)).isEqualTo(Tier.FAST);
+  static class Plain {
+    void plain() {}
+
+    @InTier(Tier.ALL)
+    void large() {}
+  }
+
+  @InTier(Tier.GATE)
+  static class Fixture extends Plain {}
+
+  static final class Extending extends Fixture {}
+
+  @InTier(Tier.FAST)
+  static final class Declaring extends Fixture {}
+
+  private static Tier tierOf(Class<?> test, String method) throws NoSuchMethodException {
+    return TierFilter.tierOf(test, Plain.class.getDeclaredMethod(method));
   }
 
   @Test
-  void aTestGetsTheTierOfItsBaseClass() {
-    assertThat(TierFilter.tierOf(Extending.class)).isEqualTo(Tier.GATE);
+  void theNearestAnnotationGivesTheTier() throws Exception {
+    assertThat(tierOf(Plain.class, "plain")).isEqualTo(Tier.FAST);
+    assertThat(tierOf(Extending.class, "plain")).isEqualTo(Tier.GATE);
+    assertThat(tierOf(Declaring.class, "plain")).isEqualTo(Tier.FAST);
+    assertThat(tierOf(Declaring.class, "large")).isEqualTo(Tier.ALL);
   }
 
-  @Test
-  void aTestGetsTheTierOfAFixtureThatItCallsThroughAHelper() {
-    assertThat(TierFilter.tierOf(Calling.class)).isEqualTo(Tier.GATE);
+  @ParameterizedTest
+  @EnumSource
+  void exactlyOneOfTheTwoStepsOfCiHasEachTest(Tier test) {
+    assertThat(TierFilter.runs(test, Tier.FAST, false))
+        .isEqualTo(test == Tier.FAST)
+        .isNotEqualTo(TierFilter.runs(test, Tier.GATE, true));
+    assertThat(TierFilter.runs(test, Tier.GATE, false)).isTrue();
+    assertThat(TierFilter.runs(test, Tier.ALL, false)).isTrue();
   }
-
-  @Test
-  void aTestThatStartsAProcessIsNotFast() {
-    assertThat(TierFilter.tierOf(Starting.class)).isEqualTo(Tier.GATE);
-  }
-
-  @Test
-  void theTierOfAMethodComesBeforeThatOfItsClassAndThatBeforeThoseOfFixtures() throws Exception {
-    assertThat(TierFilter.tierOf(Declaring.class, Declaring.class.getDeclaredMethod("plain")))
-        .isEqualTo(Tier.FAST);
-    assertThat(TierFilter.tierOf(Declaring.class, Declaring.class.getDeclaredMethod("large")))
-        .isEqualTo(Tier.ALL);
-  }
-}
-
-// These are not nested: a nested class refers to all its siblings through the outer class.
-
-@InTier(Tier.GATE)
-class GateFixture {
-  static void use() {}
-}
-
-final class Extending extends GateFixture {}
-
-final class Helper {
-  private Helper() {}
-
-  static void help() {
-    GateFixture.use();
-  }
-}
-
-final class Calling {
-  void test() {
-    Helper.help();
-  }
-}
-
-final class Starting {
-  ProcessBuilder test() {
-    return new ProcessBuilder("cc");
-  }
-}
-
-@InTier(Tier.FAST)
-final class Declaring extends GateFixture {
-  void plain() {}
-
-  @InTier(Tier.ALL)
-  void large() {}
 }

@@ -1,12 +1,5 @@
 package org.farkas.testing;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,15 +15,12 @@ import org.junit.platform.launcher.TestIdentifier;
  * {@code farkas.times} names. {@code scripts/test-times} reads it. JUnit loads this as a service.
  */
 public final class TimeRecorder implements TestExecutionListener {
-  private final Optional<Path> file =
-      Optional.ofNullable(System.getProperty("farkas.times")).map(Path::of);
+  private final RunLog log = RunLog.named("farkas.times");
   private final Map<TestIdentifier, Long> startNanos = new ConcurrentHashMap<>();
 
   @Override
   public void executionStarted(TestIdentifier test) {
-    if (file.isPresent()) {
-      startNanos.put(test, System.nanoTime());
-    }
+    startNanos.put(test, System.nanoTime());
   }
 
   @Override
@@ -54,11 +44,6 @@ public final class TimeRecorder implements TestExecutionListener {
   }
 
   private void append(double seconds, String what) {
-    try {
-      String line = String.format(Locale.ROOT, "%.2f %s\n", seconds, what);
-      Files.writeString(file.orElseThrow(), line, CREATE, APPEND);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    log.append(String.format(Locale.ROOT, "%.2f %s", seconds, what));
   }
 }

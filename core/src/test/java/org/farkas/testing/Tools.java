@@ -22,6 +22,7 @@ public final class Tools {
   /** Requires a tool that the caller has looked for. */
   public static void require(boolean present, String tool) {
     if (!present) {
+      RunLog.named("farkas.missing").append(tool);
       missing(tool, "true".equals(System.getenv("CI")));
     }
   }

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.farkas.model.Decision;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.MarkRequest;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.marks.MarkRequest;
 
 /**
  * A source file and how to build it.

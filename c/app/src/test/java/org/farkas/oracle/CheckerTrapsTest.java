@@ -15,8 +15,10 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.exec.library.Surroundings;
 import org.farkas.model.Assumption;
+import org.farkas.proof.CheckedUnits;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Hints;
 import org.farkas.proof.query.Outcome;
@@ -26,7 +28,6 @@ import org.farkas.testcase.ShapeOptions;
 import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
 import org.farkas.testing.Sampled;
-import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -364,7 +365,7 @@ class CheckerTrapsTest {
     String text = prelude + "int unit" + function + "\n";
     boolean reached = function.contains("R(");
     int marked = function.indexOf(reached ? "R(" : "N(");
-    Criterion criterion = Criterion.named("mcdc,condition").orElseThrow();
+    Criterion criterion = Criteria.named("mcdc,condition").orElseThrow();
     Path file = UnitText.request(folder, text).file();
     SourceRequest request = new SourceRequest(file, List.of("-w"), Set.of(), wrap, true);
     try (UnitEngine engine = ClangEngine.open(request)) {
@@ -388,7 +389,7 @@ class CheckerTrapsTest {
               new Hints(1, List.of(), 2));
       for (Hints hints : all) {
         Outcome outcome =
-            Traps.finished(
+            CheckedUnits.finished(
                 new ProofCheck(
                         unit,
                         new CompleteSolver(new BitwuzlaTextSolver()),
@@ -417,7 +418,7 @@ class CheckerTrapsTest {
             .as("in any surroundings")
             .allSatisfy(each -> assertThat(each.whyNot()).hasSameSizeAs(claimed));
         assertThat(
-                Traps.finished(
+                CheckedUnits.finished(
                         new ProofCheck(
                                 unit,
                                 new CompleteSolver(new BitwuzlaTextSolver()),

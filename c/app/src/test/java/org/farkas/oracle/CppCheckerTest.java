@@ -12,8 +12,8 @@ import java.util.Set;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
-import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.model.Assumption;
 import org.farkas.proof.query.Hints;
 import org.farkas.proof.query.Outcome;
@@ -70,7 +70,7 @@ class CppCheckerTest {
     try (UnitEngine engine =
         ClangEngine.open(new SourceRequest(file, List.of(), Set.of(), false, true))) {
       List<Target> targets =
-          Criterion.named("branch").orElseThrow().targets(engine.source(), Set.of("unit"));
+          Criteria.named("branch").orElseThrow().targets(engine.source(), Set.of("unit"));
       Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
       Outcome outcome =
           new Attempt(

@@ -25,6 +25,7 @@ import org.farkas.criteria.RowPair;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.Work;
 import org.farkas.model.Assumption;
 import org.farkas.model.Condition;
@@ -32,6 +33,7 @@ import org.farkas.model.Decision;
 import org.farkas.model.OpenReason;
 import org.farkas.model.SwitchInfo;
 import org.farkas.oracle.ExhaustionProgramGenerator.GeneratedUnit;
+import org.farkas.proof.CheckedUnits;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Hints;
 import org.farkas.search.StrategyResult;
@@ -45,7 +47,6 @@ import org.farkas.systems.TaoSystem;
 import org.farkas.systems.TiwariSystem;
 import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
-import org.farkas.testing.Traps;
 
 /** Compares the tool's verdicts on one generated function with what running every input shows. */
 final class ExhaustionOracle {
@@ -125,7 +126,7 @@ final class ExhaustionOracle {
       GeneratedUnit unit, Path folder, long budgetMillis, String criterion, Strategy strategy)
       throws IOException {
     ExhaustionOracle oracle =
-        new ExhaustionOracle(unit, folder, budgetMillis, Criterion.named(criterion).orElseThrow());
+        new ExhaustionOracle(unit, folder, budgetMillis, Criteria.named(criterion).orElseThrow());
     oracle.enumerate();
     oracle.search(strategy);
     return new Outcome(
@@ -145,7 +146,7 @@ final class ExhaustionOracle {
       GeneratedUnit unit, Path folder, String criterion, Hints hints, TextSolver solver)
       throws IOException {
     ExhaustionOracle oracle =
-        new ExhaustionOracle(unit, folder, 0, Criterion.named(criterion).orElseThrow());
+        new ExhaustionOracle(unit, folder, 0, Criteria.named(criterion).orElseThrow());
     oracle.enumerate();
     return oracle.forge(hints, solver);
   }
@@ -160,7 +161,7 @@ final class ExhaustionOracle {
       List<Target> targets = new ArrayList<>(criterion.targets(engine.source(), scope));
       targets.addAll(criterion.auxiliary(engine.source(), scope));
       var outcome =
-          Traps.finished(
+          CheckedUnits.finished(
               new ProofCheck(
                       engine.checkable("unit", unit.shapes(), Optional.empty()),
                       new CompleteSolver(solver),

@@ -18,6 +18,7 @@ import org.farkas.app.search.Strategies;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.Work;
 import org.farkas.oracle.ExhaustionProgramGenerator.GeneratedUnit;
 import org.farkas.strategy.allpaths.Aliases;
@@ -81,7 +82,7 @@ class ExhaustivePathsTest {
 
   private PathsFound enumerate(GeneratedUnit unit, Aliases aliases) throws IOException {
     SourceRequest request = UnitText.request(folder, unit.text());
-    Criterion criterion = Criterion.named("paths").orElseThrow();
+    Criterion criterion = Criteria.named("paths").orElseThrow();
     try (UnitEngine engine = ClangEngine.open(request)) {
       GenerateOptions options =
           new GenerateOptions(

@@ -18,6 +18,7 @@ import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.exec.library.Surroundings;
 import org.farkas.model.Assumption;
+import org.farkas.proof.CheckedUnits;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Unit;
 import org.farkas.search.Precondition;
@@ -29,8 +30,9 @@ import org.farkas.solve.smt.Z3TextSolver;
 import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
-import org.farkas.testing.Traps;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Proofs by invariants and their checker, each against mutants. In {@code M(a, b)}, {@code a} makes
  * the marked condition dead for all lengths and {@code b} lets some rare input reach it.
  */
+@InTier(Tier.GATE)
 class InvariantTrapsTest {
   private static final long PROOF_MILLIS = 60_000;
   private static final long TRAP_MILLIS = 1_000;
@@ -114,7 +117,7 @@ class InvariantTrapsTest {
     Map<String, String> whyNotBy(Certificate certificate) {
       Set<Assumption.Kind> named =
           certificate.assumptions().stream().map(Assumption::kind).collect(Collectors.toSet());
-      return Traps.finished(
+      return CheckedUnits.finished(
               check.check(marked, (Certificate.Invariant) certificate.argument(), named))
           .whyNot();
     }

@@ -23,6 +23,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
+import org.farkas.proof.CheckedUnits;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Hints;
 import org.farkas.proof.query.Outcome;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The functions of {@link CheckerTrapsTest} whose condition a rare input makes true. */
+@InTier(Tier.GATE)
 class RefinementTrapsTest {
   private static final long BUDGET_MILLIS = 1_200;
   private static final long MOST_MILLIS = 32_000;
@@ -127,7 +129,7 @@ class RefinementTrapsTest {
     }
     assertThat(claimed).hasSize(1);
     Outcome outcome =
-        Traps.finished(
+        CheckedUnits.finished(
             new ProofCheck(
                     checkable(engine),
                     new CompleteSolver(new BitwuzlaTextSolver()),
@@ -176,7 +178,7 @@ class RefinementTrapsTest {
           List.of(
               check.check(targets, ProofCheck.NO_FACTS, assumed),
               check.check(targets, List.of(new Hints(1, List.of())), assumed))) {
-        assertThatThrownBy(() -> Traps.finished(outcome)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> CheckedUnits.finished(outcome)).isInstanceOf(AssertionError.class);
       }
     }
   }

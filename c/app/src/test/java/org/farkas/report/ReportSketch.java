@@ -18,6 +18,7 @@ import org.farkas.criteria.MaskingMcdcCriterion;
 import org.farkas.criteria.MissingRowExplanation;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.criteria.names.TestNames;
 import org.farkas.criteria.names.TestedCall;
 import org.farkas.model.Assumption;
@@ -72,7 +73,7 @@ public final class ReportSketch {
 
   /** For several criteria, by their names with commas between them. */
   public static ReportSketch criteria(String names, SourceSketch sketch) {
-    return new ReportSketch(sketch.build(), Criterion.named(names).orElseThrow());
+    return new ReportSketch(sketch.build(), Criteria.named(names).orElseThrow());
   }
 
   /** A clean run of {@code f(x)}. */

@@ -21,7 +21,7 @@ import org.farkas.proof.query.Unit;
 import org.farkas.proof.ranges.RegionProof;
 import org.farkas.proof.walk.Attempt;
 import org.farkas.solve.TextSolver;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 
 /**
  * Shows again, by other means than those that found it, that no input satisfies labels. See the

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.model.Decision;
-import org.farkas.source.CppOptions;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.cpp.CppOptions;
 import org.farkas.testcase.ShapeOptions;
 
 /**

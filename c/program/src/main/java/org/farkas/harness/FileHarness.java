@@ -18,8 +18,8 @@ import org.farkas.harness.script.Thunk;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
-import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.cpp.EntryWriter;
 import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 

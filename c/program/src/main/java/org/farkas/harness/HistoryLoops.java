@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.farkas.harness.script.Action;
 import org.farkas.harness.script.Operand;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 

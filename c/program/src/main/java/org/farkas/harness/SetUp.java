@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.farkas.harness.script.Action;
 import org.farkas.harness.script.Operand;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
+import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the actions that build the arguments of a call, in the order of an emitted test. */

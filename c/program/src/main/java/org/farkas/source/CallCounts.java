@@ -62,7 +62,7 @@ public record CallCounts(int general, Map<String, Integer> own) {
   }
 
   /** Whether any function's calls are repeated, given whether the file has static locals. */
-  boolean repeats(boolean staticLocals) {
+  public boolean repeats(boolean staticLocals) {
     return all()
         .anyMatch(calls -> calls > CallSequence.MOST_CALLS || calls == AUTOMATIC && staticLocals);
   }

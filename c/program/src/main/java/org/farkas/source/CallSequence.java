@@ -3,7 +3,6 @@ package org.farkas.source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,7 +21,7 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
   /** More calls than anybody can read are no test. */
   public static final int MOST_CALLS = 32;
 
-  private static final String HEAD =
+  public static final String HEAD =
       """
 
       # 1 "farkas-calls"
@@ -30,7 +29,7 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
       """;
 
   /** A line marker before each entry lets the compiler's errors name the function that it calls. */
-  private static final String OWNER = "farkas-calls/";
+  public static final String OWNER = "farkas-calls/";
 
   /** What names in the added text begin with; no program has such. */
   private static final String OWN = "__farkas_";
@@ -119,7 +118,7 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
     return info(unit, name(), results(unit.type().result()));
   }
 
-  private FunctionInfo info(FunctionInfo unit, String called, CType result) {
+  public FunctionInfo info(FunctionInfo unit, String called, CType result) {
     List<FunctionInfo.Parameter> parameters = new ArrayList<>();
     List<CType> types = new ArrayList<>();
     for (int call = 1; call <= calls; call++) {
@@ -206,7 +205,7 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
    * @param called its name
    * @param first what it does before
    */
-  private Optional<String> definition(
+  public Optional<String> definition(
       FunctionInfo unit, String nativeName, String called, String first) {
     EntryCalls all = new EntryCalls(unit, nativeName, calls);
     if (!all.isNameable()) {
@@ -237,7 +236,7 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
   }
 
   /** The definition of the function that asks a precondition for each call. */
-  private Optional<String> definitionOfAll(FunctionInfo precondition, String nativeName) {
+  public Optional<String> definitionOfAll(FunctionInfo precondition, String nativeName) {
     EntryCalls all = new EntryCalls(precondition, nativeName, calls);
     if (!all.isNameable()) {
       return Optional.empty();
@@ -273,92 +272,7 @@ public record CallSequence(String function, int calls, boolean repeated) impleme
         .findFirst();
   }
 
-  static boolean nameable(CType type) {
+  public static boolean nameable(CType type) {
     return !(type instanceof CType.Opaque) && AbiTypes.spell(type).isPresent();
-  }
-
-  /**
-   * A file's model with its functions' sequences, and with entries that give values to what they
-   * read of volatile objects.
-   *
-   * @param text gets their definitions
-   * @param nativeName what a function is called in the text
-   */
-  public static SourceModel added(
-      SourceModel source,
-      EntryRequest request,
-      UnaryOperator<String> nativeName,
-      StringBuilder text) {
-    Additions additions = new Additions(text);
-    CallCounts counts = request.calls();
-    int reads = request.volatileReads();
-    boolean repeats = counts.repeats(RepeatedCalls.areUseful(source));
-    if (repeats) {
-      text.append(HEAD).append(RepeatedCalls.declaration());
-    }
-    for (FunctionInfo function : source.functions()) {
-      boolean unit = function.defined() && !function.fromSystemHeader();
-      String name = nativeName.apply(function.name());
-      if (unit && reads > 0) {
-        additions.add(
-            VolatileReads.definition(function, name, reads), VolatileReads.entry(function));
-      }
-      if (unit && repeats && counts.repeated(function.name()) > 0) {
-        additions.add(
-            RepeatedCalls.definition(function, name),
-            new CallSequence(function.name(), RepeatedCalls.STEPS, true).info(function));
-      }
-      int most = unit ? counts.of(function.name()) : 1;
-      for (int calls = 2; calls <= Math.min(most, MOST_CALLS); calls++) {
-        CallSequence sequence = new CallSequence(function.name(), calls);
-        FunctionInfo info = sequence.info(function);
-        additions.add(sequence.definition(function, name), info);
-        if (reads > 0) {
-          FunctionInfo entry = VolatileReads.entry(info);
-          String start = VolatileReads.start(reads);
-          additions.add(sequence.definition(function, name, entry.name(), start), entry);
-        }
-      }
-      for (int calls = 2;
-          request.preconditions().contains(function.name()) && calls <= counts.most();
-          calls++) {
-        CallSequence sequence = new CallSequence(function.name(), calls);
-        String all = nameOfAll(function.name(), calls);
-        additions.add(
-            sequence.definitionOfAll(function, name),
-            sequence.info(function, all, function.type().result()));
-      }
-    }
-    for (PreparedEntry entry : request.preparations().entries()) {
-      Preparation.of(entry, source).ifPresent(each -> additions.add(each, reads));
-    }
-    SourceModel result =
-        additions.functions.isEmpty() ? source : source.withSequences(additions.functions);
-    result = repeats ? result.withVariable(RepeatedCalls.variable()) : result;
-    return reads > 0 ? result.withVariable(VolatileReads.variable(reads)) : result;
-  }
-
-  /** What is added to a text. */
-  private record Additions(StringBuilder text, List<FunctionInfo> functions) {
-    Additions(StringBuilder text) {
-      this(text, new ArrayList<>());
-    }
-
-    void add(Preparation preparation, int reads) {
-      FunctionInfo info = preparation.info();
-      add(Optional.of(PreparationText.definition(preparation)), info);
-      if (reads > 0) {
-        add(VolatileReads.definition(info, info.name(), reads), VolatileReads.entry(info));
-      }
-    }
-
-    void add(Optional<String> definition, FunctionInfo info) {
-      if (definition.isPresent()) {
-        text.append(functions.isEmpty() ? HEAD : "");
-        text.append("\n# 1 \"%s%s\"\n".formatted(OWNER, EntryKind.of(info.name()).unit()))
-            .append(definition.get());
-        functions.add(info);
-      }
-    }
   }
 }

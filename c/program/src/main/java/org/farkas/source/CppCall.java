@@ -129,7 +129,7 @@ public record CppCall(
     return "(" + String.join(", ", values) + ")";
   }
 
-  Stream<CppArgument.Instance> instances() {
+  public Stream<CppArgument.Instance> instances() {
     return inOrder().stream().flatMap(CppArgument::instances);
   }
 }

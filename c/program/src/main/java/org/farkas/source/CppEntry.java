@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.farkas.base.ContentHash;
+import org.farkas.source.cpp.CallHistory;
+import org.farkas.source.cpp.Edition;
 import org.farkas.source.tree.Expression;
 import org.jspecify.annotations.NullMarked;
 

@@ -11,15 +11,15 @@ import org.jspecify.annotations.NullMarked;
  * parameters of its own.
  */
 @NullMarked
-record EntryCalls(FunctionInfo callee, String nativeName, int calls) {
+public record EntryCalls(FunctionInfo callee, String nativeName, int calls) {
   /** Whether the added text can name the types of the result and of all parameters. */
-  boolean isNameable() {
+  public boolean isNameable() {
     return CallSequence.nameable(callee.type().result())
         && CallSequence.parameterTypes(callee).stream().allMatch(CallSequence::nameable);
   }
 
   /** The list without its parentheses. */
-  String parameters() {
+  public String parameters() {
     List<CType> types = CallSequence.parameterTypes(callee);
     StringJoiner list = new StringJoiner(", ").setEmptyValue("void");
     for (int i = 0; i < calls * types.size(); i++) {
@@ -32,14 +32,14 @@ record EntryCalls(FunctionInfo callee, String nativeName, int calls) {
   }
 
   /** The expression for one call, counted from 1. */
-  String call(int number) {
+  public String call(int number) {
     return IntStream.range(0, CallSequence.parameterTypes(callee).size())
         .mapToObj(i -> argument(number, i))
         .collect(Collectors.joining(", ", nativeName + "(", ")"));
   }
 
   /** The name must not hide the callee. */
-  static String argument(int call, int index) {
+  public static String argument(int call, int index) {
     return "__farkas_argument%d_%d".formatted(call, index);
   }
 }

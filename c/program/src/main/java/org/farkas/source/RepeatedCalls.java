@@ -31,7 +31,7 @@ public final class RepeatedCalls {
   }
 
   /** Whether a file has state that only calls can change. */
-  static boolean areUseful(SourceModel source) {
+  public static boolean areUseful(SourceModel source) {
     return source.variables().stream()
         .anyMatch(
             each ->
@@ -40,18 +40,18 @@ public final class RepeatedCalls {
                     && !each.fromSystemHeader());
   }
 
-  static String declaration() {
+  public static String declaration() {
     return "unsigned short %s[%d];\n".formatted(TIMES, STEPS);
   }
 
-  static VariableInfo variable() {
+  public static VariableInfo variable() {
     CType times =
         new CType.Array(new CType.Int("unsigned short", 16, false, CType.IntKind.OTHER, 2), STEPS);
     return VariableInfo.ofEntries(NAME, TIMES, times);
   }
 
   /** The entry in C; empty if a type has no name there. Each step keeps its last result. */
-  static Optional<String> definition(FunctionInfo unit, String nativeName) {
+  public static Optional<String> definition(FunctionInfo unit, String nativeName) {
     EntryCalls steps = new EntryCalls(unit, nativeName, STEPS);
     if (!steps.isNameable()) {
       return Optional.empty();

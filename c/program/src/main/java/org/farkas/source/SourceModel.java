@@ -16,8 +16,10 @@ import org.farkas.model.EdgeModel;
 import org.farkas.model.GroupedList;
 import org.farkas.model.Mutant;
 import org.farkas.model.SwitchInfo;
-import org.farkas.source.Language.Trait;
 import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.language.DataModel;
+import org.farkas.source.language.Language;
+import org.farkas.source.language.Language.Trait;
 import org.farkas.source.stubs.StubSummaries;
 
 /**
@@ -222,7 +224,7 @@ public record SourceModel(
   }
 
   /** The same with one variable more. */
-  SourceModel withVariable(VariableInfo variable) {
+  public SourceModel withVariable(VariableInfo variable) {
     List<VariableInfo> all = new ArrayList<>(variables);
     all.add(variable);
     return withVariables(all);

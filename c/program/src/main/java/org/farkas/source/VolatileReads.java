@@ -53,7 +53,7 @@ public final class VolatileReads {
   }
 
   /** The array as a variable: tests set it, the program does not, and no pointer leads there. */
-  static VariableInfo variable(int reads) {
+  public static VariableInfo variable(int reads) {
     CType.Int value =
         new CType.Int("unsigned long long", 64, false, CType.IntKind.OTHER, Long.BYTES);
     return VariableInfo.ofEntries(NAME, VALUES, new CType.Array(value, reads));
@@ -81,12 +81,12 @@ public final class VolatileReads {
   }
 
   /** What an entry does first: there are all values again. */
-  static String start(int reads) {
+  public static String start(int reads) {
     return "%s = %d; ".formatted(LEFT, reads);
   }
 
   /** A function as its entry is one: with its parameters and its result. */
-  static FunctionInfo entry(FunctionInfo function) {
+  public static FunctionInfo entry(FunctionInfo function) {
     return new FunctionInfo(
         nameOf(function.name()),
         function.type(),
@@ -104,7 +104,7 @@ public final class VolatileReads {
    * @param nativeName what the function is called in the text
    * @return empty if a type can't be named there
    */
-  static Optional<String> definition(FunctionInfo function, String nativeName, int reads) {
+  public static Optional<String> definition(FunctionInfo function, String nativeName, int reads) {
     EntryCalls one = new EntryCalls(function, nativeName, 1);
     if (!one.isNameable()) {
       return Optional.empty();

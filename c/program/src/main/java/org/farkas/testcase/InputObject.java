@@ -3,8 +3,8 @@ package org.farkas.testcase;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.source.CType;
-import org.farkas.source.Preparation;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.entries.Preparation;
 
 /**
  * A contiguous piece of input memory: {@code count} elements of one type.

@@ -10,11 +10,11 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
-import org.farkas.source.Preparation;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
+import org.farkas.source.entries.Preparation;
 import org.farkas.source.stubs.StubSummaries;
 
 /**

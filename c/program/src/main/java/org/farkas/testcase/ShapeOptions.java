@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Postcondition;
+import org.farkas.source.marks.Postcondition;
 
 /**
  * What the user fixes about the inputs. Keys are paths as in {@link InputPath}: {@code

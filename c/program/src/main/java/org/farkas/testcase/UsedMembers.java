@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.source.CType;
-import org.farkas.source.Language;
 import org.farkas.source.PointeeGuesses;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

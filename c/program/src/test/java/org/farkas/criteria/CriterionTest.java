@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.model.Decision;
 import org.farkas.source.SourceModel;
 import org.farkas.trace.SourceSketch;
@@ -83,15 +84,15 @@ class CriterionTest {
   @Test
   void severalCriteriaShareTargetsAndEachKnowsItsOwn() {
     SourceModel source = new SourceSketch().decision("a && b").build();
-    Criterion both = Criterion.named("branch,condition-decision,mcdc-unique-cause").orElseThrow();
+    Criterion both = Criteria.named("branch,condition-decision,mcdc-unique-cause").orElseThrow();
     Ledger ledger = Ledger.of(source, both, Set.of("f"));
     assertThat(ledger.items()).hasSize(6);
     assertThat(ledger.criteriaOf("d0.true")).containsExactly("branch", "condition-decision");
     assertThat(ledger.criteriaOf("c0.value.true")).containsExactly("condition-decision");
     assertThat(ledger.criteriaOf("c1.unique-cause")).containsExactly("mcdc-unique-cause");
     assertThat(ledger.targets()).hasSize(9); // and three rows
-    assertThat(Criterion.named("branch,branch")).isEmpty();
-    assertThat(Criterion.named("branch,")).isEmpty();
+    assertThat(Criteria.named("branch,branch")).isEmpty();
+    assertThat(Criteria.named("branch,")).isEmpty();
   }
 
   @Test
@@ -101,14 +102,14 @@ class CriterionTest {
             .decision("a", "f", Decision.Kind.WHILE, true)
             .decision("b", "g", Decision.Kind.IF, false)
             .build();
-    for (Criterion criterion : Criterion.ALL) {
+    for (Criterion criterion : Criteria.ALL) {
       assertThat(ids(criterion, source)).as(criterion.name()).isEmpty();
     }
   }
 
   @Test
   void criteriaAreFoundByName() {
-    assertThat(Criterion.named("mcdc")).containsInstanceOf(MaskingMcdcCriterion.class);
-    assertThat(Criterion.named("MCDC")).isEmpty();
+    assertThat(Criteria.named("mcdc")).containsInstanceOf(MaskingMcdcCriterion.class);
+    assertThat(Criteria.named("MCDC")).isEmpty();
   }
 }

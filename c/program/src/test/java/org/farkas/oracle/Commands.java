@@ -8,11 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.farkas.base.Executables;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
 
 /** Runs compilers and what they made. */
-@InTier(Tier.GATE)
 final class Commands {
   private Commands() {}
 

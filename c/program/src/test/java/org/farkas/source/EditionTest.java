@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.farkas.source.cpp.CppOptions;
+import org.farkas.source.cpp.Edition;
 import org.junit.jupiter.api.Test;
 
 class EditionTest {

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.farkas.base.SourceSpan;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 

@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.catalog.ProbeCriterion;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Probe;
 import org.farkas.schedule.RefinementCounts;
-import org.farkas.source.Postcondition;
+import org.farkas.source.marks.Postcondition;
 import org.farkas.testcase.InputVector;
 
 /**

@@ -24,17 +24,14 @@ import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
+import org.farkas.source.language.Language;
 
 /**
  * A unit for replay tests: instrumented C text, and its model stated by hand, so that these tests
  * stand apart from the front end.
  */
-@InTier(Tier.GATE)
 public final class NativeUnit {
   public static final CType VOID = new CType.Void();
   public static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);

@@ -18,7 +18,7 @@ import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
-import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.catalog.ExceptionsCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;

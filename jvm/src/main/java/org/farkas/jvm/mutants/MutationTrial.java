@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.farkas.base.Budget;
-import org.farkas.criteria.MutantRun;
+import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.run.ChildJvm;

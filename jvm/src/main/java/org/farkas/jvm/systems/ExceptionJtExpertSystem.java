@@ -1,7 +1,7 @@
 package org.farkas.jvm.systems;
 
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.catalog.ExceptionsCriterion;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
-import org.farkas.criteria.MutantRun;
+import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.classes.ClassUnit;

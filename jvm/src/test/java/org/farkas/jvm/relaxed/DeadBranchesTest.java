@@ -18,15 +18,12 @@ import org.farkas.schedule.Progress;
 import org.farkas.solve.Answer;
 import org.farkas.solve.sat.Sat4jSolver;
 import org.farkas.testing.CountedWork;
-import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
-import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@InTier(Tier.GATE)
 class DeadBranchesTest {
   /** A line has one dead branch for each {@code †}. Most of the others only look dead. */
   private static final String SOURCE =

@@ -18,6 +18,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Files, streams and documents are inputs. */
+@InTier(Tier.GATE)
 class FilesAndDocumentsTest extends SuiteFixture {
   private static final String FILES =
       """

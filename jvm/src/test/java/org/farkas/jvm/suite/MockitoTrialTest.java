@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.trial.Suite;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The trial runs the project's own Mockito inside the container. */
+@InTier(Tier.GATE)
 class MockitoTrialTest extends SuiteFixture {
   @ParameterizedTest
   @Sampled(every = 3)

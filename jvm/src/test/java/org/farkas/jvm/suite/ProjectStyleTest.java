@@ -20,6 +20,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Suites use the libraries and the settings that the project has. */
+@InTier(Tier.GATE)
 class ProjectStyleTest extends SuiteFixture {
   @Test
   void rowsOfValuesAssertJAndTheEncoding() throws Exception {

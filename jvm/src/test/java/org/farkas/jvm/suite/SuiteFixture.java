@@ -26,13 +26,10 @@ import org.farkas.jvm.trial.JunitTrial;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.schedule.Progress;
 import org.farkas.testing.CountedWork;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A class {@code Unit} whose suites are written and tried. */
-@InTier(Tier.GATE)
 abstract class SuiteFixture {
   @TempDir Path folder;
   ClassPath classPath;

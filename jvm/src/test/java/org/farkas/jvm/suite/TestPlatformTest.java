@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Suites fit the project's JUnit and JDK. */
+@InTier(Tier.GATE)
 class TestPlatformTest extends SuiteFixture {
   /** Since JDK 20, the space before AM is a narrow one. */
   private static final String RECEIPT =

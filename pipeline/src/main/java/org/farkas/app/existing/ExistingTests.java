@@ -8,7 +8,7 @@ import org.farkas.app.requirements.TestLink;
 import org.farkas.base.Budget;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.catalog.ExceptionsCriterion;
 import org.farkas.job.UserInterface;
 import org.farkas.job.existing.ExistingOptions;
 import org.farkas.job.existing.Measurement;

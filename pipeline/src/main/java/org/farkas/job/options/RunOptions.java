@@ -13,9 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.ExceptionsCriterion;
-import org.farkas.criteria.MutationCriterion;
-import org.farkas.criteria.ProbeCriterion;
+import org.farkas.criteria.catalog.Criteria;
+import org.farkas.criteria.catalog.ExceptionsCriterion;
+import org.farkas.criteria.catalog.MutationCriterion;
+import org.farkas.criteria.catalog.ProbeCriterion;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.evolve.fitness.Adaptation;
 import org.farkas.evolve.fitness.EvolutionOptions;
@@ -92,7 +93,7 @@ public final class RunOptions {
 
   /** The names of the criteria that have targets and no argument. */
   public static Stream<String> criterionNames() {
-    return Stream.of(Criterion.ALL, ProbeCriterion.PLAIN, List.of(new MutationCriterion()))
+    return Stream.of(Criteria.ALL, ProbeCriterion.PLAIN, List.of(new MutationCriterion()))
         .<Criterion>flatMap(List::stream)
         .map(Criterion::name);
   }

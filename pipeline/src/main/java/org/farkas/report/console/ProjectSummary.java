@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ShortList;
-import org.farkas.criteria.MutationCriterion;
+import org.farkas.criteria.catalog.MutationCriterion;
 import org.farkas.report.AppliedJustification;
 import org.farkas.report.ExistingTestRun;
 import org.farkas.report.ModuleReport;

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
@@ -46,8 +47,7 @@ public final class SourceListing {
     for (String name : functions) {
       List<Decision> decisions = decisions(name, false);
       long conditions = decisions.stream().mapToLong(d -> d.conditions().size()).sum();
-      String targets =
-          Criterion.ALL.stream().map(c -> count(c, name)).collect(Collectors.joining());
+      String targets = Criteria.ALL.stream().map(c -> count(c, name)).collect(Collectors.joining());
       line(
           ("%-" + width + "s  %9d  %10d%s")
               .formatted(signature(name), decisions.size(), conditions, targets));
@@ -60,7 +60,7 @@ public final class SourceListing {
 
   /** One of the two lines that hold the criteria's names. */
   private static String heads(int line) {
-    return Criterion.ALL.stream()
+    return Criteria.ALL.stream()
         .map(criterion -> column(criterion).formatted(head(criterion)[line]))
         .collect(Collectors.joining());
   }

@@ -7,12 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.farkas.base.Shell;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Placeholders as a real shell reads them. */
-@InTier(Tier.GATE)
 class CommandTemplateTest {
   private static final String AWKWARD = "a b'c\"$(echo d)\\";
 

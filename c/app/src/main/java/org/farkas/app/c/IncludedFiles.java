@@ -20,9 +20,9 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.SuiteStore;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.Language;
-import org.farkas.source.MarkRequest;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.MarkRequest;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -11,9 +11,9 @@ import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CallSequence;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.entries.Preparations;
 import org.farkas.source.stubs.StubSummaries;
 import org.jspecify.annotations.NullMarked;
 

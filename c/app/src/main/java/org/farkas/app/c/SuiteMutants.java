@@ -18,7 +18,7 @@ import org.farkas.app.ScratchFolder;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.MutantRun;
+import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.emit.cpp.CppProgram;
 import org.farkas.emit.frameworks.PlainCpp;
@@ -36,8 +36,8 @@ import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.MutantTrial;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.Remark;
-import org.farkas.source.IncludedSource;
-import org.farkas.source.Language;
+import org.farkas.source.cpp.IncludedSource;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the mutants that a delivered C or C++ suite kills. */

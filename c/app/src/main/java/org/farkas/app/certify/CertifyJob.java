@@ -28,7 +28,8 @@ import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.ProbeCriterion;
+import org.farkas.criteria.catalog.Criteria;
+import org.farkas.criteria.catalog.ProbeCriterion;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.ResultFolders;
@@ -40,11 +41,11 @@ import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.EntryKind;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.Language;
-import org.farkas.source.MarkRequest;
-import org.farkas.source.Postcondition;
-import org.farkas.source.Preparations;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.entries.Preparations;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.MarkRequest;
+import org.farkas.source.marks.Postcondition;
 
 /** {@code farkas certify}: shows the claims of certificates again, from the source. */
 public final class CertifyJob {
@@ -225,7 +226,7 @@ public final class CertifyJob {
 
   private Optional<SourceRequest> request(Stored stored) {
     CertificateBasis basis = stored.basis();
-    Optional<Criterion> criterion = Criterion.named(basis.criterion());
+    Optional<Criterion> criterion = Criteria.named(basis.criterion());
     if (criterion.isEmpty()) {
       refuse(stored, "its criterion '" + basis.criterion() + "' is unknown");
       return Optional.empty();

@@ -6,7 +6,7 @@ import org.farkas.app.delivery.InputsFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.replay.store.SuiteStore;
-import org.farkas.source.Edition.Feature;
+import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells whether a certificate was made for another version of its source. */

@@ -9,8 +9,8 @@ import org.farkas.exec.library.Surroundings;
 import org.farkas.model.Assumption;
 import org.farkas.model.NamedAssumption;
 import org.farkas.model.NamedAssumption.Name;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** What the assumptions of a certificate say of the surroundings. */

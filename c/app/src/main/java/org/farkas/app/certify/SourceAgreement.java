@@ -16,8 +16,9 @@ import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.catalog.Criteria;
+import org.farkas.criteria.catalog.ProbeCriterion;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.model.Assumption;
 import org.farkas.model.Condition;
@@ -49,7 +50,7 @@ final class SourceAgreement {
         () ->
             asListed(
                 engine.assumptions(certificate.function(), basis.shapes(), basis.precondition()));
-    Criterion criterion = Criterion.named(basis.criterion()).orElseThrow();
+    Criterion criterion = Criteria.named(basis.criterion()).orElseThrow();
     Set<String> functions =
         source.functions().stream().map(FunctionInfo::name).collect(Collectors.toSet());
     for (SourceModel each : List.of(withMessagesAsConditions(source), source)) {

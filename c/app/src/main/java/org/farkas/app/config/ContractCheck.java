@@ -11,8 +11,8 @@ import org.farkas.job.UnitSelection;
 import org.farkas.job.options.Values;
 import org.farkas.search.Precondition;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.ShapeOptions;
 

@@ -6,9 +6,9 @@ import org.farkas.app.search.PreparedEntries;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language.Trait;
-import org.farkas.source.Preparations;
 import org.farkas.source.SourceModel;
+import org.farkas.source.entries.Preparations;
+import org.farkas.source.language.Language.Trait;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks that the tests of a function can call its setup function. */

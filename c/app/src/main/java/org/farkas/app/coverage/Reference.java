@@ -23,7 +23,7 @@ import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.TestOutcome;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;

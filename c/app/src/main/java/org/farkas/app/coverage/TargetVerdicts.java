@@ -20,6 +20,7 @@ import org.farkas.criteria.PairTarget;
 import org.farkas.criteria.PairVerdicts;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.frontend.clang.suite.MarkedSuite;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SourceFunction;
@@ -70,7 +71,7 @@ final class TargetVerdicts {
   static Criterion criterion(JsonNode result) {
     List<String> names = List.of(result.path("criterion").asText().split(","));
     return Criterion.union(
-        Criterion.ALL.stream().filter(each -> names.contains(each.name())).toList());
+        Criteria.ALL.stream().filter(each -> names.contains(each.name())).toList());
   }
 
   /** All items of a result as not measured. */

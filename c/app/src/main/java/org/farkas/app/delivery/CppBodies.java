@@ -17,9 +17,9 @@ import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.lowering.UsedDoubles;
 import org.farkas.plan.TestPlanner;
-import org.farkas.source.CppDoubles;
 import org.farkas.source.SourceWords;
 import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.cpp.CppDoubles;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the bodies of the tests of one C++ suite, with the checks from their recordings. */

@@ -21,9 +21,9 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /** Puts the inputs of a test into words, for its name. */

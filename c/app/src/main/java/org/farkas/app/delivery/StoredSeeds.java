@@ -32,8 +32,8 @@ import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.SeedFit;
+import org.farkas.testcase.calls.Repetitions;
 
 /**
  * Tests of a function that were stored earlier, as far as they still fit it.

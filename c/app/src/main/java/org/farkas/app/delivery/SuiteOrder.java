@@ -16,9 +16,9 @@ import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.model.OracleVerdict;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.Language;
-import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.Postcondition;
 import org.farkas.testcase.OracleBinding;
 import org.jspecify.annotations.NullMarked;
 

@@ -15,9 +15,9 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.SparseInputs;
+import org.farkas.testcase.calls.PreparedInputs;
 
 /**
  * Lists an input vector by paths such as {@code s->level}, for readers. Objects with many cells

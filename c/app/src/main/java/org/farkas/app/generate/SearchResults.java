@@ -24,12 +24,12 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
-import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.Repetitions;
+import org.farkas.testcase.calls.Repetitions;
+import org.farkas.testcase.cpp.CppObstacles;
 import org.jspecify.annotations.NullMarked;
 
 /** Translates what the C strategies found into the form that planning and reports take. */

@@ -42,9 +42,9 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.DecisionModel;
-import org.farkas.source.Edition;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
+import org.farkas.source.cpp.Edition;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

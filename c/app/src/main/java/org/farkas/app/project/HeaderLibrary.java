@@ -24,8 +24,8 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
-import org.farkas.source.FileKind;
-import org.farkas.source.Language;
+import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The modules of a run that has only headers, when the project's own tests are not measured. */

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.job.project.FileFilter;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -41,9 +41,9 @@ import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.source.Edition;
-import org.farkas.source.Language;
-import org.farkas.source.Preparations;
+import org.farkas.source.cpp.Edition;
+import org.farkas.source.entries.Preparations;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Opens the modules of a project together with the code that they call in its other files. */

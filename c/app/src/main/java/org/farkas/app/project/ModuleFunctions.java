@@ -17,7 +17,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.report.Untested;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -23,10 +23,10 @@ import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.NotModelled;
-import org.farkas.source.Edition;
 import org.farkas.source.EntryKind;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.Language;
+import org.farkas.source.cpp.Edition;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** How to read a module: the flags and files of the project, together with those of the user. */

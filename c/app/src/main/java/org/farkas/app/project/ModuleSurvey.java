@@ -16,8 +16,8 @@ import org.farkas.criteria.Criterion;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -14,13 +14,14 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.RecordedFlags;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.UserInterface;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.ProjectOptions;
-import org.farkas.source.FileKind;
-import org.farkas.source.Language;
+import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
@@ -71,7 +72,7 @@ record OwnTests(
     RecordedFlags flags = new RecordedFlags(home, out);
     HeaderHosts headers =
         new HeaderHosts(home, file -> wanted.test(root.relativize(home.resolve(file))));
-    Criterion criterion = Criterion.named(options.criterion()).orElseThrow();
+    Criterion criterion = Criteria.named(options.criterion()).orElseThrow();
     NativeMeter meter = new NativeMeter(inScope, criterion, flags, headers);
     if (options.existing().orElseThrow().recordsCalls()) {
       meter.recordCalls(options.deterministic());

@@ -42,8 +42,8 @@ import org.farkas.job.project.FileFilter;
 import org.farkas.report.BuildReport;
 import org.farkas.report.BuildReport.Reason;
 import org.farkas.report.Untested;
-import org.farkas.source.FileKind;
-import org.farkas.source.Language;
+import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The files of a project as its build sees them, and which of them a run tests. It parses none. */

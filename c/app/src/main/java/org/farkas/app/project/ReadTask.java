@@ -14,7 +14,7 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.SystemHeaders;
-import org.farkas.source.Edition;
+import org.farkas.source.cpp.Edition;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -26,8 +26,8 @@ import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.Rank;
 import org.farkas.report.ModuleReport;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

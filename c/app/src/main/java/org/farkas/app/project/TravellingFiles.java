@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.text.Include;
-import org.farkas.source.FileKind;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps the last opened file, because the suites of its functions follow each other. */

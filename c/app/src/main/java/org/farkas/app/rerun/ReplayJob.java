@@ -24,6 +24,7 @@ import org.farkas.criteria.PairVerdicts;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.UnitSelection;
 import org.farkas.job.UserInterface;
 import org.farkas.model.Decision;
@@ -35,13 +36,13 @@ import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.EntryKind;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
-import org.farkas.source.MarkRequest;
-import org.farkas.source.Preparations;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.entries.Preparations;
+import org.farkas.source.marks.MarkRequest;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
@@ -209,7 +210,7 @@ public final class ReplayJob {
   }
 
   private Criterion criterion(StoredSuite suite) {
-    return Criterion.named(setting(suite, InputsFile.CRITERION)).orElseThrow(this::damaged);
+    return Criteria.named(setting(suite, InputsFile.CRITERION)).orElseThrow(this::damaged);
   }
 
   private ReplayResult run(StoredSuite suite, UnitEngine engine, boolean changed) {

@@ -24,7 +24,7 @@ import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.report.BoardRun;
 import org.farkas.report.TestOutcome;
 import org.farkas.report.TestOutcome.Status;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Builds and runs C and C++ suites on this machine, as their Makefile does. */

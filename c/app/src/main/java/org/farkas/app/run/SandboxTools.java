@@ -8,7 +8,7 @@ import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.replay.trial.SuiteCompiler;
 import org.farkas.replay.trial.SuiteCompiler.Variant;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -17,15 +17,15 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.search.Precondition;
 import org.farkas.source.CType;
 import org.farkas.source.CallCounts;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.HandleTypes;
-import org.farkas.source.Language.Trait;
-import org.farkas.source.Preparation;
-import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.entries.HandleTypes;
+import org.farkas.source.entries.Preparation;
+import org.farkas.source.entries.Preparations;
+import org.farkas.source.language.Language.Trait;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.farkas.expr.Simplifier;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Preparation;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Preparation;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.ShapeOptions;
 import org.jspecify.annotations.NullMarked;
 

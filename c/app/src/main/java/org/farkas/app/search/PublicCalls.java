@@ -21,13 +21,13 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Block;
 import org.farkas.ir.Terminator;
 import org.farkas.source.CType;
-import org.farkas.source.Constructor;
-import org.farkas.source.Destructors;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.HandleTypes;
-import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
+import org.farkas.source.entries.Constructor;
+import org.farkas.source.entries.Destructors;
+import org.farkas.source.entries.HandleTypes;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
 

@@ -10,7 +10,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Value;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 
 /**
  * The callees whose decisions may be targets. In the call graph, {@code qsort} calls every

@@ -25,7 +25,7 @@ import org.farkas.harness.script.Thunk;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 import org.jspecify.annotations.NullMarked;
 
 /**

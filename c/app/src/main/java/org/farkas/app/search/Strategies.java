@@ -14,7 +14,7 @@ import org.farkas.search.random.NumeralSearch;
 import org.farkas.search.random.RandomInputs;
 import org.farkas.search.spi.LateSearch;
 import org.farkas.search.spi.Search;
-import org.farkas.source.CallHistory;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.evolve.EvolveSearch;

@@ -7,7 +7,7 @@ import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.source.CallCounts;
 import org.farkas.source.EntryKind;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Preparation;
 import org.jspecify.annotations.NullMarked;
 
 /** The entry functions of one unit, with the user's options, as the searches take them. */

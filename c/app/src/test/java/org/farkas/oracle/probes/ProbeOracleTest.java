@@ -21,10 +21,11 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.search.Strategies;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.criteria.catalog.Criteria;
+import org.farkas.criteria.catalog.ProbeCriterion;
 import org.farkas.job.Work;
 import org.farkas.oracle.UnitText;
 import org.farkas.search.StrategyResult;
@@ -90,7 +91,7 @@ class ProbeOracleTest {
       reached.put("f" + i, GeneratedFunction.append("f" + i, file * 100L + i, lines));
     }
     String text = String.join("\n", lines) + "\n";
-    Criterion criterion = Criterion.named(CRITERIA.get(file % CRITERIA.size())).orElseThrow();
+    Criterion criterion = Criteria.named(CRITERIA.get(file % CRITERIA.size())).orElseThrow();
     SourceRequest request = UnitText.request(folder, text).withMarks(criterion.onRequest());
     Map<String, Integer> counts = new TreeMap<>();
     try (UnitEngine engine = ClangEngine.open(request)) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import org.farkas.base.DiagnosticException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>Long because every reason why paths part, or are not followed, has its C text here.
  */
+@InTier(Tier.GATE)
 class AllPathsTest {
   private static final String MAX3 =
       """

@@ -23,6 +23,7 @@ import org.farkas.ir.Function;
 import org.farkas.model.Assumption;
 import org.farkas.oracle.MarkedConditions;
 import org.farkas.oracle.UnitText;
+import org.farkas.proof.CheckedUnits;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
@@ -32,7 +33,6 @@ import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
-import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -250,7 +250,7 @@ class IntervalCheckTest {
   private static List<Target> confirmed(
       UnitEngine engine, List<Target> claimed, List<Certificate.RangesAt> ranges) {
     Outcome outcome =
-        Traps.finished(
+        CheckedUnits.finished(
             new ProofCheck(
                     checkable(engine),
                     new CompleteSolver(new BitwuzlaTextSolver()),

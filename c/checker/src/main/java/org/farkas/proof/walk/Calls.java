@@ -35,8 +35,8 @@ import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Place;
 import org.farkas.proof.value.Unrepresented;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language.Trait;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language.Trait;
 
 /** Calls of functions that the program has no body for: marks, intrinsics, the C library, stubs. */
 public final class Calls {

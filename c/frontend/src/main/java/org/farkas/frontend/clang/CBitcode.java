@@ -16,11 +16,11 @@ import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.nativecode.GeneratedCode;
-import org.farkas.source.CallSequence;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.Preparations;
 import org.farkas.source.SourceModel;
-import org.farkas.source.StandaloneDeclarations;
+import org.farkas.source.entries.AddedEntries;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.entries.Preparations;
+import org.farkas.source.entries.StandaloneDeclarations;
 import org.jspecify.annotations.NullMarked;
 
 /** Compiles the instrumented texts of a C program, each as seldom as possible. */
@@ -54,7 +54,7 @@ final class CBitcode {
       return List.of(bitcode);
     }
     StringBuilder unprepared = new StringBuilder(source.instrumented());
-    CallSequence.added(
+    AddedEntries.addTo(
         source.model(), entries.with(Preparations.of(List.of())), Program::nativeName, unprepared);
     if (compiledText.contentEquals(unprepared)) {
       Path prepared = bitcode.resolveSibling("farkas-entries.c");

@@ -28,11 +28,11 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.frontend.clang.text.ContinuedComments;
 import org.farkas.frontend.clang.text.NestingDepth;
-import org.farkas.source.DataModel;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
-import org.farkas.source.UnmarkedCode;
+import org.farkas.source.language.DataModel;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.UnmarkedCode;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -39,13 +39,13 @@ import org.farkas.frontend.clang.lowering.Initialisers;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.harness.script.Scripts;
 import org.farkas.ir.Module;
-import org.farkas.source.CallSequence;
-import org.farkas.source.CppDoubles;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
-import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
+import org.farkas.source.cpp.CppDoubles;
+import org.farkas.source.entries.AddedEntries;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.MarkRequest;
 
 /** From a C or C++ file and its flags to a {@link Program}. */
 public final class ClangFrontEnd {
@@ -224,7 +224,7 @@ public final class ClangFrontEnd {
     ClangFlags flags = sources.flags();
     ReadSource source = read.get().unit();
     StringBuilder text = new StringBuilder(source.instrumented());
-    SourceModel model = CallSequence.added(source.model(), entries, Program::nativeName, text);
+    SourceModel model = AddedEntries.addTo(source.model(), entries, Program::nativeName, text);
     compiled = compiled.filter(each -> each.text().contentEquals(text));
     List<Path> own =
         compiled.isPresent()

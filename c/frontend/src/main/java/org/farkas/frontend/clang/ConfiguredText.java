@@ -10,7 +10,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.text.UserLines;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** What a file means with one set of flags, to compare the configurations of a build. */

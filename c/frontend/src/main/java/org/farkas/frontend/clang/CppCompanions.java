@@ -22,8 +22,8 @@ import org.farkas.frontend.clang.cpp.declared.LinkedSymbols;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.text.LineMarkers;
-import org.farkas.source.Language;
-import org.farkas.source.UnhashedText;
+import org.farkas.source.cpp.UnhashedText;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -38,12 +38,12 @@ import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CType;
 import org.farkas.source.CppEntry;
-import org.farkas.source.Edition.Feature;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.cpp.Edition.Feature;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.marks.MarkRequest;
 import org.jspecify.annotations.NullMarked;
 
 /** From a C++ file to a {@link Program} whose functions are its {@link CppEntry entries}. */

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.farkas.source.IncludedSource;
+import org.farkas.source.cpp.IncludedSource;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -33,9 +33,9 @@ import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SourceFunction;
 import org.farkas.model.SwitchInfo;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.Language;
-import org.farkas.source.MarkRequest;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.MarkRequest;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 

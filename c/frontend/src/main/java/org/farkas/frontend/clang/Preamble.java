@@ -14,7 +14,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.text.Include;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.text.LineMarkers;
-import org.farkas.source.UnhashedText;
+import org.farkas.source.cpp.UnhashedText;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -12,11 +12,11 @@ import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.harness.script.Scripts;
 import org.farkas.ir.Module;
-import org.farkas.source.CppDoubles;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.source.SourceWords;
-import org.farkas.source.UnmarkedCode;
+import org.farkas.source.cpp.CppDoubles;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.UnmarkedCode;
 
 /**
  * One C file, read and instrumented.

@@ -60,14 +60,14 @@ import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.frontend.clang.text.PreprocessedText;
 import org.farkas.source.CompilerChoices;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.Imports;
-import org.farkas.source.Language;
-import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.WeakDefinitions;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.language.Language;
+import org.farkas.source.marks.MarkRequest;
 import org.farkas.source.stubs.StubSummaries;
 
 /**

@@ -10,11 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.ir.Module;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
 
 /** Compiles C to bitcode with the embedded clang, and reads it. */
-@InTier(Tier.GATE)
 public final class Bitcode {
   private static final List<String> FLAGS =
       List.of(

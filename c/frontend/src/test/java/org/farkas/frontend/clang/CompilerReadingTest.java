@@ -7,16 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.model.Condition;
-import org.farkas.source.UnmarkedCode;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
+import org.farkas.source.marks.UnmarkedCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clang reads the lines of the user's files that gcc compiles. */
-@InTier(Tier.GATE)
 class CompilerReadingTest {
   @TempDir Path folder;
 

@@ -15,11 +15,13 @@ import org.farkas.base.ContentHash;
 import org.farkas.certificate.legacy.LegacyEntries;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.source.CppFunction;
-import org.farkas.source.CppOptions;
-import org.farkas.source.Edition;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.MarkRequest;
+import org.farkas.source.cpp.CppOptions;
+import org.farkas.source.cpp.Edition;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.marks.MarkRequest;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * texts must not change. Each line of a golden file has the name of an entry or stub, a hash of its
  * text, and the entry's plan hash.
  */
+@InTier(Tier.GATE)
 class GoldenEntriesTest {
   private static final Pattern MARKER = Pattern.compile("# 1 \"farkas-((entry|double)/[^/\"]+).*");
   private static final int HASH_DIGITS = 12;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever is wrong with the input gets one clear message; what is only unusual works. */
+@InTier(Tier.GATE)
 class HostileInputTest {
   @TempDir Path folder;
 

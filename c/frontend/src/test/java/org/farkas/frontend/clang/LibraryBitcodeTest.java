@@ -22,6 +22,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@InTier(Tier.GATE)
 class LibraryBitcodeTest {
   @TempDir Path cache;
 

@@ -7,11 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.source.SourceModel;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
 
 /** Loads C text. */
-@InTier(Tier.GATE)
 public final class Load {
   private Load() {}
 

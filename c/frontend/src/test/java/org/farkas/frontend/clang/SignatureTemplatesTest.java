@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.farkas.source.CppOptions;
-import org.farkas.source.Edition;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
+import org.farkas.source.cpp.CppOptions;
+import org.farkas.source.cpp.Edition;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.marks.MarkRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
-import org.farkas.source.CallHistory;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;

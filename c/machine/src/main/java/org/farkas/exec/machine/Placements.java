@@ -17,7 +17,7 @@ import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.solve.sat.CadicalSolver;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 
 /**
  * Ends a run on given inputs where the address of an object decides how it goes on, because a test

@@ -17,7 +17,7 @@ import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.Type;
 import org.farkas.model.Assumption;
 import org.farkas.source.CType;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputObject;

@@ -11,7 +11,7 @@ import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.PassedArguments;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.ir.Type;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 
 /**
  * Arguments beyond a variadic function's parameters. {@code va_start} lays them out as the System V

@@ -37,10 +37,10 @@ import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
 import org.farkas.source.AnyState;
 import org.farkas.source.CallSequence;
-import org.farkas.source.CppOptions;
 import org.farkas.source.FurtherArguments;
-import org.farkas.source.Language;
 import org.farkas.source.VolatileReads;
+import org.farkas.source.cpp.CppOptions;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
 

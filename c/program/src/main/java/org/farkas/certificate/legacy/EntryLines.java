@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.EntryWriter;
-import org.farkas.source.EntryWriter.Place;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.cpp.CallHistory;
+import org.farkas.source.cpp.EntryWriter;
+import org.farkas.source.cpp.EntryWriter.Place;
 import org.jspecify.annotations.NullMarked;
 
 /**

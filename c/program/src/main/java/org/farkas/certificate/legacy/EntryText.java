@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import org.farkas.base.ContentHash;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -25,6 +24,7 @@ import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 
 /**

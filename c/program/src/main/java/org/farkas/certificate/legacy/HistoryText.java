@@ -3,9 +3,9 @@ package org.farkas.certificate.legacy;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
+import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the loops of a {@link CallHistory} into the text of an entry. */

@@ -1,7 +1,7 @@
 package org.farkas.certificate.legacy;
 
 import java.util.function.Supplier;
-import org.farkas.source.EntryWriter;
+import org.farkas.source.cpp.EntryWriter;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives the writers of the entries that stored certificates are about. */

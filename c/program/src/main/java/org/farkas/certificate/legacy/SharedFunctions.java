@@ -14,8 +14,8 @@ import org.farkas.base.Resources;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
-import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.cpp.EntryWriter;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -31,7 +31,7 @@ public sealed interface Action {
   record Begin(Operand step, Operand id) implements Action {}
 
   /**
-   * Follows the rows of a {@link org.farkas.source.CallHistory}.
+   * Follows the rows of a {@link org.farkas.source.cpp.CallHistory}.
    *
    * @param times empty if no call is repeated
    * @param choices for the values from 1 in the row of calls

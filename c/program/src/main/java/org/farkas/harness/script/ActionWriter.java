@@ -26,7 +26,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
-import org.farkas.source.CallHistory;
+import org.farkas.source.cpp.CallHistory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

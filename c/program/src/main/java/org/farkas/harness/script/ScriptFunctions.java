@@ -18,8 +18,8 @@ import org.farkas.ir.Module;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.source.CType;
-import org.farkas.source.EntryWriter;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.cpp.EntryWriter;
 import org.jspecify.annotations.NullMarked;
 
 /**

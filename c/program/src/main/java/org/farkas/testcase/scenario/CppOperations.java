@@ -12,16 +12,16 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.farkas.base.ContentHash;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.testcase.HistoryInputs;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.calls.HistoryInputs;
 import org.farkas.testcase.scenario.Scenario.Form;
 import org.farkas.testcase.scenario.Scenario.Operation;
 

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Preparation;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.scenario.Scenario.Operation;
 

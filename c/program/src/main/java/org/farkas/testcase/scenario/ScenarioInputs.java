@@ -16,11 +16,11 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.LayoutBuilder;
-import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.SeedFit;
 import org.farkas.testcase.SeedFit.Misfit;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.calls.Repetitions;
 
 /** Turns a scenario into an input vector: first the arguments and the state, then the stubs. */
 final class ScenarioInputs {

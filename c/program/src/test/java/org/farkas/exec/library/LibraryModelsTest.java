@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * objcopy} puts a prefix before their names, and a driver in C calls both on random and boundary
  * inputs. {@code -Dfarkas.library.rounds=N} makes it longer.
  */
+@InTier(Tier.GATE)
 class LibraryModelsTest {
   private static final int ROUNDS = Integer.getInteger("farkas.library.rounds", 200);
 

@@ -15,7 +15,7 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Which objects the proofs of a C++ unit are about. */

@@ -23,8 +23,8 @@ import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.search.UnitCode;
-import org.farkas.source.ConsoleInput;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.cpp.ConsoleInput;
+import org.farkas.source.language.Language.Trait;
 
 /**
  * What verdicts rest on that C leaves to the C library or to the locale, as far as the unit can

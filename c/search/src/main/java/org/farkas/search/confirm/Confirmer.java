@@ -28,14 +28,14 @@ import org.farkas.search.shrink.PunnedArrays;
 import org.farkas.search.shrink.UnplannedObjects;
 import org.farkas.source.stubs.StubSummaries;
 import org.farkas.testcase.ContractWalk;
-import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.Effect;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.Played;
-import org.farkas.testcase.PrivateInputs;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.cpp.CppObstacles;
+import org.farkas.testcase.cpp.PrivateInputs;
 import org.farkas.trace.Trace;
 
 /**

@@ -26,7 +26,7 @@ import org.farkas.search.SuspectPointers;
 import org.farkas.search.UnitTask;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
-import org.farkas.source.Postcondition;
+import org.farkas.source.marks.Postcondition;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.Played;

@@ -4,7 +4,7 @@ import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
-import org.farkas.source.Postcondition;
+import org.farkas.source.marks.Postcondition;
 import org.farkas.trace.TraceWord;
 import org.jspecify.annotations.NullMarked;
 

@@ -9,7 +9,7 @@ import org.farkas.model.Assumption;
 import org.farkas.search.Effort;
 import org.farkas.search.Precondition;
 import org.farkas.search.UnitTask;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;

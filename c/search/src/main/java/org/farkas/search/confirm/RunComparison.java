@@ -6,7 +6,7 @@ import org.farkas.exec.machine.PathEnd;
 import org.farkas.model.PreconditionKind;
 import org.farkas.model.RunEnd;
 import org.farkas.model.RunFault;
-import org.farkas.source.Postcondition;
+import org.farkas.source.marks.Postcondition;
 
 /** How the ends of a run in the machine and of one of the real program relate. */
 public final class RunComparison {

@@ -20,16 +20,16 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.source.CType;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.farkas.source.Preparation;
-import org.farkas.testcase.CallList;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.PreparedInputs;
+import org.farkas.testcase.calls.CallList;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /**

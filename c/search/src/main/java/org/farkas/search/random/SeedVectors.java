@@ -15,10 +15,9 @@ import java.util.regex.Pattern;
 import org.farkas.search.UnitTask;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.BaseAddresses;
-import org.farkas.testcase.HistoryInputs;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -29,6 +28,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.calls.HistoryInputs;
 
 /**
  * Cheap candidates: a few regular ones (all zero, all one, extremes, full arrays of zeros), then

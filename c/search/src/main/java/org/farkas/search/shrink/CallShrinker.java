@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.farkas.base.Bisection;
 import org.farkas.base.reduce.Reducer;
-import org.farkas.source.CallHistory;
-import org.farkas.testcase.CallList;
-import org.farkas.testcase.HistoryInputs;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.calls.CallList;
+import org.farkas.testcase.calls.HistoryInputs;
 import org.jspecify.annotations.NullMarked;
 
 /** Makes the calls of a test as few as a predicate allows. */

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -21,10 +20,11 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.HistoryInputs;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputObject;
-import org.farkas.testcase.InputRole;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.calls.HistoryInputs;
+import org.farkas.testcase.calls.InputRole;
 import org.jspecify.annotations.NullMarked;
 
 /**

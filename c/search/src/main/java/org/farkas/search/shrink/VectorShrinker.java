@@ -13,15 +13,15 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.farkas.base.reduce.Reducer;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.MainArguments;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.calls.PreparedInputs;
 
 /**
  * Makes one vector simpler as long as something holds of it: pointers become NULL or lead to their

@@ -12,10 +12,10 @@ import org.farkas.search.entry.BufferArguments;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.source.CType;
-import org.farkas.source.Preparation;
-import org.farkas.source.Preparation.Call;
-import org.farkas.source.Preparation.Input;
-import org.farkas.source.Preparation.Step;
+import org.farkas.source.entries.Preparation;
+import org.farkas.source.entries.Preparation.Call;
+import org.farkas.source.entries.Preparation.Input;
+import org.farkas.source.entries.Preparation.Step;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -23,9 +23,9 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeGuess;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -20,11 +20,11 @@ import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.shrink.CallShrinker;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.PreparedInputs;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 

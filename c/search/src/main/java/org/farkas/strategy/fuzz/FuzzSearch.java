@@ -26,7 +26,7 @@ import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.fuzz.Fuzzer;

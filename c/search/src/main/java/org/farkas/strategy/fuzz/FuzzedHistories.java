@@ -9,10 +9,10 @@ import org.farkas.search.OpenLabels;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.shrink.CallShrinker;
-import org.farkas.source.CallHistory;
-import org.farkas.testcase.HistoryInputs;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.calls.HistoryInputs;
 import org.jspecify.annotations.NullMarked;
 
 /** What a {@link FuzzSearch} does with the {@link CallHistory call sequences} of a C++ entry. */

@@ -16,14 +16,14 @@ import org.farkas.search.random.SeedVectors;
 import org.farkas.search.shrink.CallShrinker;
 import org.farkas.source.CType;
 import org.farkas.source.RepeatedCalls;
-import org.farkas.testcase.CallList;
 import org.farkas.testcase.ContractWalk;
-import org.farkas.testcase.CountedSteps;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.calls.CallList;
+import org.farkas.testcase.calls.CountedSteps;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 

@@ -10,8 +10,8 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.calls.Repetitions;
 import org.jspecify.annotations.NullMarked;
 
 /**

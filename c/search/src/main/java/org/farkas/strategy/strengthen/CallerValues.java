@@ -18,14 +18,14 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Preparation;
 import org.farkas.source.SourceModel;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /**

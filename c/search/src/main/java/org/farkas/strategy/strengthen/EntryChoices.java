@@ -8,10 +8,10 @@ import org.farkas.search.shrink.InputCell;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
-import org.farkas.testcase.InputRole;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.calls.InputRole;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /** The numbers that one test uses, and may get others for; see {@link EntryParameters}. */

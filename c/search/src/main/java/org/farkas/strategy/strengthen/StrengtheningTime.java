@@ -1,7 +1,7 @@
 package org.farkas.strategy.strengthen;
 
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.MutationCriterion;
+import org.farkas.criteria.catalog.MutationCriterion;
 import org.jspecify.annotations.NullMarked;
 
 /**

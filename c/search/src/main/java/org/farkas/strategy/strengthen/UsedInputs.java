@@ -17,8 +17,8 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /**

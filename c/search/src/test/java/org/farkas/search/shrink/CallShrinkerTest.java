@@ -7,14 +7,14 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.farkas.source.CType;
 import org.farkas.source.RepeatedCalls;
-import org.farkas.testcase.CallList;
-import org.farkas.testcase.CountedSteps;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
-import org.farkas.testcase.InputRole;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.Repetitions;
+import org.farkas.testcase.calls.CallList;
+import org.farkas.testcase.calls.CountedSteps;
+import org.farkas.testcase.calls.InputRole;
+import org.farkas.testcase.calls.Repetitions;
 import org.junit.jupiter.api.Test;
 
 class CallShrinkerTest {

@@ -28,7 +28,7 @@ import org.farkas.plan.Check;
 import org.farkas.plan.TestPlan;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.UsedMembers;

@@ -27,9 +27,9 @@ import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
-import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.calls.PreparedInputs;
+import org.farkas.testcase.calls.Repetitions;
 
 /**
  * The input objects of one test that the text names: file-scope variables, arguments that are

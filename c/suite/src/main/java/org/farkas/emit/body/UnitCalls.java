@@ -19,9 +19,9 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
-import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.Stop;
+import org.farkas.testcase.calls.PreparedInputs;
+import org.farkas.testcase.calls.Repetitions;
 
 /** The calls of the function under test that a test makes, one or a sequence. */
 final class UnitCalls {

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.emit.request.EmissionTest;
-import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.cpp.ConsoleInput;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 

@@ -13,7 +13,6 @@ import java.util.function.BiFunction;
 import org.farkas.emit.cpp.values.CppObjects;
 import org.farkas.emit.cpp.values.CppValues;
 import org.farkas.source.CType;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -21,6 +20,7 @@ import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.cpp.CallHistory;
 import org.farkas.source.tree.Expression;
 import org.farkas.source.tree.Expression.Member;
 import org.farkas.source.tree.Expression.Name;
@@ -28,10 +28,10 @@ import org.farkas.source.tree.Expression.Text;
 import org.farkas.source.tree.Statement;
 import org.farkas.source.tree.Statement.Evaluation;
 import org.farkas.source.tree.Statement.Loop;
-import org.farkas.testcase.HistoryInputs;
-import org.farkas.testcase.HistoryInputs.Made;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.calls.HistoryInputs;
+import org.farkas.testcase.calls.HistoryInputs.Made;
 
 /** The statements that build the objects of one test, in the order of its entry. */
 final class CppCalls {

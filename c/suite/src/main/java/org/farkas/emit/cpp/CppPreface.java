@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Shell;
 import org.farkas.emit.request.Workarounds;
-import org.farkas.source.IncludedSource;
+import org.farkas.source.cpp.IncludedSource;
 
 /** The parts of a {@link CppSuite} that say how to build it, and that include the source. */
 record CppPreface(CppSuite.Subject subject, CppSuite.Build build, Workarounds workarounds) {

@@ -25,10 +25,10 @@ import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.TestTables;
 import org.farkas.emit.syntax.WordsOfText;
-import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.source.cpp.CppDoubles;
+import org.farkas.source.cpp.CppMock;
 import org.farkas.source.tree.Printer;
 import org.farkas.source.tree.Statement;
 

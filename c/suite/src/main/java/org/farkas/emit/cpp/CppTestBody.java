@@ -17,7 +17,7 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.CppObstacles;
+import org.farkas.testcase.cpp.CppObstacles;
 
 /** The statements of one test: the calls that its inputs select, and what they yielded. */
 public final class CppTestBody {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.source.CType;
-import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.source.cpp.CppMock;
 
 /** Turns the arguments that {@link StubChecks} expects of one call into matchers of gMock. */
 record MockMatchers(CppStub stub, CppMock.Method method) {

@@ -21,9 +21,9 @@ import org.farkas.exec.stubs.ErrorNames;
 import org.farkas.plan.Check.ErrorNumber;
 import org.farkas.plan.CppCheck;
 import org.farkas.source.CppCall;
-import org.farkas.source.CppDoubles;
-import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
+import org.farkas.source.cpp.CppDoubles;
+import org.farkas.source.cpp.CppMock;
 import org.farkas.source.tree.Expression;
 import org.farkas.source.tree.Expression.Name;
 import org.farkas.source.tree.Statement;
@@ -31,7 +31,7 @@ import org.farkas.source.tree.Statement.Block;
 import org.farkas.source.tree.Statement.Check;
 import org.farkas.source.tree.Statement.Declaration;
 import org.farkas.source.tree.Statement.Evaluation;
-import org.farkas.testcase.PrivateInputs;
+import org.farkas.testcase.cpp.PrivateInputs;
 
 /** A test as it stands in a suite. */
 record SuiteStatements(CppScenario test) {

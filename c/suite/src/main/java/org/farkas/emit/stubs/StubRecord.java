@@ -8,7 +8,7 @@ import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.source.CType;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 
 /**
  * What an emitted stub records of its first calls: the arguments, and some of what they point to.

@@ -34,9 +34,9 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.calls.PreparedInputs;
 
 /** The stubs of a suite: those without source, then those that function pointers point to. */
 public final class Stubs {

@@ -10,9 +10,9 @@ import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.RunTimeLengths;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubNames;
 

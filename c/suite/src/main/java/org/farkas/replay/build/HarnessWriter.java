@@ -24,10 +24,10 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.EntryKind;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.FurtherArguments;
-import org.farkas.source.Language.Trait;
 import org.farkas.source.SourceModel;
-import org.farkas.source.StandaloneDeclarations;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.entries.StandaloneDeclarations;
+import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.VerifierFunctions;
 
 /**

@@ -8,7 +8,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.BuildToolchain;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 
 /** Whether this machine builds and runs programs for 32-bit x86, which most do only on request. */
 public final class NarrowTarget {

@@ -23,8 +23,8 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.nativecode.NativeBitcode.Purpose;
 import org.farkas.frontend.clang.text.ForeignAssembly;
-import org.farkas.source.ConsoleInput;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.cpp.ConsoleInput;
+import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.StubNames;
 
 /**

@@ -17,7 +17,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.nativecode.NativeBitcode;
 import org.farkas.frontend.clang.text.ForeignAssembly;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
-import org.farkas.source.CppOptions;
+import org.farkas.source.cpp.CppOptions;
 
 /**
  * A suite with all that is needed to run it again on its source: no search, no layout of its own.

@@ -13,7 +13,7 @@ import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 
 /**
  * Tries a suite with its framework before it is delivered: it must compile without warnings under

@@ -17,7 +17,7 @@ import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
-import org.farkas.criteria.MutantRun;
+import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;

@@ -19,8 +19,8 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.Language;
 
 /**
  * The source under test as emitted files include it, and the compilers that they are tried with:

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.emit.cpp.ExpectedArgument.Kind;
 import org.farkas.source.CType;
-import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.CppStub.Access;
 import org.farkas.source.CppStub.Part;
+import org.farkas.source.cpp.CppMock;
 import org.junit.jupiter.api.Test;
 
 class MockMatchersTest {

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.NativeUnit;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceWord;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Units that misbehave, each in a child of its own. After each of them the same server must still
  * run an innocent function.
  */
+@InTier(Tier.GATE)
 class HostileUnitTest {
   private static final int ENTER = TraceWord.ENTER << 29;
 

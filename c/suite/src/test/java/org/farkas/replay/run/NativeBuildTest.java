@@ -17,7 +17,7 @@ import org.farkas.replay.NativeUnit;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.replay.build.ReplaySource;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.InputVector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -26,7 +26,7 @@ import org.farkas.search.graph.Questions;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 
 /** The main loop of abstraction refinement with coarsening; see the package comment. */
 public final class RefineSearch implements Search {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.committed.SuiteNotes;
 import org.farkas.app.committed.text.SuiteText;
-import org.farkas.criteria.MutantRun;
+import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.search.Goals;

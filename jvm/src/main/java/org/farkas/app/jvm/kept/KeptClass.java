@@ -17,7 +17,7 @@ import org.farkas.app.committed.Signature;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.base.Budget;
-import org.farkas.criteria.MutantRun;
+import org.farkas.criteria.mutants.MutantRun;
 import org.farkas.job.Suggestions;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.jvm.agent.Messages;

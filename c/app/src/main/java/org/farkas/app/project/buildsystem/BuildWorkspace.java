@@ -26,7 +26,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.report.console.Style;
 import org.farkas.report.coverage.Printable;
-import org.farkas.source.FileKind;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**

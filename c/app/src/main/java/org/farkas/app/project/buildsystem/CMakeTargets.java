@@ -16,7 +16,7 @@ import java.util.Set;
 import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
-import org.farkas.source.FileKind;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /** The targets of a configured build, from the code model of CMake's File API. */

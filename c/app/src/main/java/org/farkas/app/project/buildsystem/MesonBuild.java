@@ -18,7 +18,7 @@ import org.farkas.app.project.sources.CompilationDatabase;
 import org.farkas.app.project.sources.SourceFile;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
-import org.farkas.source.FileKind;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**

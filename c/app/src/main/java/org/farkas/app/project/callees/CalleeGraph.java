@@ -28,7 +28,7 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

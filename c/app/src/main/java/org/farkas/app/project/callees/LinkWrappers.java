@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.source.IncludedSource;
-import org.farkas.source.Language;
+import org.farkas.source.cpp.IncludedSource;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

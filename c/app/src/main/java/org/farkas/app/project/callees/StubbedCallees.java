@@ -13,7 +13,7 @@ import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The functions that a program stubs, and their code where the project has it. */

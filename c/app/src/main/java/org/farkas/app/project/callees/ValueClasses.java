@@ -18,8 +18,8 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.DebugLog;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.bitcode.BitcodeReach;
-import org.farkas.source.IncludedSource;
-import org.farkas.source.Language;
+import org.farkas.source.cpp.IncludedSource;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

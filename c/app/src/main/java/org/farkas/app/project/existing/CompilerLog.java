@@ -18,7 +18,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.BuildCompiler;
-import org.farkas.source.FileKind;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Records which files a build compiles. */

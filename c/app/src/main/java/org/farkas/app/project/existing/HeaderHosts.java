@@ -26,8 +26,8 @@ import org.farkas.base.text.CLexer;
 import org.farkas.base.text.Include;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.source.FileKind;
-import org.farkas.source.Language;
+import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -30,7 +30,7 @@ import org.farkas.frontend.clang.instrument.CallMarks;
 import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Turns the calls of a build into calls that compile instrumented files. Safe for threads. */

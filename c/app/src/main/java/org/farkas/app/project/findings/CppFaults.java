@@ -8,14 +8,14 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.search.Finding;
-import org.farkas.source.CallHistory;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.HiddenAccess;
-import org.farkas.testcase.HistoryInputs;
-import org.farkas.testcase.PrivateInputs;
+import org.farkas.source.cpp.CallHistory;
+import org.farkas.source.cpp.HiddenAccess;
+import org.farkas.testcase.calls.HistoryInputs;
+import org.farkas.testcase.cpp.PrivateInputs;
 import org.jspecify.annotations.NullMarked;
 
 /** What a fault of a C++ function needs because of the objects and stubs that its test builds. */

@@ -20,16 +20,16 @@ import org.farkas.report.InputValue;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
-import org.farkas.source.Constructor;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Postcondition;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Constructor;
+import org.farkas.source.entries.Preparation;
+import org.farkas.source.marks.Postcondition;
 import org.farkas.testcase.FailedCheck;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PreparedInputs;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -13,8 +13,8 @@ import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.calls.PreparedInputs;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 

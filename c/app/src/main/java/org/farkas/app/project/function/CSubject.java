@@ -27,7 +27,7 @@ import org.farkas.model.DecisionModel;
 import org.farkas.model.SourceFunction;
 import org.farkas.proof.query.Unit;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.search.PlayedSearch;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
-import org.farkas.criteria.MutationCriterion;
+import org.farkas.criteria.catalog.MutationCriterion;
 import org.farkas.job.Work;
 import org.farkas.job.queue.ProjectQueue;
 import org.farkas.search.StrategyResult;

@@ -14,7 +14,7 @@ import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Prints and tries fresh suites of a module, in the framework of the committed one. */

@@ -38,7 +38,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.examples.RecordedInputs;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.recorded.RecordedCall;
 import org.jspecify.annotations.NullMarked;

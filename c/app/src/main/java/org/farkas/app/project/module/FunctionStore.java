@@ -37,7 +37,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.scenario.Scenario;
 import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,7 @@ package org.farkas.app.project.module;
 import java.util.List;
 import org.farkas.job.queue.FileLoad;
 import org.farkas.search.Candidate;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 

@@ -27,8 +27,8 @@ import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
-import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.cpp.CppObstacles;
 import org.jspecify.annotations.NullMarked;
 
 /** The suite of a module, chosen from the tests of all its functions. */

@@ -25,7 +25,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.EntryWriter;
+import org.farkas.source.cpp.EntryWriter;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives each target of a module one verdict, from the results of all its functions. */

@@ -33,7 +33,7 @@ import org.farkas.search.Corpus;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Language.Trait;
+import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;

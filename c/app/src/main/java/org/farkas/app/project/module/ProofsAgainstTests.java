@@ -25,6 +25,7 @@ import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.criteria.catalog.Criteria;
 import org.farkas.job.ExitStatus;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.store.SuiteStore;
@@ -77,7 +78,7 @@ final class ProofsAgainstTests {
     Optional<Criterion> criterion =
         CertificateReader.readBasis(text)
             .filter(this::isAboutThisProgram)
-            .flatMap(basis -> Criterion.named(basis.criterion()));
+            .flatMap(basis -> Criteria.named(basis.criterion()));
     if (criterion.isEmpty()
         || !CertificateDigest.intact(text)
         || !Contradiction.holdsForAllCalls(certificate.assumptions())) {

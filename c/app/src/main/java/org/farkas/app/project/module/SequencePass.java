@@ -9,7 +9,7 @@ import org.farkas.criteria.Target;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.search.Candidate;
 import org.farkas.search.confirm.Faults;
-import org.farkas.source.Preparation;
+import org.farkas.source.entries.Preparation;
 import org.jspecify.annotations.NullMarked;
 
 /**

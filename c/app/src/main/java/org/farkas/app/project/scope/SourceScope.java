@@ -18,7 +18,7 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.SourceFile;
 import org.farkas.job.project.FileFilter;
 import org.farkas.report.BuildReport.Reason;
-import org.farkas.source.FileKind;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Decides which files a run tests, and says why it leaves the others out. Paths are absolute. */

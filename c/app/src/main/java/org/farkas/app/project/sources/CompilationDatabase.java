@@ -24,8 +24,8 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.driver.CommandWords;
 import org.farkas.frontend.clang.driver.InstalledCompilers;
-import org.farkas.source.FileKind;
-import org.farkas.source.Language;
+import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads a {@code compile_commands.json}, one entry at a time. */

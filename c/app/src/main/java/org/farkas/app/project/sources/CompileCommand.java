@@ -15,7 +15,7 @@ import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.FlagSpellings;
 import org.farkas.frontend.clang.driver.ResponseFiles;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** A compiler's command line, as a build runs it in a directory. */

@@ -11,7 +11,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.source.FileKind;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps the headers of a build that is about to be deleted, because suites need them. */

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.farkas.app.FlagPaths;
 import org.farkas.frontend.clang.driver.InstalledCompilers;
 import org.farkas.job.output.OutputFolder;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -32,8 +32,8 @@ import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
-import org.farkas.source.CppOptions;
-import org.farkas.source.Edition;
+import org.farkas.source.cpp.CppOptions;
+import org.farkas.source.cpp.Edition;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -26,7 +26,7 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.ir.text.IrPrinter;
 import org.farkas.search.UnitCode;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 

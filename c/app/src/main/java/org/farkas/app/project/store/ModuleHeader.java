@@ -7,7 +7,7 @@ import org.farkas.app.committed.SuiteRecord;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.replay.trial.SuiteBuild;
-import org.farkas.source.Edition;
+import org.farkas.source.cpp.Edition;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.source.IncludedSource;
+import org.farkas.source.cpp.IncludedSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

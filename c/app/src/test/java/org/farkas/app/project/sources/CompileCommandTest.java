@@ -14,9 +14,7 @@ import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.driver.CommandWords;
 import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
-import org.farkas.source.Language;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
+import org.farkas.source.language.Language;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@InTier(Tier.GATE)
 class CompileCommandTest {
   @TempDir Path folder;
 

@@ -10,14 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.job.project.FileFilter;
-import org.farkas.testing.InTier;
-import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@InTier(Tier.GATE)
 class ProjectSourcesTest {
   @TempDir Path folder;
   private final List<String> notes = new ArrayList<>();

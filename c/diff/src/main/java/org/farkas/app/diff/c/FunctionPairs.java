@@ -24,8 +24,8 @@ import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Place;
 import org.farkas.source.CType;
 import org.farkas.source.CppFunction;
-import org.farkas.source.FileKind;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.language.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Matches the functions of two versions of a module, and chooses those that may have changed. */

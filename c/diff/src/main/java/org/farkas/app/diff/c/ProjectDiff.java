@@ -27,8 +27,8 @@ import org.farkas.frontend.clang.lowering.Demangler;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.DiffReport.Compared;
 import org.farkas.report.DiffReport.Place;
-import org.farkas.source.FileKind;
-import org.farkas.source.Language;
+import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Compares two versions of a C or C++ project: first the changed files, and then their callers. */

@@ -16,7 +16,7 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.proof.same.SameCheck;
 import org.farkas.report.DiffReport.Place;
-import org.farkas.source.DataModel;
+import org.farkas.source.language.DataModel;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -27,7 +27,7 @@ import org.farkas.proof.same.SameCheck;
 import org.farkas.proof.same.Version;
 import org.farkas.report.DiffReport.Place;
 import org.farkas.report.json.DiffJson;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**

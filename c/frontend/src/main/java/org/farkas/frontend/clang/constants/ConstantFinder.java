@@ -54,11 +54,11 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Cursors;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
-import org.farkas.source.Language;
 import org.farkas.source.constants.ConstantUse;
 import org.farkas.source.constants.ConstantUse.Role;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** Collects what a file stores in each slot, and what it compares each with. */

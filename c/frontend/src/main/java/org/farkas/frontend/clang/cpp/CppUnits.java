@@ -47,9 +47,9 @@ import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
-import org.farkas.source.Edition.Feature;
 import org.farkas.source.FixedMemory;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -33,8 +33,8 @@ import org.farkas.frontend.clang.cpp.stubs.StubContext;
 import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.frontend.clang.cpp.stubs.StubValues;
 import org.farkas.source.CType;
-import org.farkas.source.Edition.Feature;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.cpp.Edition.Feature;
 import org.jspecify.annotations.NullMarked;
 
 /** The variables of a C++ file that are inputs, and the definitions of those of other files. */

@@ -11,12 +11,12 @@ import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.cpp.plan.CppFile;
 import org.farkas.frontend.clang.cpp.stubs.StubPlan;
 import org.farkas.frontend.clang.cpp.stubs.StubText;
-import org.farkas.source.CppDoubles;
-import org.farkas.source.CppMock;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.IncludedSource;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.cpp.CppDoubles;
+import org.farkas.source.cpp.CppMock;
+import org.farkas.source.cpp.IncludedSource;
 import org.farkas.source.observers.ObserverText;
 import org.jspecify.annotations.NullMarked;
 

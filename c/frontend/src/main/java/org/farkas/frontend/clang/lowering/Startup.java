@@ -21,10 +21,10 @@ import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.source.CType;
-import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.cpp.ConsoleInput;
 import org.farkas.testcase.LayoutBuilder;
 import org.jspecify.annotations.NullMarked;
 

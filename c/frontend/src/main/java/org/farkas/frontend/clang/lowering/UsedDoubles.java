@@ -12,7 +12,7 @@ import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
-import org.farkas.source.CppDoubles;
+import org.farkas.source.cpp.CppDoubles;
 import org.jspecify.annotations.NullMarked;
 
 /** Selects the stubs and variables that a suite must define so that the compiled file links. */

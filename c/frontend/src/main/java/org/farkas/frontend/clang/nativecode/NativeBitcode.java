@@ -16,7 +16,7 @@ import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.lowering.CppLowering;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.source.CppStub;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.FailedCheck;
 import org.jspecify.annotations.NullMarked;
 

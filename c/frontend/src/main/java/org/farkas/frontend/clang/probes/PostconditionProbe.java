@@ -16,9 +16,9 @@ import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.marks.Postcondition;
 import org.farkas.testcase.OracleBinding;
 import org.jspecify.annotations.NullMarked;
 

@@ -28,9 +28,9 @@ import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.model.Decision;
 import org.farkas.model.Probe;
-import org.farkas.source.FileKind;
-import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
+import org.farkas.source.language.FileKind;
+import org.farkas.source.marks.Postcondition;
 import org.jspecify.annotations.NullMarked;
 
 /** Adds the {@link Probe}s that were asked for to one file. Not thread-safe. */

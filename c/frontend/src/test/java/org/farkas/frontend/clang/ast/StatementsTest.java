@@ -12,8 +12,8 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Load;
 import org.farkas.frontend.clang.Program;
 import org.farkas.model.Decision;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.MarkRequest;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.marks.MarkRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.farkas.frontend.clang.Bitcode;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.ir.text.IrPrinter;
-import org.farkas.source.Language;
+import org.farkas.source.language.Language;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.io.TempDir;

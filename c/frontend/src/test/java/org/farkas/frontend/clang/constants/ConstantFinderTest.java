@@ -19,7 +19,6 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@InTier(Tier.GATE)
 class ConstantFinderTest {
   @TempDir Path folder;
   private NamedConstants constants;

@@ -11,14 +11,13 @@ import java.util.Set;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.model.Mutant;
-import org.farkas.source.EntryRequest;
-import org.farkas.source.MarkRequest;
+import org.farkas.source.entries.EntryRequest;
+import org.farkas.source.marks.MarkRequest;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@InTier(Tier.GATE)
 class MutantFinderTest {
   @TempDir Path folder;
 

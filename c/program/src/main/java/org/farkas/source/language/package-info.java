@@ -1,0 +1,2 @@
+/** Languages, kinds of files, and data models. */
+package org.farkas.source.language;

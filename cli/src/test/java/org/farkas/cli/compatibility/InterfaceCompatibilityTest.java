@@ -1,0 +1,113 @@
+package org.farkas.cli.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** The flags, farkas.yaml keys, JSON members and codes of release 0.1.0 still exist. */
+@InTier(Tier.FAST)
+class InterfaceCompatibilityTest extends CompatibilityFixture {
+  private static final String MISSING_INPUT = "(?s).*\\[(file|suite|results)-missing].*";
+
+  /** Options are checked before any file is read, so a missing file shows that they passed. */
+  @Test
+  void everyCommandAndFlagIsAccepted() throws IOException {
+    List<String> lines = Files.readAllLines(RELEASE.resolve("command-lines.txt"));
+    assertThat(lines.stream().filter(line -> !line.startsWith("#")))
+        .isNotEmpty()
+        .allSatisfy(
+            line -> {
+              int exitCode = run(line);
+              if (line.contains("MISSING")) {
+                assertThat(said()).matches(MISSING_INPUT);
+                assertThat(exitCode).isEqualTo(2);
+              } else {
+                assertThat(exitCode).as(said()).isZero();
+              }
+            });
+  }
+
+  /** Without this, the test above could pass for any flag. */
+  @Test
+  void unknownFlagsAndValuesAreReportedBeforeAMissingFile() {
+    for (String command : List.of("generate", "list", "replay", "certify")) {
+      run(command + " MISSING --unknown");
+      assertThat(said()).as(command).contains("[bad-option]");
+    }
+    String enumerated =
+        "criterion scope strategy coarsening framework globals aliases external-aliases measure";
+    for (String flag : enumerated.split(" ", -1)) {
+      String criterion = flag.equals("criterion") ? "" : " --criterion paths";
+      run("generate MISSING" + criterion + " --" + flag + " unknown");
+      assertThat(said()).as(flag).contains("[bad-option]", "unknown");
+    }
+  }
+
+  @Test
+  void aConfigurationWithEveryKeyGivesTheStoredVerdicts() throws IOException {
+    for (String file : List.of("configured/unit.c", "configured/device.c")) {
+      assertThat(farkas("generate", copied(file), "--out", copied("new"))).as(said()).isIn(0, 1);
+    }
+    for (String unit : List.of("scalars", "pointers", "variadic", "enumerated", "stateful")) {
+      JsonNode stored = storedResult("configured/out/" + unit);
+      JsonNode current = result(folder.resolve("new"), unit);
+      assertKeeps(stored, current);
+      for (String member :
+          List.of("/criterion", "/strategy", "/seed", "/precondition", "/paths/aliases")) {
+        assertThat(current.at(member)).as(unit + member).isEqualTo(stored.at(member));
+      }
+    }
+    assertThat(folder.resolve("new/scalars/tests/run_test_scalars.c")).as("framework").exists();
+  }
+
+  /** The schema also has the members that no stored result contains. */
+  @Test
+  void theResultSchemaKeepsEveryMember() throws IOException {
+    JsonNode stored = JSON.readTree(RELEASE.resolve("result.schema.json").toFile());
+    JsonNode current = JSON.readTree(Path.of("../docs/formats/result.schema.json").toFile());
+    assertThat(declaredMembers(current, current, ""))
+        .contains("/items[]/verdict")
+        .containsAll(declaredMembers(stored, stored, ""));
+  }
+
+  @Test
+  void everyErrorCodeAndExitCodeIsDocumented() throws IOException {
+    String page = Files.readString(Path.of("../docs/reference/errors.md"));
+    assertThat(Files.readAllLines(RELEASE.resolve("error-codes.txt")))
+        .isNotEmpty()
+        .allMatch(code -> page.contains("| `" + code + "` |"));
+    assertThat(List.of(0, 1, 2, 3, 4, 5, 130)).allMatch(code -> page.contains("| " + code + " |"));
+  }
+
+  private int run(String line) {
+    return farkasInRealTime(
+        Stream.of(line.split(" ", -1))
+            .map(word -> word.equals("MISSING") ? copied("missing.c") : word)
+            .toList());
+  }
+
+  private static Set<String> declaredMembers(JsonNode root, JsonNode schema, String path) {
+    if (schema.has("$ref")) {
+      return declaredMembers(root, root.at(schema.get("$ref").asText().substring(1)), path);
+    }
+    Set<String> members = new TreeSet<>(Set.of(path));
+    if (schema.has("items")) {
+      members.addAll(declaredMembers(root, schema.get("items"), path + "[]"));
+    }
+    schema
+        .path("properties")
+        .forEachEntry(
+            (name, member) -> members.addAll(declaredMembers(root, member, path + "/" + name)));
+    return members;
+  }
+}

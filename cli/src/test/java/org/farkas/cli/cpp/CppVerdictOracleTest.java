@@ -1,0 +1,23 @@
+package org.farkas.cli.cpp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.farkas.cli.CommandLineFixture;
+import org.farkas.oracle.CppVerdictOracle;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Proofs about templates and classes with state, against native runs. */
+class CppVerdictOracleTest extends CommandLineFixture {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 5})
+  @InTier(Tier.ALL)
+  void noBranchThatARunTakesIsInfeasible(int firstSeed) throws Exception {
+    CppVerdictOracle.Verdicts verdicts = CppVerdictOracle.check(firstSeed, 2, folder, this::farkas);
+
+    assertThat(verdicts.wrong()).isEmpty();
+    assertThat(verdicts.infeasible()).as(said()).isNotEmpty();
+  }
+}

@@ -1,0 +1,27 @@
+package org.farkas.cli.criteria;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.farkas.cli.CommandLineFixture;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+class CountPathsTest extends CommandLineFixture {
+  /** All targets are covered at once; by counted work, the paths take several turns. */
+  @Test
+  @InTier(Tier.ALL)
+  void countingGoesOnWhenNoTargetIsOpen() throws IOException {
+    String text =
+        """
+        int ones(unsigned x) {
+          int n = 0;
+          for (int i = 0; i < 12; i++) if (x >> i & 1) n++;
+          return n;
+        }
+        """;
+    generate(text, "--all", "--count-paths", "--deterministic", "--budget", "60s");
+    assertThat(out.toString()).containsPattern("paths: 4,?096 feasible, .* all found");
+  }
+}

@@ -1,0 +1,42 @@
+package org.farkas.cli.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.farkas.cli.fixtures.Programs;
+
+/** What every installation must do, in a folder outside it that has a copy of the examples. */
+final class MainJobs {
+  /** Runs a script that must succeed, with {@code farkas} on the path, and returns its output. */
+  interface Shell {
+    String run(String script) throws Exception;
+  }
+
+  private MainJobs() {}
+
+  /** The shell of the user who runs the tests, with the Farkas that is installed below a folder. */
+  static Shell shell(Path work, Path home) {
+    return script ->
+        Programs.run(
+            work,
+            "env",
+            "--unset=FARKAS_NO_BUILD",
+            "PATH=" + home + "/.local/bin:" + System.getenv("PATH"),
+            "bash",
+            "-ec",
+            script);
+  }
+
+  static void testCProject(Shell shell) throws Exception {
+    shell.run("farkas generate examples/greenhouse --deterministic --require mcdc=100 --out c");
+    assertThat(shell.run("make -C c/tests test")).contains("ok 1", "all suites pass");
+    assertThat(shell.run("farkas certify c")).contains("1 of 1 certificate confirmed");
+  }
+
+  static void testMavenProject(Shell shell) throws Exception {
+    shell.run("cd examples/bank; farkas generate . --deterministic --install");
+    assertThat(shell.run("cd examples/bank; mvn -B test"))
+        .contains("Running com.acme.AccountFarkasTest")
+        .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0");
+  }
+}

@@ -1,0 +1,7 @@
+// A const pointer may point to its own structure.
+// options: --budget 10s
+// stage: mutants
+// tier: all
+
+struct node { union { char c; long l; } u; struct node *const next; };
+int f(struct node *n) { return n && n->next == n ? 1 : 0; }

@@ -1,0 +1,7 @@
+// The source may declare malloc in a 32-bit program.
+// options: --budget 10s -- -m32
+// stage: mutants
+// tier: all
+
+extern void *malloc(unsigned int size);
+int f(void) { return malloc(4) ? 1 : 0; }

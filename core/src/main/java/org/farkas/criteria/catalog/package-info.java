@@ -1,0 +1,2 @@
+/** The list of criteria, and those about data flow, edges, exceptions and mutants. */
+package org.farkas.criteria.catalog;

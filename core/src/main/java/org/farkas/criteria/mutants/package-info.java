@@ -1,0 +1,2 @@
+/** The expected and the actual results of tests on mutants. */
+package org.farkas.criteria.mutants;
