@@ -1,0 +1,19 @@
+// «a¦b» is a in the old version and b in the new one. See PairCasesTest.
+void emit(int);
+int shared;
+static const int table[2] = {1, «2¦3»};
+static int helper(int x) { return x & «1¦2»; }
+
+int commutes(int a, int b) { return «a & b¦b & a»; } // same
+int caps(int x) { return x «>¦>=» 9 ? 9 : x; } // same
+int loops(unsigned n) { unsigned s = 0; while (n--) s += «2 * n¦n + n»; return s; } // same
+int overwrites(int *p) { «*p = 1;¦» *p = 2; return 0; } // same
+int boundary(int x) { return x «>¦>=» 9; } // different
+int writes_global(void) { shared = «1¦2»; return 0; } // different
+int aliases(int *p, int *q) { «*p = 1; *q = 2;¦*q = 2; *p = 1;» return 0; } // different
+int reorders_calls(void) { «emit(1); emit(2);¦emit(2); emit(1);» return 0; } // different
+int writes_device(volatile int *p) { «*p = 1;¦» *p = 2; return 0; } // different
+int overflows(int x) { return «x¦x + 1 - 1»; } // different
+int late(unsigned n) { unsigned s = 0; while (n--) s += «1¦s != 900»; return s; } // different
+int reads_table(int i) { return table[i & 1]; } // different
+int calls_helper(int x) { return helper(x); } // different
