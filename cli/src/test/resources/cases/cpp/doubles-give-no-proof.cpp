@@ -1,5 +1,5 @@
 // What stands for other files gives no proof.
-// options: --function traps --budget 10s --framework plain --strengthen off -- -std=c++20
+// options: --function traps --budget 10s --framework plain -- -std=c++20
 // tier: all
 
 int seed();

@@ -1,5 +1,5 @@
 // A loop that break left starts its count again.
-// options: --function unit --strategy trees --criterion branch --tree-repeats 1 --loop-count 8=20
+// options: --function unit --strategy trees --criterion branch --tree-repeats 1 --loop-count 12=20
 // tier: all
 
 int unit(int stop, int n) {
