@@ -41,6 +41,7 @@ final class SparkArguments {
           Options.WITH,
           Options.CLASS_PATH,
           Options.INSTALL,
+          Options.ALLOW_EFFECTS,
           Options.JOBS);
 
   private SparkArguments() {}

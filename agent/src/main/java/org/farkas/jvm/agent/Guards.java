@@ -135,6 +135,7 @@ public final class Guards {
     if (reason.equals(StopReasons.EXIT) || !(inStaticInitialiser() || (files && inLogAppender()))) {
       throw stop(reason);
     }
+    ToleratedEffects.add(reason);
   }
 
   private static boolean inLogAppender() {

@@ -193,6 +193,7 @@ public final class Messages {
       List<String> staticWrites,
       List<FakeCalls> fakeCalls,
       String printed,
+      List<String> toleratedEffects,
       long ticks) {
 
     /** A run of which nothing is known but its end. */
@@ -216,6 +217,7 @@ public final class Messages {
           List.of(),
           List.of(),
           "",
+          List.of(),
           0);
     }
   }

@@ -209,6 +209,7 @@ final class Runner {
         staticWrites,
         fakes.calls(),
         printed,
+        ToleratedEffects.take(),
         ticks);
   }
 }

@@ -8,6 +8,7 @@ import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.app.jvm.kept.ClassFiles;
 import org.farkas.app.jvm.kept.KeptClass;
+import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
@@ -46,6 +47,8 @@ final class ClassRun {
   private final ProjectOptions project;
   private final UserInterface user;
   private final Path folder;
+
+  final Deductions deductions = new Deductions();
 
   /**
    * A finished class.
@@ -107,7 +110,7 @@ final class ClassRun {
   /** A stored suite stays as it is. The next run that generates writes its result again. */
   Project.Done measure(OpenClass subject, QueuedFile time) {
     ClassSubject measured = new ClassSubject(code, subject, options, user, Optional.empty());
-    ModuleReport module = measured.summary(write(measured, time, 0));
+    ModuleReport module = measured.summary(write(measured, time.whole(), 0));
     store(new State(stored().map(State::fingerprint).orElse(""), "", module));
     return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
   }
@@ -162,7 +165,8 @@ final class ClassRun {
                     sameCode,
                     project.policy().checks(),
                     project.totalMillis().isPresent(),
-                    time.isBehind())));
+                    time.isBehind(),
+                    deductions)));
     if (!kept.changes().isEmpty() && !own.sources().equals(files.sources())) {
       user.note("the tests named <Class>Test below are installed as <Class>FarkasTest");
     }
@@ -172,7 +176,51 @@ final class ClassRun {
           searched.mutantBudget(time.whole()),
           user::note);
     }
-    Report report = write(searched, time, Math.max(MIN_SEARCH_MILLIS, share));
+    Report report = write(searched, time.whole(), Math.max(MIN_SEARCH_MILLIS, share));
+    return new Project.Done(
+        Optional.of(
+            stored(
+                subject,
+                searched,
+                report,
+                kept,
+                files,
+                time.whole().cancelled() ? "" : fingerprint)),
+        ExitStatus.DECIDED);
+  }
+
+  /** Writes the results of a suite again with the {@link #deductions}. It does not search. */
+  ModuleReport revise(OpenClass subject, ClassFiles files, String fingerprint, Budget whole) {
+    KeptClass kept = new KeptClass(subject.catalog(), subject.trial(), files, project, _ -> {});
+    deductions.applyTo(kept.drop(deductions.dropped()));
+    ClassFiles own = ClassFiles.in(folder, entry.name());
+    ClassSubject revised =
+        new ClassSubject(
+            code,
+            subject,
+            options,
+            user,
+            Optional.of(
+                new ClassSubject.Committed(
+                    kept,
+                    own.sources().isEmpty() ? files : own.withCopyOf(files),
+                    true,
+                    project.policy().checks(),
+                    false,
+                    false,
+                    deductions)));
+    return stored(
+        subject, revised, write(revised, whole, MIN_SEARCH_MILLIS), kept, files, fingerprint);
+  }
+
+  /** Without a fingerprint, the next run searches again. */
+  private ModuleReport stored(
+      OpenClass subject,
+      ClassSubject searched,
+      Report report,
+      KeptClass kept,
+      ClassFiles files,
+      String fingerprint) {
     String suite =
         StoredClass.tests(folder).keySet().stream()
             .filter(each -> !each.endsWith(Suite.FINDINGS_SUFFIX + ".java"))
@@ -181,16 +229,16 @@ final class ClassRun {
             .orElse("");
     ModuleReport module = searched.summary(report, suite, kept.changes());
     ClassFiles written = ClassFiles.in(folder, entry.name());
-    boolean complete = module.changes().isEmpty() && !time.whole().cancelled();
+    boolean complete = module.changes().isEmpty() && !fingerprint.isEmpty();
     store(
         new State(
             complete
                 ? withCommitted(
                     fingerprint, kept.isWritten() ? written : files, project.policy().checks())
                 : "",
-            hash(subject),
+            deductions.outlastTheSuite() ? "" : hash(subject),
             module));
-    return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
+    return module;
   }
 
   /** Whether a stored proof was made by a version that did not check its certificates. */
@@ -199,9 +247,9 @@ final class ClassRun {
         .anyMatch(file -> !RecordJson.tree(file).has("checked"));
   }
 
-  private Report write(ClassSubject subject, QueuedFile time, long searchMillis) {
+  private Report write(ClassSubject subject, Budget whole, long searchMillis) {
     try (UnitPipeline.Passage alone = new UnitPipeline(1).enter()) {
-      return subject.folder().run(alone, time.whole(), searchMillis).report();
+      return subject.folder().run(alone, whole, searchMillis).report();
     } finally {
       user.finished(entry.name());
     }

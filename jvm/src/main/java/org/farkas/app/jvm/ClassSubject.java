@@ -116,7 +116,8 @@ final class ClassSubject implements Subject, JobOptions {
       boolean searched,
       boolean checks,
       boolean hurries,
-      boolean behind) {}
+      boolean behind,
+      Deductions deductions) {}
 
   ClassSubject(
       JavaCode code,
@@ -396,7 +397,8 @@ final class ClassSubject implements Subject, JobOptions {
     if (!checks() || !committed.orElseThrow().files().files().isEmpty()) {
       files.add(OutputFile.text(StoredClass.FILE_NAME, stored, false));
     }
-    Suite suite = merged(unit, found, origins, files);
+    Deductions deductions = committed.map(Committed::deductions).orElseGet(Deductions::new);
+    Suite suite = deductions.applyTo(merged(unit, found, origins, files));
     ClassOutcome outcome =
         new ClassOutcome(
             subject,
@@ -416,7 +418,11 @@ final class ClassSubject implements Subject, JobOptions {
             target ->
                 unit.ledger()
                     .markOpen(
-                        target, reasons.apply(subject.model().goalOf(target)), SourceSpan.UNKNOWN));
+                        target,
+                        deductions
+                            .reasons()
+                            .computeIfAbsent(subject.model().goalOf(target), reasons::apply),
+                        SourceSpan.UNKNOWN));
     return outcome;
   }
 

@@ -2,7 +2,6 @@ package org.farkas.app.jvm;
 
 import static org.farkas.job.options.Values.bad;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,56 +13,55 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.farkas.app.committed.RecordFile;
+import java.util.stream.Stream;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
-import org.farkas.app.jvm.install.BuildTrial;
 import org.farkas.app.jvm.install.JUnitSetup;
 import org.farkas.app.jvm.install.TestFolder;
-import org.farkas.app.jvm.kept.ClassFiles;
-import org.farkas.base.DebugLog;
+import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
-import org.farkas.job.output.OutputFile;
-import org.farkas.job.output.OutputFolder;
-import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.SuitePolicy;
+import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.trial.Javac;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.ProjectReport;
 import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
 
 /** {@code --install}: copies the suites of a run into the test folders of their modules. */
 @NullMarked
 final class Installation {
-  private static final String LOG = ".farkas-install.log";
 
   private final JavaCode code;
   private final JavaBuild build;
   private final JavaOptions options;
-  private final Map<BuiltModule, List<JavaCode.Entry>> classes = new LinkedHashMap<>();
+  private final UserInterface user;
+  private final InstallTransaction transaction;
   private final Map<BuiltModule, DiagnosticException> withoutJunit = new LinkedHashMap<>();
   private final Map<TestFolder.Effect, Integer> counts = new EnumMap<>(TestFolder.Effect.class);
   private final Set<Path> folders = new LinkedHashSet<>();
   private final List<String> remarks = new ArrayList<>();
-  private final Set<String> done = new HashSet<>();
-  private final boolean acceptsSome;
-  private final List<Written> written = new ArrayList<>();
-  private boolean findings;
 
-  private record Written(TestFolder folder, String className, boolean isNew) {}
+  private final boolean acceptsSome;
+  private final List<DiagnosticException> errors = new ArrayList<>();
+  private boolean incomplete;
+  private boolean findings;
 
   /**
    * Checks, before the search, that suites can be installed.
    *
-   * @throws DiagnosticException if no module can take them
+   * @throws DiagnosticException if the code has no build
    */
   Installation(
-      JavaCode code, List<JavaCode.Entry> chosen, JavaOptions options, SuitePolicy policy) {
+      JavaCode code,
+      List<JavaCode.Entry> chosen,
+      JavaOptions options,
+      SuitePolicy policy,
+      UserInterface user) {
+    this.user = user;
     this.code = code;
     this.acceptsSome = policy.accept() || !policy.acceptOnly().isEmpty();
     this.options = options;
@@ -75,15 +73,11 @@ final class Installation {
                         "--install needs the sources of a Maven or Gradle project",
                         "name the folder with pom.xml or build.gradle, and choose classes with"
                             + " --include"));
-    for (JavaCode.Entry each : chosen) {
-      classes.computeIfAbsent(code.moduleOf(each).orElseThrow(), _ -> new ArrayList<>()).add(each);
-    }
-    classes.forEach((module, entries) -> checkJunit(module, entries.getFirst()));
-    // A team that has chosen TestNG may want to see the suites before it adds JUnit.
-    if (withoutJunit.size() == classes.size()
-        && chosen.stream().allMatch(it -> it.classPath().entryOf("org.testng.TestNG").isEmpty())) {
-      throw withoutJunit.values().iterator().next();
-    }
+    this.transaction = new InstallTransaction(build, options.out(), user);
+    Set<ClassPath> seen = new HashSet<>();
+    chosen.stream()
+        .filter(it -> seen.add(it.classPath()))
+        .forEach(it -> checkJunit(code.moduleOf(it).orElseThrow(), it));
   }
 
   private void checkJunit(BuiltModule module, JavaCode.Entry any) {
@@ -101,127 +95,125 @@ final class Installation {
     }
   }
 
-  /** Installs one suite at once, so that an interrupted run does not lose it. */
-  synchronized void finished(JavaCode.Entry entry, ModuleReport report) {
-    BuiltModule module = code.moduleOf(entry).orElseThrow();
-    if (report.changes().isEmpty() && !withoutJunit.containsKey(module)) {
-      try {
-        install(new TestFolder(module), entry);
-      } catch (DiagnosticException e) {
-        DebugLog.failure("the installation is tried again after the run", e);
-      }
-    }
-  }
-
-  /** Installs the other suites that have passed in a run, unless that was interrupted. */
-  JavaJob.Result after(ProjectJob.Outcome outcome, UserInterface user) {
-    if (outcome.report().interrupted()) {
-      return new JavaJob.Result(outcome, done.isEmpty() ? "" : summary(), outcome.status());
-    }
-    ExitStatus status = outcome.status();
-    for (BuiltModule module : build.modules()) {
-      try {
-        install(module, outcome.report());
-      } catch (DiagnosticException e) {
-        status = status.and(user.failed("", e));
-      }
-    }
-    // A plugin runs inside the build.
-    if (!written.isEmpty() && Files.exists(log()) && code.input().build().isEmpty()) {
-      try {
-        status = status.and(tryInBuild(user));
-      } catch (DiagnosticException e) {
-        status = status.and(user.failed("", e));
-      }
-    }
-    return new JavaJob.Result(outcome, summary(), status);
-  }
-
   /**
-   * A new suite that fails in the build is removed again. An older one may hold the team's edits.
+   * Installs the suites that have passed the final trial. The tests that are then missing from the
+   * build lose their coverage.
+   *
+   * @param effects by class, what its suite would do outside the sandbox
+   * @param orphans the tests of deleted classes that must stay
    */
-  private ExitStatus tryInBuild(UserInterface user) {
-    Path log = log();
-    user.status("", "running the installed suites in the project's build");
-    BuildTrial trial = new BuildTrial(build, log.toAbsolutePath());
-    user.finished("");
-    Map<BuildTrial.Outcome, List<Written>> ends =
-        written.stream()
-            .collect(Collectors.groupingBy(it -> trial.of(it.folder.module(), it.className)));
-    for (Written each : ends.getOrDefault(BuildTrial.Outcome.FAILED, List.of())) {
-      if (each.isNew) {
-        counts.merge(TestFolder.Effect.ADDED, -1, Integer::sum);
-        put(each.folder, each.className, Optional.empty(), "it fails in your build");
-      } else {
-        remarks.add(each.folder.file(each.className) + ": fails in your build");
+  void run(
+      List<? extends DeliveredClass> classes,
+      Map<String, Set<String>> effects,
+      List<ModuleReport.Change> orphans,
+      Budget whole) {
+    if (whole.cancelled()) {
+      return;
+    }
+    List<? extends DeliveredClass> installable =
+        classes.stream().filter(it -> !withoutJunit.containsKey(folder(it).module())).toList();
+    try {
+      build.modules().forEach(it -> removeOrphans(new TestFolder(it), orphans));
+      List<StagedSuite> suites = new ArrayList<>();
+      for (DeliveredClass each : installable) {
+        StagedSuite suite = new StagedSuite(each, folder(each));
+        findings |= !each.files().text(true).tests().isEmpty();
+        obstacle(suite, effects.getOrDefault(suite.className, Set.of()))
+            .ifPresentOrElse(
+                why -> refuse(suite, "not installed, because " + why), () -> suites.add(suite));
       }
-      user.exitCause("exit code 1, because a suite fails in your build; see " + log);
+      transaction.run(suites, code.input().build().isEmpty(), whole);
+      suites.forEach(
+          it ->
+              count(
+                  it.folder,
+                  it.file(),
+                  it.effect,
+                  it.text().isEmpty()
+                      ? "its class has no tests now"
+                      : "delete it to get the new suite"));
+    } catch (DiagnosticException e) {
+      errors.add(e);
     }
-    int passed = ends.getOrDefault(BuildTrial.Outcome.PASSED, List.of()).size();
-    remarks.add(
-        "Passed in your build: %d of %d%s"
-            .formatted(passed, written.size(), passed == written.size() ? "." : "; see " + log));
-    if (ends.containsKey(BuildTrial.Outcome.NOT_RUN)) {
-      user.note(
-          "warning: your build has not run %d of the installed suites; see %s"
-              .formatted(ends.get(BuildTrial.Outcome.NOT_RUN).size(), log));
+    transaction.rejected.forEach(
+        (suite, why) ->
+            refuse(suite, "its suite %s, so the test folder is as it was".formatted(why)));
+    int tried = transaction.passed + transaction.rejected.size();
+    if (tried > 0) {
+      remarks.add(
+          "Passed in your build: %d of %d%s"
+              .formatted(
+                  transaction.passed,
+                  tried,
+                  transaction.passed == tried ? "." : "; see " + transaction.log));
     }
-    if (passed == written.size() && !log.toFile().delete()) {
-      DebugLog.log("cannot delete %s", log);
-    }
-    return ends.containsKey(BuildTrial.Outcome.FAILED) ? ExitStatus.OPEN : ExitStatus.DECIDED;
+    installable.forEach(it -> discountMissing(it, folder(it)));
   }
 
-  /**
-   * It exists from the first change until all suites have passed, so a later run tries them again.
-   */
-  private Path log() {
-    return options.out().resolve(LOG);
+  /** Takes their coverage from the tests that the build does not have, or does not run. */
+  static void discountMissing(DeliveredClass owner, TestFolder folder) {
+    Set<String> missing = new HashSet<>(owner.files().text(false).tests());
+    missing.removeAll(folder.runningTests(owner.files()));
+    owner.discount(missing, "is not installed where your build runs it");
   }
 
-  private void install(BuiltModule module, ProjectReport report) {
-    TestFolder folder = new TestFolder(module);
+  /** Reports the errors, which come after the results. */
+  ExitStatus finish() {
+    if (incomplete) {
+      user.exitCause(
+          "exit code 1, because some suites are not installed. They are in " + options.out());
+    }
+    return Stream.concat(withoutJunit.values().stream(), errors.stream())
+        .map(it -> user.failed("", it))
+        .reduce(incomplete ? ExitStatus.OPEN : ExitStatus.DECIDED, ExitStatus::and);
+  }
+
+  private TestFolder folder(DeliveredClass each) {
+    return new TestFolder(code.moduleOf(each.entry()).orElseThrow());
+  }
+
+  private void refuse(StagedSuite suite, String remark) {
+    remarks.add(suite.className + ": " + remark);
+    incomplete |= suite.owner.changes().isEmpty();
+  }
+
+  private void removeOrphans(TestFolder folder, List<ModuleReport.Change> kept) {
     for (String name : folder.deletedClasses()) {
-      if (report.orphanedTests().stream().noneMatch(each -> each.function().equals(name))) {
-        put(folder, name, Optional.empty(), "its class no longer exists");
-      }
-    }
-    if (withoutJunit.containsKey(module)) {
-      throw withoutJunit.get(module);
-    }
-    for (JavaCode.Entry entry : classes.getOrDefault(module, List.of())) {
-      if (!acceptsSome
-          && report.changes().stream().anyMatch(each -> each.function().equals(entry.name()))) {
-        remarks.add(
-            "%s: not installed, because its behaviour has changed; use --accept"
-                .formatted(entry.name()));
-      } else if (!done.contains(entry.name())
-          && Files.exists(options.out().resolve(entry.name()))
-          && report.failures().stream().noneMatch(each -> isAbout(each, entry))) {
-        install(folder, entry);
+      if (kept.stream().noneMatch(each -> each.function().equals(name))) {
+        count(
+            folder,
+            folder.file(name),
+            folder.put(name, Optional.empty(), Optional.empty()),
+            "its class no longer exists");
       }
     }
   }
 
-  private boolean isAbout(ProjectReport.Failure failure, JavaCode.Entry entry) {
-    return failure.file().equals(entry.name())
-        || failure.file().equals(code.fromRoot(entry.source()).toString());
-  }
-
-  private void install(TestFolder folder, JavaCode.Entry entry) {
-    Map<String, String> tests = StoredClass.tests(options.out().resolve(entry.name()));
-    String path = StoredClass.suitePath(entry.name());
-    findings |= tests.keySet().stream().anyMatch(each -> !each.equals(path));
-    Optional<String> suite = Optional.ofNullable(tests.get(path));
-    Optional<Javac.Problem> problem =
-        suite.flatMap(text -> compileError(folder.module(), entry, Map.of(path, text)));
-    problem.ifPresentOrElse(
-        each ->
-            remarks.add(
-                "%s: not installed, because it needs a library that tests have only at run time: %s"
-                    .formatted(entry.name(), each.message())),
-        () -> put(folder, entry.name(), suite, "its class has no tests now"));
-    done.add(entry.name());
+  private Optional<String> obstacle(StagedSuite suite, Set<String> effects) {
+    if (!acceptsSome && !suite.owner.changes().isEmpty()) {
+      return Optional.of("its behaviour has changed");
+    }
+    if (!effects.isEmpty() && !options.allowsEffects()) {
+      return Optional.of(
+          String.join(", and ", effects)
+              + ". Your build has no sandbox; if that is safe, pass --allow-effects");
+    }
+    return suite
+        .text()
+        .flatMap(
+            text ->
+                suite.folder.isRun(suite.className)
+                    ? compileError(
+                            suite.folder.module(),
+                            suite.owner.entry(),
+                            Map.of(StoredClass.suitePath(suite.className), text))
+                        .map(
+                            it ->
+                                "it needs a library that tests have only at run time: "
+                                    + it.message())
+                    : Optional.of(
+                        "your build would not run it; add **/*FarkasTest.* to the includes of its"
+                            + " tests"));
   }
 
   /** The trial has compiled the suite against the run-time class path, which may have more. */
@@ -235,34 +227,19 @@ final class Installation {
         .findFirst();
   }
 
-  private void put(TestFolder folder, String className, Optional<String> suite, String whyNone) {
-    TestFolder.Effect effect =
-        folder.put(
-            className,
-            suite,
-            RecordFile.read(options.out().resolve(className).resolve(ClassFiles.RECORD)));
+  private void count(TestFolder folder, Path file, TestFolder.Effect effect, String detail) {
     counts.merge(effect, 1, Integer::sum);
-    if ((effect == TestFolder.Effect.ADDED || effect == TestFolder.Effect.REPLACED)
-        && code.input().build().isEmpty()) {
-      new OutputFolder(options.out(), "", true).store(OutputFile.text(LOG, "", false));
-    }
-    Path file = folder.file(className);
     switch (effect) {
-      case ADDED, REPLACED, UNCHANGED -> {
-        folders.add(folder.module().testFolder());
-        written.add(new Written(folder, className, effect == TestFolder.Effect.ADDED));
-      }
-      case REMOVED -> remarks.add("%s: removed, because %s".formatted(file, whyNone));
+      case ADDED, REPLACED, UNCHANGED -> folders.add(folder.module().testFolder());
+      case REMOVED -> remarks.add("%s: removed, because %s".formatted(file, detail));
       case KEPT_EDITED ->
-          remarks.add(
-              "%s: kept, because it was edited; %s"
-                  .formatted(file, suite.isEmpty() ? whyNone : "delete it to get the new suite"));
+          remarks.add("%s: kept, because it was edited; %s".formatted(file, detail));
       case KEPT_FOREIGN -> remarks.add("%s: kept, because Farkas did not write it".formatted(file));
       case NONE -> {}
     }
   }
 
-  private String summary() {
+  String summary() {
     int added = counts.getOrDefault(TestFolder.Effect.ADDED, 0);
     int replaced = counts.getOrDefault(TestFolder.Effect.REPLACED, 0);
     List<String> lines = new ArrayList<>();
@@ -281,7 +258,7 @@ final class Installation {
           "The tests of findings are not installed, because they fail once the fault is fixed.");
     }
     if (added + replaced > 0) {
-      lines.addAll(build.formatAdvice());
+      lines.addAll(build.format().advice(transaction.formatted));
     }
     return lines.stream().map(Printable::line).collect(Collectors.joining("\n", "", "\n"));
   }

@@ -346,6 +346,27 @@ final class JavaCode implements AutoCloseable {
         add(name, classPath, sources);
       }
     }
+    if (only.isEmpty()) {
+      addOtherReleases(folder, sources);
+    }
+  }
+
+  /** Names the classes of a multi-release build that replace others on later JDKs. */
+  private void addOtherReleases(Path folder, List<Path> sources) {
+    Path versions = folder.resolve("META-INF/versions");
+    for (Path release : ProjectFiles.subfolders(versions)) {
+      try (ClassPath own = new ClassPath(List.of(release))) {
+        for (String name : own.classesIn(release)) {
+          String source = ClassUnit.sourceFile(own.read(name));
+          sources.stream()
+              .filter(it -> it.endsWith(source) && !sourceOfClass.containsValue(it))
+              .forEach(
+                  it ->
+                      untested.put(
+                          it, "it is compiled for later JDKs only, into META-INF/versions"));
+        }
+      }
+    }
   }
 
   private void add(String name, ClassPath classPath, List<Path> sources) {

@@ -78,17 +78,12 @@ public final class JavaJob {
       JavaProject classes = new JavaProject(code, filter, options, project, user);
       Optional<Installation> installation =
           options.install() && project.writesSuites()
-              ? Optional.of(new Installation(code, classes.chosen, options, project.policy()))
+              ? Optional.of(new Installation(code, classes.chosen, options, project.policy(), user))
               : Optional.empty();
       ProjectJob.Outcome outcome =
           input.isProject()
-              ? classes.run(
-                  whole,
-                  (entry, report) ->
-                      installation
-                          .filter(_ -> !whole.cancelled())
-                          .ifPresent(it -> it.finished(entry, report)))
-              : UnitProject.run(units(code, classes.chosen, options, user), project, user, whole);
+              ? classes.run(whole, installation)
+              : units(code, classes.chosen, options, project, installation, user, whole);
       if (input.isProject()) {
         new CommittedFolder(options.out())
             .afterRun(
@@ -102,7 +97,7 @@ public final class JavaJob {
                     .toList());
       }
       return installation
-          .map(each -> each.after(outcome, user))
+          .map(each -> new Result(outcome, each.summary(), outcome.status().and(each.finish())))
           .orElse(new Result(outcome, "", outcome.status()));
     }
   }
@@ -122,14 +117,33 @@ public final class JavaJob {
   }
 
   /** Each class that the user names gets a folder of its own, and there is no project report. */
-  private static List<UnitFolder> units(
-      JavaCode code, List<JavaCode.Entry> classes, JavaOptions options, UserInterface user) {
+  private static ProjectJob.Outcome units(
+      JavaCode code,
+      List<JavaCode.Entry> classes,
+      JavaOptions options,
+      ProjectOptions project,
+      Optional<Installation> installation,
+      UserInterface user,
+      Budget whole) {
+    List<DeliveredClass> delivered = new ArrayList<>();
     List<UnitFolder> units = new ArrayList<>();
     for (JavaCode.Entry each : classes) {
       user.status("", "reading " + each.source());
       OpenClass subject = OpenClass.of(code, each, options);
       units.add(new ClassSubject(code, subject, options, user, Optional.empty()).folder());
+      delivered.add(new DeliveredClass.Named(each, subject, options.out()));
     }
-    return units;
+    ProjectJob.Outcome outcome = UnitProject.run(units, project, user, whole);
+    outcome
+        .report()
+        .failures()
+        .forEach(failure -> delivered.removeIf(it -> it.entry().name().equals(failure.file())));
+    installation
+        .filter(_ -> !whole.cancelled())
+        .ifPresent(
+            it ->
+                it.run(
+                    delivered, FinalTrial.run(delivered, options, user, whole), List.of(), whole));
+    return outcome;
   }
 }

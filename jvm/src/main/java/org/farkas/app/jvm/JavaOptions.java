@@ -34,6 +34,7 @@ public record JavaOptions(
     boolean assertsAllCalls,
     Optional<JUnit> framework,
     boolean install,
+    boolean allowsEffects,
     Path out,
     boolean force,
     boolean allowUncontained) {

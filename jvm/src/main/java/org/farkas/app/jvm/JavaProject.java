@@ -1,12 +1,16 @@
 package org.farkas.app.jvm;
 
+import java.lang.ref.SoftReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.existing.ClassGap;
@@ -39,6 +43,7 @@ import org.farkas.jvm.run.TestPlatform;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The classes of a Maven or Gradle project, a folder or a jar, as a project run. */
 @NullMarked
@@ -60,7 +65,10 @@ final class JavaProject implements Project {
   private ExitStatus proofs = ExitStatus.DECIDED;
 
   private final ClassFingerprint fingerprints = new ClassFingerprint();
-  private BiConsumer<JavaCode.Entry, ModuleReport> finished = (_, _) -> {};
+  private List<Module> modules = List.of();
+  private Optional<Installation> installation = Optional.empty();
+  private Budget whole = Budget.ofMillis(0);
+  private @Nullable List<ModuleReport.Change> orphans;
   private Optional<ProjectTests> tests = Optional.empty();
 
   JavaProject(
@@ -77,9 +85,9 @@ final class JavaProject implements Project {
     this.chosen = choose();
   }
 
-  /** Runs all classes, and tells of each one as soon as its suite is written. */
-  ProjectJob.Outcome run(Budget whole, BiConsumer<JavaCode.Entry, ModuleReport> listener) {
-    finished = listener;
+  ProjectJob.Outcome run(Budget whole, Optional<Installation> installation) {
+    this.whole = whole;
+    this.installation = installation;
     ConflictMarkers.requireNone(options.out());
     if (project.writesSuites()) {
       new OrphanedSuites(code, options).follow(chosen, user::note);
@@ -138,16 +146,55 @@ final class JavaProject implements Project {
 
   @Override
   public List<Source> modules() {
-    return chosen.stream()
-        .map(
-            it ->
-                new JavaCode.Entry(
-                    it.name(),
-                    it.classPath(),
-                    code.fromRoot(it.source()),
-                    it.methods(),
-                    it.platform()))
-        .<Source>map(Module::new)
+    if (modules.isEmpty()) {
+      modules =
+          chosen.stream()
+              .map(
+                  it ->
+                      new JavaCode.Entry(
+                          it.name(),
+                          it.classPath(),
+                          code.fromRoot(it.source()),
+                          it.methods(),
+                          it.platform()))
+              .map(Module::new)
+              .toList();
+    }
+    return List.copyOf(modules);
+  }
+
+  @Override
+  public List<Done> confirmed(List<Done> done) {
+    if (project.onlyMeasures() || whole.cancelled()) {
+      return done;
+    }
+    List<Optional<ProjectClass>> all =
+        IntStream.range(0, done.size())
+            .mapToObj(
+                i ->
+                    done.get(i)
+                        .report()
+                        .map(
+                            it ->
+                                new ProjectClass(
+                                    Objects.requireNonNull(modules.get(i).origin),
+                                    it,
+                                    project,
+                                    user,
+                                    whole)))
+            .toList();
+    List<ProjectClass> classes = all.stream().flatMap(Optional::stream).toList();
+    Map<String, Set<String>> effects = FinalTrial.run(classes, options, user, whole);
+    if (installation.isPresent()) {
+      installation.get().run(classes, effects, orphanedTests(), whole);
+    } else if (options.install()) {
+      classes.forEach(
+          it ->
+              code.moduleOf(it.entry())
+                  .ifPresent(module -> Installation.discountMissing(it, new TestFolder(module))));
+    }
+    return IntStream.range(0, done.size())
+        .mapToObj(i -> new Done(all.get(i).map(ProjectClass::report), done.get(i).status()))
         .toList();
   }
 
@@ -176,9 +223,13 @@ final class JavaProject implements Project {
 
   @Override
   public List<ModuleReport.Change> orphanedTests() {
-    return project.onlyMeasures()
-        ? List.of()
-        : new OrphanedSuites(code, options).deleteAccepted(project, user::note);
+    if (orphans == null) {
+      orphans =
+          project.onlyMeasures()
+              ? List.of()
+              : new OrphanedSuites(code, options).deleteAccepted(project, user::note);
+    }
+    return orphans;
   }
 
   /** What a glob may match: the file, the qualified or simple name, or the package's folders. */
@@ -218,6 +269,10 @@ final class JavaProject implements Project {
     private final JavaCode.Entry entry;
     private final ClassRun run;
     private final long weight;
+    private ProjectClass.@Nullable Origin origin;
+
+    /** The final trial needs the class again, but a large project must not fill the heap. */
+    private SoftReference<@Nullable OpenClass> opened = new SoftReference<>(null);
 
     Module(JavaCode.Entry entry) {
       this.entry = entry;
@@ -250,9 +305,18 @@ final class JavaProject implements Project {
               .isEmpty();
     }
 
+    private OpenClass subject() {
+      OpenClass subject = opened.get();
+      if (subject == null) {
+        subject = tests.map(run::open).orElseGet(run::open);
+        opened = new SoftReference<>(subject);
+      }
+      return subject;
+    }
+
     @Override
     public Opened open() {
-      Optional<OpenClass> measured = tests.map(run::open);
+      Optional<OpenClass> measured = tests.map(_ -> subject());
       Path folder = options.out().resolve(entry.name());
       measured.ifPresent(each -> proofs = proofs.and(RefutedProofs.report(each, folder, user)));
       if (project.onlyMeasures()) {
@@ -274,18 +338,24 @@ final class JavaProject implements Project {
                       platform.jdk().release())
                   .toString()
               + (platform.settings().properties().isEmpty() ? "" : platform.settings().properties())
+              + (platform.settings().environment().isEmpty()
+                  ? ""
+                  : platform.settings().environment())
               + options.samples().map(Samples::hash).orElse("")
               + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
       String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();
       ClassFiles files = run.committed();
+      origin =
+          new ProjectClass.Origin(
+              entry, run, this::subject, fingerprint, Set.copyOf(files.text(false).tests()));
       boolean sameCode =
           Stream.of(false, project.policy().checks())
               .map(it -> run.withCommitted(fingerprint, files, it))
               .anyMatch(it -> before.map(ClassRun.State::fingerprint).equals(Optional.of(it)));
       // Any other class is first read where it runs, which may be another machine.
       Optional<OpenClass> subject =
-          measured.or(() -> sameCode ? Optional.of(run.open()) : Optional.empty());
+          measured.or(() -> sameCode ? Optional.of(subject()) : Optional.empty());
       if (sameCode
           && !project.policy().prune()
           && !project.force()
@@ -300,16 +370,13 @@ final class JavaProject implements Project {
       return new Portable() {
         @Override
         public Done run(SearchTime time, QueuedFile file) {
-          Done done =
-              file.call(
-                  Rank.SWEEP,
-                  () -> {
-                    try (var _ = Activity.CLASS.start()) {
-                      return run.run(subject.orElseGet(run::open), fingerprint, sameCode, file);
-                    }
-                  });
-          done.report().ifPresent(it -> finished.accept(entry, it));
-          return done;
+          return file.call(
+              Rank.SWEEP,
+              () -> {
+                try (var _ = Activity.CLASS.start()) {
+                  return run.run(subject(), fingerprint, sameCode, file);
+                }
+              });
         }
 
         @Override

@@ -51,6 +51,7 @@ public final class JavaSettings {
         settings.convert(RunOptions::assertsAllCalls),
         settings.convert(JavaSettings::framework),
         settings.get(Options.INSTALL),
+        settings.get(Options.ALLOW_EFFECTS),
         settings.get(Options.OUT),
         settings.get(Options.FORCE),
         settings.get(Options.ALLOW_UNCONTAINED));

@@ -18,13 +18,13 @@ import org.farkas.app.jvm.builds.FormatChecks;
 import org.farkas.app.jvm.builds.InactiveModules;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.MavenProject;
+import org.farkas.app.jvm.builds.MavenSettings;
 import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
-import org.farkas.jvm.run.TestSettings;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -78,10 +78,11 @@ record PluginRequest(Properties properties) {
         paths(prefix + "tests").getFirst(),
         first("jdk").map(Path::of),
         first(prefix + "surefire").map(MavenProject::runsJunitPlatform).orElse(true),
-        new TestSettings(
-            MavenProject.testProperties(
-                first(prefix + "arg-line").orElse(""), first(prefix + "surefire-xml").orElse("")),
-            first(prefix + "encoding").orElse("")));
+        MavenSettings.of(
+            first(prefix + "arg-line").orElse(""),
+            first(prefix + "surefire-xml").orElse(""),
+            first(prefix + "encoding").orElse(""),
+            0));
   }
 
   private List<Path> paths(String key) {

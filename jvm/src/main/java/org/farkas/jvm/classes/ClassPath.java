@@ -97,7 +97,7 @@ public final class ClassPath implements AutoCloseable {
               : entries.stream()
                   .filter(it -> it.endsWith("test-classes") || it.endsWith("java/test"))
                   .flatMap(it -> ProjectFiles.below(it, ".class").stream())
-                  .filter(it -> !it.toString().contains("FarkasTest"))
+                  .filter(it -> !String.valueOf(it.getFileName()).contains("Farkas"))
                   .limit(MAX_READ_TESTS)
                   .map(it -> ProjectFiles.text(it, StandardCharsets.ISO_8859_1))
                   .toList();

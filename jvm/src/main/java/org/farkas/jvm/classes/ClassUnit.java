@@ -333,6 +333,10 @@ public final class ClassUnit {
     return Math.max(MIN_RELEASE, ClassPath.release(top));
   }
 
+  public int probeCount() {
+    return probes;
+  }
+
   public String hash() {
     ContentHash hash = new ContentHash();
     parts.values().forEach(each -> hash.add(each.bytes()));

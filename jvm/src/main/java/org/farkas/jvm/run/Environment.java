@@ -34,7 +34,7 @@ public enum Environment {
     this.clockShiftMillis = clockShiftMillis;
   }
 
-  long clockShiftMillis() {
+  public long clockShiftMillis() {
     return clockShiftMillis;
   }
 

@@ -248,7 +248,7 @@ public final class Launcher {
   }
 
   /** The command for a main class of the agent on Farkas's JDK. */
-  static ProcessBuilder command(
+  ProcessBuilder command(
       List<String> options,
       List<Path> libraries,
       Class<?> main,
@@ -264,6 +264,7 @@ public final class Launcher {
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(OwnSession.of(command)).directory(folder.toFile());
     builder.environment().clear(); // no secret of the user's may end up in an assertion
+    builder.environment().putAll(platform.settings().environment());
     builder.environment().put("LC_ALL", "C.UTF-8");
     return builder;
   }

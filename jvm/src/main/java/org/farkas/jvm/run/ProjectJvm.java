@@ -222,7 +222,7 @@ public final class ProjectJvm {
             .flatMap(List::stream)
             .toList();
     ProcessBuilder command =
-        Launcher.command(
+        launcher.command(
             Stream.concat(
                     launcher.options(Environment.SEARCH, folder).stream(),
                     Launcher.OWN_JDK_OPTIONS.stream())

@@ -19,30 +19,62 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param properties the system properties of its test task
  * @param encoding of its sources; empty if it depends on the machine
+ * @param environment the variables that its test task sets
+ * @param sourceLevel the Java release of its test sources; 0 if that is not stated
+ * @param includes patterns for the test classes that it runs; none for the usual names
  */
 @NullMarked
-public record TestSettings(Map<String, String> properties, String encoding) {
-  public static final TestSettings DEFAULT = new TestSettings(Map.of(), "");
+public record TestSettings(
+    Map<String, String> properties,
+    String encoding,
+    Map<String, String> environment,
+    int sourceLevel,
+    List<String> includes,
+    List<String> excludes) {
+  public static final TestSettings DEFAULT = new TestSettings("");
 
   /** Sources without a build are UTF-8, as they are for javac. */
-  public static final TestSettings OF_SOURCES = new TestSettings(Map.of(), "UTF-8");
+  public static final TestSettings OF_SOURCES = new TestSettings("UTF-8");
 
   /** Trials vary the properties of the JVM, and no secret may end up in an assertion. */
   private static final Pattern LEFT_OUT =
       Pattern.compile(
           "(?i)(javax?|jdk|sun|com\\.sun|user|file|farkas)\\..*|.*(password|secret|token|credential|key$).*");
 
+  /** Trials vary these, or they would load code before the sandbox is set up. */
+  private static final Pattern OF_JVM =
+      Pattern.compile("(LD|LC|GLIBC|GCONV)_.*|.*JAVA.*|LANG|TZ|PATH|(BASH_)?ENV");
+
   private static final Pattern OPTION =
       Pattern.compile("(?<!\\S)-D([^\\s=]+)(?:=(?:\"([^\"]*)\"|(\\S*)))?");
 
   public TestSettings {
-    properties = new TreeMap<>(properties);
-    properties
-        .entrySet()
+    properties = usable(properties);
+    environment = usable(environment);
+    environment.keySet().removeIf(it -> OF_JVM.matcher(it).matches());
+  }
+
+  private TestSettings(String encoding) {
+    this(Map.of(), encoding, Map.of(), 0, List.of(), List.of());
+  }
+
+  private static Map<String, String> usable(Map<String, String> values) {
+    Map<String, String> kept = new TreeMap<>(values);
+    kept.entrySet()
         .removeIf(
             it ->
                 LEFT_OUT.matcher(it.getKey()).matches()
                     || it.getValue().matches("(?s).*[$@]\\{.*"));
+    return kept;
+  }
+
+  /** The release that a text such as {@code 1.7} or {@code 17} names; 0 for any other text. */
+  public static int level(String text) {
+    return text.matches("(1\\.)?\\d{1,3}") ? Integer.parseInt(text.replace("1.", "")) : 0;
+  }
+
+  public boolean allowsLambdas() {
+    return sourceLevel == 0 || sourceLevel >= 8;
   }
 
   /** The properties that the options of a JVM set. */

@@ -47,11 +47,16 @@ public final class MissingAssertions {
               """
               private static void assertIterableEquals(%1$s<?> expected, Iterable<?> actual) {
                 %1$s<Object> elements = new %2$s<>();
-                actual.forEach(elements::add);
+                %3$s
                 assertEquals(expected, elements);
               }
               """
-                  .formatted(types.of("java.util.List"), types.of("java.util.ArrayList")));
+                  .formatted(
+                      types.of("java.util.List"),
+                      types.of("java.util.ArrayList"),
+                      context.lambdas()
+                          ? "actual.forEach(elements::add);"
+                          : "for (Object each : actual) elements.add(each);"));
       default -> Optional.empty();
     };
   }

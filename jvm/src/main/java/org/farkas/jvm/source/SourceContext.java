@@ -12,4 +12,5 @@ public record SourceContext(
     TypeNames types,
     ParameterNames parameters,
     LiteralSource literals,
-    JUnit junit) {}
+    JUnit junit,
+    boolean lambdas) {}

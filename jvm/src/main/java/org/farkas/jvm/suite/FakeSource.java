@@ -35,6 +35,7 @@ final class FakeSource {
   private final ParameterNames parameters;
   private final Variables variables;
   private final CallSource calls;
+  private final boolean lambdas;
 
   FakeSource(TestCase test, SourceContext context, Variables variables, CallSource calls) {
     this.test = test;
@@ -42,10 +43,11 @@ final class FakeSource {
     this.parameters = context.parameters();
     this.variables = variables;
     this.calls = calls;
+    this.lambdas = context.lambdas();
   }
 
   String of(Step step) {
-    if (isLambda(step)) {
+    if (lambdas && isLambda(step)) {
       return lambda(step);
     }
     boolean proxy = step.operation().style() == Style.PROXY;

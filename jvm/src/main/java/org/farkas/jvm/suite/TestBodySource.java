@@ -297,7 +297,7 @@ final class TestBodySource {
         && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
       boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
       add(
-          onlyClaim && context.junit() != JUnit.JUNIT4
+          onlyClaim && context.lambdas() && context.junit() != JUnit.JUNIT4
               ? "assertDoesNotThrow(() -> " + expression + ");"
               : expression + ";",
           step);
@@ -311,7 +311,11 @@ final class TestBodySource {
 
   private String declare(Step step, String expression) {
     String name = variables.declare(step, step.id() == test.last().id());
-    add("%s %s = %s;".formatted(types.of(calls.written(step.type())), name, expression), step);
+    // Before Java 8, an anonymous class can use only final variables.
+    String modifier = context.lambdas() ? "" : "final ";
+    add(
+        "%s%s %s = %s;".formatted(modifier, types.of(calls.written(step.type())), name, expression),
+        step);
     return name;
   }
 
@@ -369,10 +373,18 @@ final class TestBodySource {
             : calls.expression(step);
     Optional<Check> message =
         checks.stream().filter(each -> each.moment() == Check.Moment.MESSAGE).findFirst();
-    add(
-        (message.isPresent() ? type + " thrown = " : "")
-            + "assertThrows(%s.class, () -> %s);".formatted(type, call),
-        step);
+    // The tests of findings are not installed.
+    if (context.lambdas() || test.fault()) {
+      add(
+          (message.isPresent() ? type + " thrown = " : "")
+              + "assertThrows(%s.class, () -> %s);".formatted(type, call),
+          step);
+    } else {
+      add(
+          "%1$s thrown = null;\ntry {\n  %2$s;\n} catch (%1$s caught) {\n  thrown = caught;\n}\nassertNotNull(thrown);"
+              .formatted(type, call),
+          step);
+    }
     message.ifPresent(
         each ->
             statements.add(

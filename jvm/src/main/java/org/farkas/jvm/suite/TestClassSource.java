@@ -120,7 +120,12 @@ final class TestClassSource {
     NamedConstants constants = new NamedConstants(catalog);
     this.context =
         new SourceContext(
-            catalog, types, parameters, new LiteralSource(types, parameters, constants), junit);
+            catalog,
+            types,
+            parameters,
+            new LiteralSource(types, parameters, constants),
+            junit,
+            platform.settings().allowsLambdas());
     // A finding is shown on its own.
     this.shared =
         new SharedSetUp(

@@ -38,6 +38,8 @@ import org.objectweb.asm.tree.ClassNode;
 @NullMarked
 public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
   private static final long FUEL = 200_000_000;
+  private static final String TEST =
+      "org/junit/(\\w+/)*((Parameterized|Repeated)?Test|TestFactory)";
   private static final Comparator<Messages.RunTest> FINDINGS_LAST =
       Comparator.comparing(each -> each.className().endsWith(Suite.FINDINGS_SUFFIX));
 
@@ -76,15 +78,9 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     if (!compiled.problems().isEmpty()) {
       return new Suite(sources, compiled.problems(), List.of());
     }
-    JUnit junit = framework(sources);
-    List<Messages.RunTest> all =
-        methods(
-            compiled.classes(), "org/junit/(\\w+/)*((Parameterized|Repeated)?Test|TestFactory)");
+    List<Messages.RunTest> enabled = enabled(compiled.classes());
     List<Messages.RunTest> disabled =
-        methods(compiled.classes(), junit.type("Disabled").replace('.', '/')).stream()
-            .filter(all::contains)
-            .toList();
-    List<Messages.RunTest> enabled = all.stream().filter(each -> !disabled.contains(each)).toList();
+        methods(compiled.classes(), TEST).stream().filter(it -> !enabled.contains(it)).toList();
     Map<String, byte[]> portable = JdkSpecificLines.without(compiled.classes(), sources);
 
     // Where the project's JDK is missing or has changed, the marked assertions are not checked.
@@ -208,23 +204,21 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
       Suite.Test test = passed.get(i);
       BitSet covered = new BitSet();
       if (runs.get(i).failure().isEmpty()) {
-        test.covered().stream()
-            .filter(
-                goal ->
-                    goals
-                        .ofUnit(goal)
-                        .filter(
-                            each ->
-                                (each.isBranch() || each.isOfSource())
-                                    && !each.probes().intersects(probes))
-                        .isEmpty())
-            .forEach(covered::set);
+        test.covered().stream().filter(goal -> !misses(goal, probes)).forEach(covered::set);
       }
       tests.set(
           tests.indexOf(test),
           new Suite.Test(
               test.className(), test.method(), test.result(), covered, runs.get(i).failure()));
     }
+  }
+
+  /** Whether a goal has probes, and a run has hit none of them. */
+  public boolean misses(int goal, BitSet probes) {
+    return goals
+        .ofUnit(goal)
+        .filter(it -> (it.isBranch() || it.isOfSource()) && !it.probes().intersects(probes))
+        .isPresent();
   }
 
   private static Messages.RunTest request(Suite.Test test) {
@@ -251,7 +245,12 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     return JUnit.usedIn(String.join("\n", sources.values()));
   }
 
-  private Javac.Output compile(Map<String, String> sources) {
+  static List<Messages.RunTest> enabled(Map<String, byte[]> classes) {
+    List<Messages.RunTest> disabled = methods(classes, "org/junit/(Ignore|jupiter/api/Disabled)");
+    return methods(classes, TEST).stream().filter(it -> !disabled.contains(it)).toList();
+  }
+
+  Javac.Output compile(Map<String, String> sources) {
     JUnit junit = framework(sources);
     List<Path> classPath = new ArrayList<>(unit.classPath().entries());
     if (!junit.isOn(unit.classPath())) {

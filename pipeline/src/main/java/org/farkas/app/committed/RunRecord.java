@@ -42,6 +42,7 @@ public record RunRecord(
           Options.CALLEES,
           Options.EXISTING,
           Options.REQUIREMENTS,
+          Options.INSTALL,
           Options.ASSERT_CALLS);
 
   /** Whether a check needs a value. Shell commands are never taken from these files. */

@@ -88,7 +88,7 @@ public record TestLink(Path file, String name, List<String> words, Set<String> r
           String path = root.relativize(file).toString();
           if (SOURCE.matcher(path).matches()
               && path.matches("(?i).*(test|spec|check).*")
-              && !path.endsWith("FarkasTest.java")
+              && !path.matches(".*\\wFarkas(Tests?|TestCase|UnitTest|Spec)?\\.java")
               && occursIn(file)) {
             linked(read(List.of(file)))
                 .forEach(

@@ -164,6 +164,11 @@ public final class Options {
   public static final Option<Boolean> INSTALL =
       toggle("install", RUN, PROJECT, JAVA, SAME_RESULTS)
           .help("Also write the suites into the Maven or Gradle project.");
+  public static final Option<Boolean> ALLOW_EFFECTS =
+      toggle("allow-effects", RUN, PROJECT, JAVA, SAME_RESULTS)
+          .help(
+              "Also install and run suites whose static initialisers or loggers use files,"
+                  + " processes or the network.");
   public static final Option<String> FORMAT =
       text("format", "NAMES", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(

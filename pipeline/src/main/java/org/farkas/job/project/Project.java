@@ -40,6 +40,11 @@ public interface Project {
     return false;
   }
 
+  /** Tries the suites of all modules together, and returns what remains of their results. */
+  default List<Done> confirmed(List<Done> done) {
+    return done;
+  }
+
   /** The modules in a fixed order. */
   List<Source> modules();
 

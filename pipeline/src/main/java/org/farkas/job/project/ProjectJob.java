@@ -77,7 +77,8 @@ public final class ProjectJob {
 
   /** Runs the project. A source that fails stops no other one. */
   public Outcome run() {
-    List<Project.Done> done = options.cluster().map(this::modulesOn).orElseGet(this::modules);
+    List<Project.Done> done =
+        project.confirmed(options.cluster().map(this::modulesOn).orElseGet(this::modules));
     Set<String> failed =
         Stream.concat(failures.stream().map(ProjectReport.Failure::file), waiting.stream())
             .collect(Collectors.toSet());

@@ -87,7 +87,10 @@ public final class Container {
           EXECVE,
           container.arena.allocateFrom(command.getFirst()).address(),
           container.strings(command),
-          container.strings(List.of("LC_ALL=" + System.getenv("LC_ALL"))));
+          container.strings(
+              System.getenv().entrySet().stream()
+                  .map(it -> it.getKey() + "=" + it.getValue())
+                  .toList()));
     }
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The build plugins that check the format of sources, and the commands that satisfy them. */
 @NullMarked
-public final class FormatChecks {
+public record FormatChecks(String program, List<String> goals) {
   /**
    * A Maven plugin.
    *
@@ -50,11 +50,9 @@ public final class FormatChecks {
   /** These only report. */
   private static final Pattern CHECK = Pattern.compile(".*:check|checkstyleTest|rat");
 
-  private FormatChecks() {}
-
-  /** The advice for a build with these plugins, each given as {@code groupId:artifactId}. */
-  public static List<String> ofMaven(Collection<String> plugins) {
-    return advice(
+  /** Those of a build with these plugins, each given as {@code groupId:artifactId}. */
+  public static FormatChecks ofMaven(Collection<String> plugins) {
+    return new FormatChecks(
         "mvn",
         MAVEN.stream()
             .flatMap(
@@ -70,8 +68,8 @@ public final class FormatChecks {
             .toList());
   }
 
-  static List<String> ofGradle(String program, Collection<String> tasks) {
-    return advice(program, GRADLE_TASKS.stream().filter(tasks::contains).toList());
+  static FormatChecks ofGradle(String program, Collection<String> tasks) {
+    return new FormatChecks(program, GRADLE_TASKS.stream().filter(tasks::contains).toList());
   }
 
   /** Farkas's own build must neither rewrite sources nor fail on a suite that is not formatted. */
@@ -81,9 +79,14 @@ public final class FormatChecks {
         .map(each -> "-D" + each + "=true");
   }
 
-  private static List<String> advice(String program, List<String> goals) {
-    String fixes =
-        goals.stream().filter(CHECK.asMatchPredicate().negate()).collect(Collectors.joining(" "));
+  /** The goals that rewrite sources. */
+  public List<String> fixes() {
+    return goals.stream().filter(CHECK.asMatchPredicate().negate()).toList();
+  }
+
+  /** What the user must run after a source file was added, and perhaps formatted. */
+  public List<String> advice(boolean formatted) {
+    String fixes = formatted ? "" : String.join(" ", fixes());
     String checks =
         goals.stream().filter(CHECK.asMatchPredicate()).collect(Collectors.joining(" "));
     List<String> advice = new ArrayList<>();

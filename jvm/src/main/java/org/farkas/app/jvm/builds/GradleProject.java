@@ -154,11 +154,19 @@ final class GradleProject {
         Optional.of(Path.of(project.path("javaHome").asText())),
         project.path("junitPlatform").asBoolean(),
         new TestSettings(
-            project
-                .path("properties")
-                .propertyStream()
-                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().asText())),
-            project.path("encoding").asText()));
+            values(project, "properties"),
+            project.path("encoding").asText(),
+            values(project, "environment"),
+            TestSettings.level(project.path("sourceLevel").asText()),
+            texts(project, "includes").toList(),
+            texts(project, "excludes").toList()));
+  }
+
+  private static Map<String, String> values(JsonNode project, String member) {
+    return project
+        .path(member)
+        .propertyStream()
+        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().asText()));
   }
 
   private static Stream<String> texts(JsonNode project, String member) {

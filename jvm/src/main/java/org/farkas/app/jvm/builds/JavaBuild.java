@@ -10,12 +10,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param modules those that the user has named, without the ones that they depend on
  * @param untested the source files that have no classes, each with the reason
- * @param formatAdvice what the user must run after adding a source file, from {@link FormatChecks}
  */
 @NullMarked
 public record JavaBuild(
     BuildTool tool,
     List<BuiltModule> modules,
     Map<Path, String> untested,
-    List<String> formatAdvice,
+    FormatChecks format,
     TestCommand tests) {}

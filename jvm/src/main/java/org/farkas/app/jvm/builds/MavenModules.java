@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
-import org.farkas.jvm.run.TestSettings;
 import org.jspecify.annotations.NullMarked;
 
 /** The modules of a project that Maven has built, in the folders that Maven names. */
@@ -74,6 +73,9 @@ final class MavenModules {
           .filter(each -> !each.isEmpty())
           .map(Path::of)
           .forEach(classPath::add);
+      if (MavenSettings.usesModulePath(pom)) {
+        ModuleServices.folder(classes, classPath).ifPresent(classPath::add);
+      }
       byClassFolder.merge(
           classes,
           new BuiltModule(
@@ -87,48 +89,9 @@ final class MavenModules {
               pom.all("build/plugins/plugin")
                   .filter(each -> each.text("artifactId").equals("maven-surefire-plugin"))
                   .allMatch(each -> MavenProject.runsJunitPlatform(each.text("version"))),
-              settings(pom)),
+              MavenSettings.of(pom)),
           MavenModules::merged);
     }
-  }
-
-  static Map<String, String> properties(String argLine, Stream<Pom> configurations) {
-    Map<String, String> properties = TestSettings.propertiesIn(argLine);
-    for (Pom each : configurations.toList()) {
-      properties.putAll(TestSettings.propertiesIn(each.text("argLine")));
-      properties.putAll(
-          TestSettings.propertiesIn(
-              each.text("properties/configurationParameters")
-                  .replaceAll("(?m)^\\s*(\\S+?)\\s*=\\s*", "-D$1=")));
-      each.all("systemProperties/property")
-          .forEach(it -> properties.put(it.text("name"), it.text("value")));
-      each.all("systemPropertyVariables")
-          .flatMap(it -> it.children().stream())
-          .forEach(it -> properties.put(it.name(), it.text()));
-    }
-    return properties;
-  }
-
-  private static TestSettings settings(Pom pom) {
-    return new TestSettings(
-        properties(pom.text("properties/argLine"), configurations(pom, "maven-surefire-plugin")),
-        configurations(pom, "maven-compiler-plugin")
-            .flatMap(it -> it.all("encoding"))
-            .map(Pom::text)
-            .findFirst()
-            .orElse(pom.text("properties/project.build.sourceEncoding")));
-  }
-
-  private static Stream<Pom> configurations(Pom pom, String plugin) {
-    return pom.all("build/plugins/plugin")
-        .filter(it -> it.text("artifactId").equals(plugin))
-        .flatMap(
-            it ->
-                Stream.concat(
-                    Stream.of(it),
-                    it.all("executions/execution")
-                        .filter(run -> run.text("id").startsWith("default-test"))))
-        .flatMap(it -> it.all("configuration"));
   }
 
   private static BuiltModule merged(BuiltModule first, BuiltModule second) {

@@ -34,11 +34,6 @@ public final class MavenProject {
     return !surefireVersion.matches("2\\.(1?\\d|2[01])(\\D.*)?");
   }
 
-  /** The system properties of tests, from the property argLine and Surefire's configuration. */
-  public static Map<String, String> testProperties(String argLine, String xml) {
-    return MavenModules.properties(argLine, Pom.parse(xml).all("configuration"));
-  }
-
   static JavaBuild build(ModuleFolder folder, BuildRun run) {
     Path pom = ProjectFiles.real(folder.path()).resolve(POM);
     Path root = reactorOf(pom);

@@ -34,4 +34,13 @@ public record TestCommand(Path root, List<String> words, Map<String, String> env
     ToolRun run = ToolRun.run(line, root, Path.of("/dev/null"), log, TIMEOUT_MILLIS);
     return new ToolRun(run.exitCode(), run.output().replaceAll("\u001b\\[[0-9;]*m", ""));
   }
+
+  /** The same with other goals and options in place of {@code test}. */
+  public TestCommand with(List<String> goals) {
+    List<String> line = new ArrayList<>(words);
+    int at = line.indexOf("test");
+    line.remove(at);
+    line.addAll(at, goals);
+    return new TestCommand(root, line, environment);
+  }
 }

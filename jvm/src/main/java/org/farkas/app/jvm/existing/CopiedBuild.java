@@ -76,7 +76,7 @@ final class CopiedBuild {
         built.tool(),
         built.modules().stream().map(this::original).toList(),
         untested,
-        built.formatAdvice(),
+        built.format(),
         new TestCommand(root, built.tests().words(), built.tests().environment()));
   }
 

@@ -19,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record InstalledSuite(String text) {
-  static final String SUFFIX = "FarkasTest";
 
   private static final String STAMP = "// Farkas replaces this file unless you edit it. Checksum ";
   private static final String MARK = "// Farkas adds tests to this file, and keeps your edits.";
@@ -34,8 +33,9 @@ public record InstalledSuite(String text) {
               + "|\\p{javaJavaIdentifierPart}+|\\S");
 
   /** Renames and stamps the generated suite of a class with this simple name. */
-  static InstalledSuite of(String simpleName, String generated, boolean hasRecord) {
-    String text = renamed(generated, simpleName + "Test", simpleName + SUFFIX);
+  static InstalledSuite of(
+      String simpleName, String installedName, String generated, boolean hasRecord) {
+    String text = renamed(generated, simpleName + "Test", installedName);
     int imports = IMPORT.matcher(text).results().mapToInt(MatchResult::end).max().orElse(0);
     return new InstalledSuite(
         text.substring(0, imports)
@@ -46,8 +46,8 @@ public record InstalledSuite(String text) {
   }
 
   /** Reverses {@link #of}. */
-  String asGenerated(String simpleName) {
-    return renamed(unstamped(), simpleName + SUFFIX, simpleName + "Test");
+  String asGenerated(String simpleName, String installedName) {
+    return renamed(unstamped(), installedName, simpleName + "Test");
   }
 
   boolean isStamped() {

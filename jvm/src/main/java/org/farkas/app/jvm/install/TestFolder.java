@@ -10,7 +10,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.committed.CommittedFolder;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.RecordFile;
@@ -40,11 +43,47 @@ public record TestFolder(BuiltModule module) {
     KEPT_FOREIGN
   }
 
-  private static final String ENDING = InstalledSuite.SUFFIX + ".java";
+  /**
+   * The qualified name of the suite of a class: its present one, or the first that the build runs.
+   */
+  public String suite(String className) {
+    List<String> names = Stream.of(SuiteName.values()).map(it -> it.of(className)).toList();
+    return Stream.concat(
+            names.stream().filter(it -> Files.exists(source(it), LinkOption.NOFOLLOW_LINKS)),
+            names.stream().filter(it -> SuiteName.isRun(it, module.settings())))
+        .findFirst()
+        .orElse(names.getFirst());
+  }
+
+  /** Whether the patterns of the build choose the suite of a class. */
+  public boolean isRun(String className) {
+    return SuiteName.isRun(suite(className), module.settings());
+  }
+
+  private Path source(String suite) {
+    return module.testFolder().resolve(suite.replace('.', '/') + ".java");
+  }
+
+  /** All files that {@link #put} may write, and the compiled suite. */
+  public List<Path> files(String className) {
+    return Stream.concat(
+            Stream.of(file(className), recordFile(className)), compiled(className).stream())
+        .toList();
+  }
+
+  /** Maven would still run it without its source, if no other test source has changed. */
+  private List<Path> compiled(String className) {
+    String name = suite(className).replace('.', '/') + ".class";
+    return Stream.concat(
+            module.classPath().stream().limit(1).filter(Files::isDirectory),
+            module.classFolders().stream().map(it -> it.resolveSibling("test-classes")))
+        .map(it -> it.resolve(name))
+        .toList();
+  }
 
   /** Where the suite of a class is installed. */
   public Path file(String className) {
-    return module.testFolder().resolve(className.replace('.', '/') + ENDING);
+    return source(suite(className));
   }
 
   /** The record lies beside the test sources, because the output folder need not be committed. */
@@ -62,7 +101,7 @@ public record TestFolder(BuiltModule module) {
         .filter(InstalledSuite::isStamped)
         .map(
             suite -> {
-              String text = suite.asGenerated(simpleName(name));
+              String text = suite.asGenerated(simpleName(name), simpleName(suite(name)));
               return own.with(
                   text,
                   suite.isUnedited()
@@ -90,28 +129,44 @@ public record TestFolder(BuiltModule module) {
                     .toList());
   }
 
+  /** The tests of a class that are installed as they are, under a name that the build runs. */
+  public Set<String> runningTests(ClassFiles own) {
+    SuiteText text = own.text(false);
+    SuiteText there =
+        installed(own)
+            .filter(_ -> isRun(own.className()))
+            .map(it -> it.text(false))
+            .orElse(SuiteText.EMPTY);
+    return there.tests().stream()
+        .filter(it -> there.stampOf(it).equals(text.stampOf(it)))
+        .collect(Collectors.toSet());
+  }
+
   /** The suites that Farkas has installed below a folder, edited or not. */
   public static List<Path> suitesBelow(Path folder) {
-    return ProjectFiles.below(folder, ENDING).stream()
+    return ProjectFiles.below(folder, ".java").stream()
+        .filter(each -> isSuite(String.valueOf(each.getFileName()).replace(".java", "")))
         .filter(each -> read(each).filter(InstalledSuite::isStamped).isPresent())
         .toList();
   }
 
   /** Whether a class has the name of an installed suite, or lies inside such a class. */
   public static boolean isSuite(String className) {
-    return (className + "$").contains(InstalledSuite.SUFFIX + "$");
+    return className.contains("Farkas")
+        && SuiteName.classOf(className.replaceFirst("(Farkas\\w*)\\$.*", "$1")).isPresent();
   }
 
   /** The classes that have an installed suite, but no longer exist. */
   public List<String> deletedClasses() {
     return suitesBelow(module.testFolder()).stream()
         .map(each -> module.testFolder().relativize(each).toString())
-        .map(each -> each.substring(0, each.length() - ENDING.length()))
+        .flatMap(
+            each -> SuiteName.classOf(each.replaceFirst("\\.java$", "").replace('/', '.')).stream())
         .filter(
             name ->
                 module.classFolders().stream()
-                    .noneMatch(folder -> Files.exists(folder.resolve(name + ".class"))))
-        .map(each -> each.replace('/', '.'))
+                    .noneMatch(
+                        folder -> Files.exists(folder.resolve(name.replace('.', '/') + ".class"))))
         .toList();
   }
 
@@ -132,7 +187,11 @@ public record TestFolder(BuiltModule module) {
         return old.isEmpty() ? Effect.NONE : remove(className);
       }
       InstalledSuite suite =
-          InstalledSuite.of(simpleName(className), generated.get(), record.isPresent());
+          InstalledSuite.of(
+              simpleName(className),
+              simpleName(suite(className)),
+              generated.get(),
+              record.isPresent());
       if (record.isPresent()) {
         OutputFolder records = new OutputFolder(recordFile(className).resolveSibling(""), "", true);
         records.store(
@@ -156,13 +215,9 @@ public record TestFolder(BuiltModule module) {
     }
   }
 
-  /** Maven would still run the compiled class if no other test source has changed. */
   private Effect remove(String className) throws IOException {
-    Files.delete(file(className));
-    Files.deleteIfExists(recordFile(className));
-    String compiled = className.replace('.', '/') + InstalledSuite.SUFFIX + ".class";
-    for (Path folder : module.classPath().stream().limit(1).filter(Files::isDirectory).toList()) {
-      Files.deleteIfExists(folder.resolve(compiled));
+    for (Path each : files(className)) {
+      Files.deleteIfExists(each);
     }
     return Effect.REMOVED;
   }

@@ -273,6 +273,13 @@ public final class KeptClass {
         .forEach(it -> again.put(again.containsKey(test) ? test + " " + again.size() : test, it));
   }
 
+  /** Removes tests from the suite. Returns the run that still has them. */
+  public Suite drop(Set<String> tests) {
+    TestClass suite = classes.getFirst();
+    tests.stream().filter(suite.text.tests()::contains).forEach(suite.removed::add);
+    return ran;
+  }
+
   /** Whether the class has committed files. */
   public boolean exists() {
     return !files.files().isEmpty();

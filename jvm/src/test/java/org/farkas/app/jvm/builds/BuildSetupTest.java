@@ -42,14 +42,15 @@ class BuildSetupTest {
   void formattersAndCheckersGetACommandEach() {
     assertThat(
             FormatChecks.ofMaven(
-                List.of(
-                    ":maven-checkstyle-plugin",
-                    "com.diffplug.spotless:spotless-maven-plugin",
-                    "com.mycila:license-maven-plugin")))
+                    List.of(
+                        ":maven-checkstyle-plugin",
+                        "com.diffplug.spotless:spotless-maven-plugin",
+                        "com.mycila:license-maven-plugin"))
+                .advice(false))
         .satisfiesExactly(
             first -> assertThat(first).endsWith("Run: mvn license:format spotless:apply"),
             second -> assertThat(second).contains("Run: mvn checkstyle:check;"));
-    assertThat(FormatChecks.ofMaven(List.of(":maven-compiler-plugin"))).isEmpty();
+    assertThat(FormatChecks.ofMaven(List.of(":maven-compiler-plugin")).advice(false)).isEmpty();
   }
 
   @Test

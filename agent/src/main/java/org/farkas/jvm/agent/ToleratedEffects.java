@@ -1,0 +1,66 @@
+package org.farkas.jvm.agent;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Records the calls that the {@link Guards} let pass in static initialisers and loggers. The
+ * container makes them harmless here, but nothing does in the user's build.
+ */
+@NullMarked
+final class ToleratedEffects {
+  private static final Pattern LOGGER =
+      Pattern.compile(
+          "(ch\\.qos\\.logback|org\\.(slf4j|apache\\.(log4j|(commons\\.)?logging)))\\..*");
+  private static final StackWalker STACK =
+      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+  private static final Set<String> SEEN = new TreeSet<>();
+
+  private ToleratedEffects() {}
+
+  /**
+   * Libraries may read their configuration. A read by the project counts, because outside the
+   * container it finds files, which the code may go on to delete.
+   */
+  static synchronized void add(String reason) {
+    List<StackWalker.StackFrame> frames = STACK.walk(Stream::toList);
+    Predicate<StackWalker.StackFrame> initialises = it -> it.getMethodName().equals("<clinit>");
+    Optional<StackWalker.StackFrame> initialiser = frames.stream().filter(initialises).findFirst();
+    List<String> ofLogger =
+        frames.stream()
+            .takeWhile(initialises.negate())
+            .filter(it -> LOGGER.matcher(it.getClassName()).matches())
+            .map(StackWalker.StackFrame::getMethodName)
+            .toList();
+    boolean counts =
+        switch (reason) {
+          case StopReasons.FILE_SYSTEM, StopReasons.SETTINGS ->
+              ofLogger.isEmpty()
+                  && initialiser
+                      .filter(it -> SubjectLoader.isOwn(it.getDeclaringClass()))
+                      .isPresent();
+          case StopReasons.NETWORK ->
+              ofLogger.stream().noneMatch(it -> it.startsWith("getLocalHost"));
+          default -> true;
+        };
+    if (counts) {
+      SEEN.add(
+          initialiser.map(it -> "the static initialiser of " + it.getClassName()).orElse("a logger")
+              + " "
+              + reason);
+    }
+  }
+
+  /** Those since the last call, each as a clause. */
+  static synchronized List<String> take() {
+    List<String> all = List.copyOf(SEEN);
+    SEEN.clear();
+    return all;
+  }
+}

@@ -1,0 +1,69 @@
+package org.farkas.app.jvm;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.farkas.base.Budget;
+import org.farkas.job.UserInterface;
+import org.farkas.jvm.run.JUnit;
+import org.farkas.jvm.trial.ModuleTrial;
+import org.farkas.jvm.trial.Suite;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs the suites of each module together. Only what passes here earns coverage. */
+@NullMarked
+final class FinalTrial {
+  private FinalTrial() {}
+
+  /** Returns, if suites are to be installed, what each would do outside the sandbox. */
+  static Map<String, Set<String>> run(
+      List<? extends DeliveredClass> classes,
+      JavaOptions options,
+      UserInterface user,
+      Budget whole) {
+    Map<List<Object>, List<DeliveredClass>> modules = new LinkedHashMap<>();
+    for (DeliveredClass each : classes) {
+      String text = String.join("\n", sources(each).values());
+      if (!text.isEmpty()) {
+        modules
+            .computeIfAbsent(
+                List.of(each.entry().classPath(), JUnit.usedIn(text)), _ -> new ArrayList<>())
+            .add(each);
+      }
+    }
+    Map<String, Set<String>> effects = new HashMap<>();
+    for (List<DeliveredClass> module : modules.values()) {
+      user.status("", "running all suites together");
+      OpenClass latest =
+          module.stream()
+              .map(DeliveredClass::subject)
+              .max(Comparator.comparingInt(it -> it.unit().release()))
+              .orElseThrow();
+      ModuleTrial trial =
+          new ModuleTrial(
+              latest.trial(),
+              module.stream()
+                  .map(it -> new ModuleTrial.Member(it.subject().unit(), sources(it)))
+                  .toList(),
+              whole);
+      user.finished("");
+      if (whole.cancelled()) {
+        break;
+      }
+      module.forEach(it -> it.confirm(trial));
+      effects.putAll(options.install() ? trial.effects() : Map.of());
+    }
+    return effects;
+  }
+
+  /** The tests of findings are no part of a suite. */
+  private static Map<String, String> sources(DeliveredClass each) {
+    Map<String, String> sources = each.files().sources();
+    sources.remove(each.entry().name().replace('.', '/') + Suite.FINDINGS_SUFFIX + ".java");
+    return sources;
+  }
+}

@@ -1,0 +1,75 @@
+package org.farkas.app.jvm;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.app.committed.RecordFile;
+import org.farkas.app.jvm.install.Backup;
+import org.farkas.app.jvm.install.TestFolder;
+import org.farkas.app.jvm.kept.ClassFiles;
+import org.farkas.base.DiagnosticException;
+import org.jspecify.annotations.NullMarked;
+
+/** A suite in its test folder that can still be taken back. */
+@NullMarked
+final class StagedSuite {
+  final DeliveredClass owner;
+  final TestFolder folder;
+  final String className;
+  TestFolder.Effect effect = TestFolder.Effect.NONE;
+
+  private final Backup backup;
+  private final Set<String> installedBefore;
+
+  StagedSuite(DeliveredClass owner, TestFolder folder) {
+    this.owner = owner;
+    this.folder = folder;
+    this.className = owner.entry().name();
+    this.backup = new Backup(folder.files(className));
+    this.installedBefore = folder.runningTests(owner.files());
+  }
+
+  Path file() {
+    return folder.file(className);
+  }
+
+  Optional<String> text() {
+    return Optional.ofNullable(owner.files().sources().get(StoredClass.suitePath(className)));
+  }
+
+  /** Writes the suite as it is now, in place of what was there before this run. */
+  void write(Path out) {
+    restore();
+    try {
+      effect =
+          folder.put(
+              className,
+              text(),
+              RecordFile.read(out.resolve(className).resolve(ClassFiles.RECORD)));
+    } catch (DiagnosticException e) {
+      backup.restore();
+      throw e;
+    }
+  }
+
+  void restore() {
+    if (isChanged() || effect == TestFolder.Effect.REMOVED) {
+      backup.restore();
+      effect = TestFolder.Effect.NONE;
+    }
+  }
+
+  boolean isChanged() {
+    return effect == TestFolder.Effect.ADDED || effect == TestFolder.Effect.REPLACED;
+  }
+
+  boolean isInstalled() {
+    return isChanged() || effect == TestFolder.Effect.UNCHANGED;
+  }
+
+  /** Drops tests, unless one of them was installed before. */
+  boolean drop(Set<String> tests, String why) {
+    return Collections.disjoint(installedBefore, tests) && owner.drop(tests, why);
+  }
+}

@@ -1,0 +1,170 @@
+package org.farkas.jvm.trial;
+
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.farkas.base.Budget;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.run.Environment;
+import org.farkas.jvm.run.Launcher;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the suites of a module together, as its build does: compiled at once, in a new JVM, and with
+ * one copy of each class. They must have the same class path and framework.
+ */
+@NullMarked
+public final class ModuleTrial {
+  private final Launcher launcher;
+  private final Messages.Setup setup;
+  private final List<Messages.RunTest> tests;
+
+  /** By class, where its probes start and end among those of all. */
+  private final Map<String, List<Integer>> ranges = new HashMap<>();
+
+  private final Map<Messages.RunTest, String> failures = new LinkedHashMap<>();
+  private final Map<String, Set<String>> effects = new HashMap<>();
+  private BitSet probes = new BitSet();
+
+  /** A class and its test sources. */
+  public record Member(ClassUnit unit, Map<String, String> sources) {}
+
+  /**
+   * Runs the tests in two opposite orders, and again without those that fail, until all pass.
+   *
+   * @param any the trial of the class with the latest release
+   */
+  public ModuleTrial(JunitTrial any, List<Member> members, Budget whole) {
+    this.launcher = any.launcher().cold().orElse(any.launcher());
+    Map<String, String> sources = new TreeMap<>();
+    members.forEach(it -> sources.putAll(it.sources()));
+    Map<String, byte[]> compiled = compiled(any, sources);
+    this.tests = JunitTrial.enabled(compiled);
+    this.setup = joined(members, compiled);
+    for (int known = -1; known < failures.size() && !tests.isEmpty() && !whole.cancelled(); ) {
+      known = failures.size();
+      List<Messages.RunTest> left = tests.stream().filter(it -> !failures.containsKey(it)).toList();
+      try (ChildJvm one = start();
+          ChildJvm other = start()) {
+        probes = run(left, one);
+        probes.and(run(left.reversed(), other));
+      }
+    }
+  }
+
+  /** A suite that does not compile is left out, and so covers nothing. */
+  private static Map<String, byte[]> compiled(JunitTrial any, Map<String, String> sources) {
+    while (!sources.isEmpty()) {
+      Javac.Output output = any.compile(sources);
+      if (!sources
+          .keySet()
+          .removeAll(
+              output.problems().stream().map(Javac.Problem::path).collect(Collectors.toSet()))) {
+        return JdkSpecificLines.without(output.classes(), sources);
+      }
+    }
+    return Map.of();
+  }
+
+  private Messages.Setup joined(List<Member> members, Map<String, byte[]> compiled) {
+    Map<String, byte[]> classes = new HashMap<>();
+    Map<String, Integer> offsets = new HashMap<>();
+    int end = 0;
+    for (Member each : members) {
+      int start = end;
+      end += each.unit().probeCount();
+      Messages.Setup own = each.unit().setup(compiled, false, 0);
+      classes.putAll(own.classes());
+      own.probeOffsets().forEach((name, offset) -> offsets.put(name, start + offset));
+      ranges.put(each.unit().name(), List.of(start, end));
+    }
+    ClassUnit first = members.getFirst().unit();
+    return new Messages.Setup(
+        first.classPath().entries().stream().map(Path::toString).toList(),
+        first.name(),
+        classes,
+        compiled,
+        offsets,
+        0,
+        List.of(),
+        Environment.EAST.clockShiftMillis());
+  }
+
+  private ChildJvm start() {
+    return new ChildJvm(launcher, Environment.EAST, setup);
+  }
+
+  private BitSet run(List<Messages.RunTest> order, ChildJvm jvm) {
+    BitSet hit = new BitSet();
+    for (Messages.RunTest test : order) {
+      Messages.Result result = run(test, jvm);
+      if (result.end() == Messages.End.RETURNED) {
+        hit.or(result.probes());
+      } else if (result.end() != Messages.End.INVALID) {
+        failures.put(
+            test,
+            new Suite.Test(test.className(), test.method(), result, new BitSet(), Optional.empty())
+                .failure());
+      }
+    }
+    return hit;
+  }
+
+  private Messages.Result run(Messages.RunTest test, ChildJvm jvm) {
+    Messages.Result result = jvm.run(test);
+    result
+        .toleratedEffects()
+        .forEach(it -> effects.computeIfAbsent(owner(test), _ -> new TreeSet<>()).add(it));
+    return result;
+  }
+
+  private static String owner(Messages.RunTest test) {
+    return test.className().replaceFirst("Test(\\$.*)?$", "");
+  }
+
+  /** By their names, why tests of a class have failed. */
+  public Map<String, String> failures(String className) {
+    Map<String, String> own = new TreeMap<>();
+    failures.forEach(
+        (test, why) -> {
+          if (owner(test).equals(className)) {
+            own.put(test.method(), why);
+          }
+        });
+    return own;
+  }
+
+  /** The probes of a class that passing tests hit in both orders. */
+  public BitSet probes(String className) {
+    List<Integer> range = Objects.requireNonNull(ranges.get(className));
+    return probes.get(range.getFirst(), range.getLast());
+  }
+
+  /**
+   * By class, what its suite would do outside the sandbox. An initialiser runs only for the first
+   * suite that needs it, so after any effect each suite runs again with fresh classes.
+   */
+  public Map<String, Set<String>> effects() {
+    if (!effects.isEmpty()) {
+      try (ChildJvm jvm = start()) {
+        for (List<Messages.RunTest> suite :
+            tests.stream().collect(Collectors.groupingBy(ModuleTrial::owner)).values()) {
+          jvm.reload();
+          suite.forEach(it -> run(it, jvm));
+        }
+      }
+    }
+    return effects;
+  }
+}
