@@ -4,6 +4,7 @@ import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -105,10 +106,18 @@ record ProjectCommand(Session session, CRunOptions options) {
     RunConfiguration configuration = options.configuration();
     check(configuration.settings());
     TerminalConsole console = session.console();
+    CommittedFolder committed = new CommittedFolder(configuration.settings().get(Options.OUT));
+    List<String> flags =
+        ProjectSources.portable(
+            options.clangFlags(),
+            ProjectFiles.real(Path.of("")),
+            ProjectFiles.real(committed.out()));
     ProjectOptions project =
         configuration.projectOptions(
-            options.criterion(), SparkArguments.cluster(configuration, console));
-    CommittedFolder committed = new CommittedFolder(project.out());
+            options.criterion(),
+            SparkArguments.cluster(configuration, console),
+            committed.omittedOptions(
+                options.path(), configuration.settings(), flags, console::note));
     committed.adviceToUntrack().filter(_ -> project.writesSuites()).ifPresent(console::note);
     ProjectJob.Outcome outcome;
     Optional<String> advice;
@@ -121,14 +130,7 @@ record ProjectCommand(Session session, CRunOptions options) {
               .reduce((one, other) -> one + "\n" + other);
       if (outcome.status() != ExitStatus.RESOURCES) {
         committed.afterRun(
-            options.path(),
-            configuration,
-            ProjectSources.portable(
-                options.clangFlags(),
-                ProjectFiles.real(Path.of("")),
-                ProjectFiles.real(project.out())),
-            Option.Language.C,
-            files.compilers());
+            outcome, options.path(), configuration, flags, Option.Language.C, files.compilers());
       }
     }
     console.print(

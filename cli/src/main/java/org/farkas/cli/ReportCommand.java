@@ -2,6 +2,7 @@ package org.farkas.cli;
 
 import java.util.List;
 import org.farkas.app.report.FormatArguments;
+import org.farkas.app.requirements.RequirementsFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cli.options.OptionSpecs;
 import org.farkas.job.ExitStatus;
@@ -33,6 +34,9 @@ final class ReportCommand extends Subcommand {
 
   @Override
   ExitStatus call() {
+    OptionSpecs.given(options)
+        .find(Options.REQUIREMENTS)
+        .ifPresent(it -> RequirementsFile.read(it, session.console()::note));
     Settings given = OptionSpecs.given(options);
     if (FormatArguments.none(given)) {
       throw DiagnosticException.user("bad-option", "--format none is for generate", "leave it out");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
@@ -14,6 +15,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.Shell;
 import org.farkas.base.json.RecordJson;
+import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
@@ -22,6 +24,9 @@ import org.farkas.job.output.Manifest;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.job.project.ProjectJob;
+import org.farkas.report.ProjectReport;
+import org.farkas.report.coverage.Printable;
 import org.farkas.report.json.ProjectJson;
 import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
@@ -161,11 +166,54 @@ public record CommittedFolder(Path out) {
   }
 
   /**
+   * Names the stored options that a run of {@code generate} was not given. Returns those of them
+   * that can change how the code behaves.
+   *
+   * @param flags for clang, with paths from the output folder
+   */
+  public List<String> omittedOptions(
+      Path path, Settings all, List<String> flags, Consumer<String> notes) {
+    Optional<RunRecord> stored = stored().filter(_ -> generates(all));
+    if (stored.isEmpty()) {
+      return List.of();
+    }
+    RunRecord now = RunRecord.of(out, path, all.filter(RunRecord::isCommitted), flags);
+    List<String> missing = stored.get().missingIn(now, out);
+    if (!missing.isEmpty()) {
+      notes.accept(
+          Printable.line(
+              "warning: this run lacks options that are stored in %s. To keep them, add: %s"
+                  .formatted(out, String.join(" ", missing))));
+    }
+    return stored.get().missingIn(now.withChecksOf(stored.get()), out);
+  }
+
+  private Optional<RunRecord> stored() {
+    return RecordJson.read(out.resolve(Manifest.OPTIONS_FILE), RunRecord.class);
+  }
+
+  private static boolean generates(Settings all) {
+    return !all.get(Options.ONLY_CHECK) && !all.get(Options.ONLY_MEASURE);
+  }
+
+  /** A run that fails keeps the stored options, as far as its suites allow that. */
+  private RunRecord replacing(RunRecord before, RunRecord now, ProjectJob.Outcome outcome) {
+    ProjectReport report = outcome.report();
+    boolean keptSuites =
+        !report.changes().isEmpty() || !report.failures().isEmpty() || report.interrupted();
+    return keptSuites && !report.omittedOptions().isEmpty()
+        ? before
+        : (outcome.status() == ExitStatus.DECIDED ? now : now.withChecksOf(before))
+            .widenedBy(before, out);
+  }
+
+  /**
    * Records a run, and tells Git what to ignore.
    *
    * @param flags for clang, with paths from the output folder
    */
   public void afterRun(
+      ProjectJob.Outcome outcome,
       Path path,
       RunConfiguration configuration,
       List<String> flags,
@@ -176,13 +224,10 @@ public record CommittedFolder(Path out) {
     }
     Settings all = configuration.settings();
     OutputFolder folder = new OutputFolder(out, "", true);
-    if (!all.get(Options.ONLY_CHECK) && !all.get(Options.ONLY_MEASURE)) {
+    if (generates(all)) {
       RunRecord now =
           RunRecord.of(out, path, configuration.given().filter(RunRecord::isCommitted), flags);
-      RunRecord whole =
-          RecordJson.read(out.resolve(Manifest.OPTIONS_FILE), RunRecord.class)
-              .map(it -> now.widenedBy(it, out))
-              .orElse(now);
+      RunRecord whole = stored().map(it -> replacing(it, now, outcome)).orElse(now);
       folder.store(OutputFile.text(Manifest.OPTIONS_FILE, RecordJson.write(whole), false));
       append(ATTRIBUTES.path(), new String(ATTRIBUTES.content(), StandardCharsets.UTF_8));
       append(ATTRIBUTES.path(), MERGE_DRIVER);
@@ -201,10 +246,7 @@ public record CommittedFolder(Path out) {
                     Options.declared().contains(it.option())
                         && !List.of(Options.SPARK, Options.SPARK_CONF, Options.JOBS, Options.OUT)
                             .contains(it.option()))
-            .map(
-                it ->
-                    Shell.word(
-                        it.option().flag() + (it.text().equals("true") ? "" : "=" + it.text())))
+            .map(RunRecord::argument)
             .toList();
     folder.store(
         OutputFile.text(

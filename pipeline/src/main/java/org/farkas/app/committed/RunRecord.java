@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.Shell;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Setting;
@@ -42,8 +44,16 @@ public record RunRecord(
           Options.CALLEES,
           Options.EXISTING,
           Options.REQUIREMENTS,
+          Options.REQUIRE,
+          Options.REQUIRE_EXISTING,
           Options.INSTALL,
           Options.ASSERT_CALLS);
+
+  /** These judge or place the suites, and change none. */
+  private static final Set<String> OF_CHECKS =
+      Stream.of(Options.REQUIRE, Options.REQUIRE_EXISTING, Options.REQUIREMENTS, Options.INSTALL)
+          .map(Option::name)
+          .collect(Collectors.toSet());
 
   /** Whether a check needs a value. Shell commands are never taken from these files. */
   static boolean isCommitted(Setting setting) {
@@ -82,6 +92,51 @@ public record RunRecord(
                                     ? each
                                     : relative.apply(each))));
     return new RunRecord(FORMAT, relative.apply(path.toString()), options, flags);
+  }
+
+  /** The arguments that another record lacks, as the user would type them. */
+  List<String> missingIn(RunRecord other, Path out) {
+    Map<String, List<String>> missing = new TreeMap<>(options);
+    missing.replaceAll(
+        (name, texts) ->
+            texts.stream()
+                .filter(
+                    it ->
+                        !it.equals("false")
+                            && !other.options.getOrDefault(name, List.of()).contains(it))
+                .toList());
+    missing
+        .keySet()
+        .removeIf(
+            it ->
+                other.options.containsKey(it)
+                    && (OF_CHECKS.contains(it) || it.equals(Options.INCLUDE.name())));
+    Stream<String> ofClang =
+        other.flags.containsAll(flags)
+            ? Stream.empty()
+            : Stream.concat(
+                Stream.of("--"),
+                flags.stream()
+                    .map(
+                        it -> it.matches("-I[^/].*") ? "-I" + resolved(out, it.substring(2)) : it));
+    return Stream.concat(
+            new RunRecord(format, path, missing, flags)
+                .settings(out, _ -> true).entries().stream().map(RunRecord::argument),
+            ofClang.map(Shell::word))
+        .toList();
+  }
+
+  static String argument(Setting setting) {
+    return Shell.word(
+        setting.option().flag() + (setting.text().equals("true") ? "" : "=" + setting.text()));
+  }
+
+  /** The same with those options of another record that change no suite, where it has none. */
+  RunRecord withChecksOf(RunRecord other) {
+    Map<String, List<String>> all = new TreeMap<>(other.options);
+    all.keySet().retainAll(OF_CHECKS);
+    all.putAll(options);
+    return new RunRecord(format, path, all, flags);
   }
 
   /** A run of some files must not make later checks skip the others. */

@@ -114,8 +114,14 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
    * @param criterion the names of the criteria, with the required ones
    */
   public ProjectOptions projectOptions(String criterion, Optional<Supplier<Cluster>> cluster) {
+    return projectOptions(criterion, cluster, List.of());
+  }
+
+  /** The same for a run that lacks some options of its committed suites. */
+  public ProjectOptions projectOptions(
+      String criterion, Optional<Supplier<Cluster>> cluster, List<String> omitted) {
     return options(
-        criterion, Runtime.getRuntime().availableProcessors(), justifications(), cluster);
+        criterion, Runtime.getRuntime().availableProcessors(), justifications(), cluster, omitted);
   }
 
   /**
@@ -145,7 +151,8 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
     }
     boolean required = settings().has(Options.REQUIRE);
     return ignoring(List.of(Options.EXISTING))
-        .options(criterion, 1, required ? justifications() : List.of(), Optional.empty());
+        .options(
+            criterion, 1, required ? justifications() : List.of(), Optional.empty(), List.of());
   }
 
   private List<Justification> justifications() {
@@ -156,7 +163,8 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
       String criterion,
       int defaultJobs,
       List<Justification> justifications,
-      Optional<Supplier<Cluster>> cluster) {
+      Optional<Supplier<Cluster>> cluster,
+      List<String> omitted) {
     return settings()
         .convert(
             all ->
@@ -169,7 +177,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
                     all.find(Options.TOTAL_BUDGET).orElse(0L),
                     RunOptions.jobs(all, defaultJobs),
                     all.get(Options.DETERMINISTIC),
-                    SuitePolicy.of(all),
+                    SuitePolicy.of(all, omitted),
                     all.get(Options.FORCE) && !all.get(Options.ONLY_CHECK),
                     RunOptions.requirements(all),
                     justifications,

@@ -65,7 +65,7 @@ public final class FormatArguments {
       UserInterface console,
       Consumer<String> out) {
     Set<ReportFormat> formats = settings.convert(FormatArguments::formats);
-    settings.find(Options.REQUIREMENTS).ifPresent(RequirementsFile::read);
+    settings.find(Options.REQUIREMENTS).ifPresent(it -> RequirementsFile.read(it, console::note));
     ExitStatus status = generate.get();
     // What a campaign lacks is on other machines.
     if (!none(settings) && (status != ExitStatus.RESOURCES || settings.has(Options.SPARK))) {

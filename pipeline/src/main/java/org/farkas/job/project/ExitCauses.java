@@ -34,6 +34,20 @@ final class ExitCauses {
     if (!report.changes().stream().allMatch(ModuleReport.Change::compared)) {
       causes.add("some tests are missing or cannot be run");
     }
+    if (!report.changes().isEmpty()) {
+      adviseOnChanges();
+    }
+    if (pathsMissing) {
+      causes.add("the search for paths is incomplete");
+    }
+  }
+
+  private void adviseOnChanges() {
+    if (!report.omittedOptions().isEmpty()) {
+      advice.add(
+          "Run it again with the stored options: " + String.join(" ", report.omittedOptions()));
+      return;
+    }
     if (report.changes().stream().anyMatch(ModuleReport.Change::edited)) {
       advice.add(
           "Edited tests are yours to fix; --accept --force would discard all edits, also"
@@ -44,9 +58,6 @@ final class ExitCauses {
           checks
               ? "If the change is intended, run farkas generate."
               : "If the change is intended, use --accept.");
-    }
-    if (pathsMissing) {
-      causes.add("the search for paths is incomplete");
     }
   }
 

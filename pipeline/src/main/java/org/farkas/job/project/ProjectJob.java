@@ -113,7 +113,8 @@ public final class ProjectJob {
             whole.cancelled(),
             project.measurement().map(each -> each.run(options.onlyMeasures())),
             project.orphanedTests(),
-            project.build());
+            project.build(),
+            options.policy().omittedOptions());
     if (!options.policy().acceptOnly().isEmpty() && !report.changes().isEmpty()) {
       user.note(
           "--accept-only %s does not accept the tests listed below"

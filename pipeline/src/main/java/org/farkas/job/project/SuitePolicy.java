@@ -13,20 +13,27 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param acceptOnly patterns for the names of tests and functions; they limit {@code accept}
  * @param checks whether it is {@code farkas check}, which changes no suite
+ * @param omittedOptions the stored ones that the run lacks, which may be why tests fail
  */
 @NullMarked
-public record SuitePolicy(boolean accept, List<String> acceptOnly, boolean prune, boolean checks) {
-  public static final SuitePolicy KEEP = new SuitePolicy(false, List.of(), false, false);
+public record SuitePolicy(
+    boolean accept,
+    List<String> acceptOnly,
+    boolean prune,
+    boolean checks,
+    List<String> omittedOptions) {
+  public static final SuitePolicy KEEP = new SuitePolicy(false, List.of(), false, false, List.of());
 
-  public static SuitePolicy of(Settings settings) {
+  public static SuitePolicy of(Settings settings, List<String> omittedOptions) {
     List<String> patterns = settings.all(Options.ACCEPT_ONLY);
     return settings.get(Options.ONLY_CHECK)
-        ? new SuitePolicy(false, List.of(), false, true)
+        ? new SuitePolicy(false, List.of(), false, true, omittedOptions)
         : new SuitePolicy(
             settings.get(Options.ACCEPT) && patterns.isEmpty(),
             patterns,
             settings.get(Options.PRUNE),
-            false);
+            false,
+            omittedOptions);
   }
 
   /** Whether a generated test may be rewritten or dropped. It may be known by further names. */

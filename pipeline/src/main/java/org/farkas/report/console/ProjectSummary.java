@@ -235,12 +235,20 @@ public final class ProjectSummary {
       line(Summary.unlikelyFaults(unlikely.size(), "project.json") + ", or pass --all-findings");
     }
     list(
-        style.attention("Changed behaviour") + " (--accept rewrites the expectations)",
+        style.attention("Changed behaviour") + remedy("--accept rewrites the expectations"),
         changes(true));
     list(
         style.attention("Cannot compare")
-            + " (generate adapts these tests if it can; --accept drops the rest)",
+            + remedy("generate adapts these tests if it can; --accept drops the rest"),
         changes(false));
+  }
+
+  private String remedy(String usual) {
+    return " (%s)"
+        .formatted(
+            report.omittedOptions().isEmpty()
+                ? usual
+                : "the suites were generated with other options");
   }
 
   private List<String> changes(boolean compared) {

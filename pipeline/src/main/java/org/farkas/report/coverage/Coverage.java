@@ -42,7 +42,12 @@ public record Coverage(
       String unit, String file, String version, String options, String flags, int tests) {}
 
   /** A requirement, a file that could not be tested, or a test whose result has changed. */
-  public record Check(String name, boolean passed, String message) {}
+  public record Check(String name, boolean passed, String message) {
+    /** On a page, the word "requirement" is kept for those of the user's table. */
+    public String title() {
+      return name.replaceFirst("^requirement ", "coverage threshold ");
+    }
+  }
 
   public Stream<TargetResult> targets() {
     return files.stream().flatMap(FileCoverage::targets);

@@ -56,4 +56,14 @@ public record Traceability(List<Requirement> requirements, List<LinkedTest> unli
   public int unlinkedCount() {
     return unlinked.size();
   }
+
+  /** How many requirements have no test, or one that has not passed; empty if none. */
+  public String shortfall() {
+    long count = requirements.stream().filter(it -> !it.passed()).count();
+    return count == 0 ? "" : "%d of %d".formatted(count, requirements.size());
+  }
+
+  public boolean complete() {
+    return shortfall().isEmpty();
+  }
 }

@@ -13,6 +13,7 @@ import org.farkas.app.delivery.ModuleState;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Criterion;
+import org.farkas.frontend.clang.EmittedFunctions;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
@@ -116,7 +117,7 @@ record ModuleSurvey(
                     definition(
                         each, placed.apply(each.where()), program, helpers, options.criterion()))
             .toList(),
-        program.unmarked().stream()
+        Stream.concat(program.unmarked().stream(), EmittedFunctions.missingIn(program).stream())
             .map(
                 code ->
                     new Unmarked(

@@ -225,8 +225,12 @@ final class CompilerReading {
   }
 
   private List<String> preprocessorFlags() {
+    return preprocessorFlags(sources.flags());
+  }
+
+  static List<String> preprocessorFlags(ClangFlags all) {
     List<String> flags = new ArrayList<>();
-    for (Iterator<String> rest = sources.flags().forSuites().iterator(); rest.hasNext(); ) {
+    for (Iterator<String> rest = all.forSuites().iterator(); rest.hasNext(); ) {
       String flag = rest.next();
       List<String> whole =
           ClangFlags.takesValue(flag) && rest.hasNext()

@@ -59,6 +59,7 @@ public final class LibraryModels {
           "formatting.c",
           "sorting.c",
           "jumps.c",
+          "once.c",
           "doubles.c",
           "singles.c",
           "long_doubles.c",

@@ -8,7 +8,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Functions of C and POSIX that write only through their arguments. They keep no pointer, call no
- * function of the program, and do not synchronise with other threads.
+ * function of the program, and do not synchronise with other threads. Those that write or flush a
+ * file are not among them, because the program may have mapped it.
  */
 @NullMarked
 final class SelfContainedFunctions {
@@ -21,15 +22,15 @@ final class SelfContainedFunctions {
               "(str|wcs)to(u?ll?|[iu]max|f|l?d)|isw?(alnum|alpha|digit|lower|upper|space|print)",
               "tow?(lower|upper)|v?sn?printf|[hn]to[nh][sl]|inet_(pton|ntop|addr)",
               "s?rand(_r|om)?|[dln]rand48|getenv|time|clock(_gettime)?|gettimeofday|gmtime(_r)?",
-              "f(open|close|seeko?|tello?|eof|error|ileno)|rewind|clearerr|remove|rename",
-              "open|close|write|lseek|[fl]?stat|unlink|access|getpid"));
+              "f(open|tello?|eof|error|ileno)|clearerr|remove|rename",
+              "open|close|lseek|[fl]?stat|unlink|access|getpid"));
 
   private SelfContainedFunctions() {}
 
   /** Whether a function without a body is one. */
   static boolean contains(String name, SourceModel source) {
     if (LibraryModels.treatment(name) != LibraryModels.Treatment.STUB) {
-      return true;
+      return !name.matches("f(write|flush)(_unlocked)?");
     }
     return source
         .function(name)

@@ -406,6 +406,9 @@ int _setjmp(void *environment);
 int sigsetjmp(void *environment, int saves_signals);
 int __sigsetjmp(void *environment, int saves_signals);
 
+/* once.c */
+int pthread_once(int *control, void (*routine)(void));
+
 /* verifier.c */
 void __VERIFIER_assume(int condition);
 

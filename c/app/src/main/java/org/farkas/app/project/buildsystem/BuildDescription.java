@@ -1,7 +1,9 @@
 package org.farkas.app.project.buildsystem;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.app.project.sources.SourceFile;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
  * @param compilations with absolute paths in the project; a file may have several
  * @param problem why files may be missing
  * @param others the project's other builds, each as the argument that chooses it
+ * @param products by target, a text that changes with what it links and with the sources that
+ *     Farkas does not read; and a key for each of its other sources. Empty if the build does not
+ *     say.
  */
 @NullMarked
 public record BuildDescription(
@@ -19,7 +24,14 @@ public record BuildDescription(
     String taken,
     List<SourceFile> compilations,
     Optional<Problem> problem,
-    List<String> others) {
+    List<String> others,
+    Map<String, String> products) {
+  /** Stands between a target and its source in a key of {@link #products}. */
+  public static final String COMPILES = "\0";
+
+  /** Stands in a text of {@link #products} for a source that only a full build makes. */
+  public static final String NOT_GENERATED = "(not generated)";
+
   /** Where a description comes from. */
   public enum Origin {
     /** The project has no build that Farkas knows. */
@@ -44,16 +56,26 @@ public record BuildDescription(
   public record Problem(String cause, String advice) {}
 
   static BuildDescription of(Origin origin, String taken, List<SourceFile> compilations) {
-    return new BuildDescription(origin, taken, compilations, Optional.empty(), List.of());
+    return new BuildDescription(origin, taken, compilations, Optional.empty(), List.of(), Map.of());
   }
 
   public BuildDescription failing(String cause, String advice) {
     return new BuildDescription(
-        origin, taken, compilations, Optional.of(new Problem(cause, advice)), others);
+        origin, taken, compilations, Optional.of(new Problem(cause, advice)), others, products);
   }
 
   BuildDescription besides(List<String> builds) {
-    return new BuildDescription(origin, taken, compilations, problem, builds);
+    return new BuildDescription(
+        origin,
+        taken,
+        compilations,
+        problem,
+        Stream.concat(others.stream(), builds.stream()).toList(),
+        products);
+  }
+
+  BuildDescription making(Map<String, String> made) {
+    return new BuildDescription(origin, taken, compilations, problem, others, made);
   }
 
   /** Whether the files that it does not name are known to be no part of the build. */

@@ -124,4 +124,17 @@ final class CMakeBuild extends ConfiguredBuild {
     return "Install what it needs, or give it options with %s--cmake-arg=-DNAME=VALUE."
         .formatted(preset.isEmpty() ? "" : option() + " ");
   }
+
+  @Override
+  BuildDescription completed(BuildDescription found, BuildWorkspace workspace, Path build) {
+    CMakeTargets targets = new CMakeTargets(build);
+    return found
+        .making(targets.products(workspace.sources().resolve(folder)))
+        .besides(
+            targets.otherConfigurations.stream()
+                .map(
+                    it ->
+                        "%s --cmake-arg=-D%s=%s".formatted(option(), CMakeTargets.DEFAULT_TYPE, it))
+                .toList());
+  }
 }

@@ -3,6 +3,7 @@ package org.farkas.app.project.buildsystem;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.source.language.FileKind;
@@ -22,14 +25,15 @@ import org.jspecify.annotations.NullMarked;
 /** The targets of a configured build, from the code model of CMake's File API. */
 @NullMarked
 final class CMakeTargets {
+  static final String DEFAULT_TYPE = "CMAKE_DEFAULT_BUILD_TYPE";
   private static final String API = ".cmake/api/v1";
 
   private final Path build;
   private final Map<String, JsonNode> byId = new LinkedHashMap<>();
   private final Map<String, BuildTarget> byName = new HashMap<>();
 
-  /** A generator with several configurations lists each file once for each; the first counts. */
-  private final List<String> laterConfigurations = new ArrayList<>();
+  /** A generator with several configurations lists each file once for each; the default counts. */
+  final List<String> otherConfigurations = new ArrayList<>();
 
   /** Makes CMake write the code model when it configures a folder. */
   static void request(Path build) throws IOException {
@@ -49,11 +53,24 @@ final class CMakeTargets {
     JsonNode configurations =
         RecordJson.tree(reply.resolve(index.at("/reply/codemodel-v2/jsonFile").asText()))
             .path("configurations");
+    List<String> cache =
+        ProjectFiles.text(build.resolve("CMakeCache.txt"), StandardCharsets.UTF_8)
+            .lines()
+            .filter(it -> it.startsWith(DEFAULT_TYPE + ":"))
+            .toList();
+    JsonNode chosen =
+        configurations
+            .valueStream()
+            .filter(
+                it ->
+                    cache.stream().anyMatch(line -> line.endsWith("=" + it.path("name").asText())))
+            .findFirst()
+            .orElse(configurations.path(0));
     configurations
         .valueStream()
-        .skip(1)
-        .forEach(it -> laterConfigurations.add(it.path("name").asText()));
-    for (JsonNode each : configurations.path(0).path("targets")) {
+        .filter(it -> !it.equals(chosen))
+        .forEach(it -> otherConfigurations.add(it.path("name").asText()));
+    for (JsonNode each : chosen.path("targets")) {
       JsonNode target = RecordJson.tree(reply.resolve(each.path("jsonFile").asText()));
       byId.put(target.path("id").asText(), target);
       byName.put(target.path("name").asText(), classified(target));
@@ -73,9 +90,9 @@ final class CMakeTargets {
         : BuildTarget.ofProgram(name);
   }
 
-  /** The target of an object file; empty if it belongs to a later configuration. */
+  /** The target of an object file; empty if it belongs to another configuration. */
   Optional<BuildTarget> of(String object) {
-    return laterConfigurations.stream().anyMatch(each -> object.contains(".dir/" + each + "/"))
+    return otherConfigurations.stream().anyMatch(each -> object.contains(".dir/" + each + "/"))
         ? Optional.empty()
         : Optional.of(
             byName.getOrDefault(BuildTarget.nameIn(object), BuildTarget.ofObject(object)));
@@ -100,6 +117,39 @@ final class CMakeTargets {
       }
     }
     return names;
+  }
+
+  /** See {@link BuildDescription#products}. */
+  Map<String, String> products(Path sources) {
+    Map<String, String> facts = new TreeMap<>();
+    for (JsonNode target : byId.values()) {
+      if (!target.has("compileGroups") || !classified(target).isProduct()) {
+        continue;
+      }
+      String name = target.path("name").asText();
+      List<String> parts = new ArrayList<>(target.path("link").findValuesAsText("fragment"));
+      parts.removeIf(it -> it.isEmpty() || it.matches("(-W[^, ]+ *)+"));
+      parts.add(target.path("type").asText());
+      target.path("dependencies").findValuesAsText("id").stream().sorted().forEach(parts::add);
+      for (JsonNode source : target.path("sources")) {
+        Path file = sources.resolve(source.path("path").asText());
+        if (FileKind.SOURCE.has(file) && !file.startsWith(build) && Files.exists(file)) {
+          facts.put(name + BuildDescription.COMPILES + sources.relativize(file), "");
+        } else if (source.has("compileGroupIndex") && !file.toString().contains("/CMakeFiles/")) {
+          JsonNode group =
+              target.path("compileGroups").path(source.path("compileGroupIndex").asInt());
+          parts.add(
+              file + " " + group.findValuesAsText("fragment") + group.findValuesAsText("define"));
+          parts.add(
+              !Files.exists(file)
+                  ? BuildDescription.NOT_GENERATED
+                  : file.startsWith(build) ? ContentHash.ofFile(file) : "");
+        }
+      }
+      facts.put(
+          name, parts.toString().replace(build.toString(), "").replace(sources.toString(), ""));
+    }
+    return facts;
   }
 
   private static boolean isMissingHeader(JsonNode source) {

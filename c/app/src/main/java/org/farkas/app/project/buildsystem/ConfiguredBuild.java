@@ -47,6 +47,11 @@ abstract class ConfiguredBuild implements BuildSystem {
   /** Builds the headers that are still missing, and reads the compilations. */
   abstract List<SourceFile> read(BuildWorkspace workspace, Path build) throws IOException;
 
+  /** Adds what else a configured folder tells. */
+  BuildDescription completed(BuildDescription found, BuildWorkspace workspace, Path build) {
+    return found;
+  }
+
   /** What to do if it fails. */
   abstract String advice();
 
@@ -64,7 +69,10 @@ abstract class ConfiguredBuild implements BuildSystem {
       List<String> command = new ArrayList<>(configuring(workspace, build));
       command.addAll(arguments);
       if (workspace.run(command, Map.of())) {
-        return BuildDescription.of(origin, shown(arguments), inProject(workspace, build));
+        return completed(
+            BuildDescription.of(origin, shown(arguments), inProject(workspace, build)),
+            workspace,
+            build);
       }
       List<String> fewer = withoutOptionalParts(workspace.home.resolve(folder));
       if (workspace.needsCopy()) {

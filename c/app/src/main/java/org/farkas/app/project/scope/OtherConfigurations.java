@@ -21,6 +21,7 @@ import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ShortList;
 import org.farkas.frontend.clang.ConfiguredText;
+import org.farkas.frontend.clang.driver.NotModelled;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
@@ -63,6 +64,12 @@ public final class OtherConfigurations {
       distinct.put(complete.apply(relevant(tested.flags())), compilations.getFirst());
     } catch (DiagnosticException _) {
       return List.of(); // its module reports that
+    }
+    if (tested.flags().contains(NotModelled.UNITY)) {
+      return List.of(
+          Untested.ofFile(
+              tested.file().toString(),
+              "its code in the unity build, where earlier files define other macros"));
     }
     try {
       for (SourceFile each : compilations) {

@@ -105,11 +105,17 @@ public final class CompilationDatabase {
       }
       command.compilerFile().ifPresent(InstalledCompilers::trust);
       List<String> flags = new LazyFlags(() -> flags(command, Language.of(file), number));
-      for (Path source : GeneratedSources.sourcesOf(file, directory)) {
+      List<Path> sources = GeneratedSources.sourcesOf(file, directory);
+      UnitySource unity = new UnitySource(file, directory, flags);
+      for (Path source : sources) {
         Path real =
             realFolder(source.normalize().resolveSibling(".")).resolve(source.getFileName());
         if (FileKind.SOURCE.has(real)) {
-          files.add(new SourceFile(real, directory, flags, target.get()));
+          List<String> own =
+              source.equals(sources.getFirst())
+                  ? flags
+                  : new LazyFlags(() -> unity.flagsOf(source));
+          files.add(new SourceFile(real, directory, own, target.get()));
         } else {
           others.add(real);
         }

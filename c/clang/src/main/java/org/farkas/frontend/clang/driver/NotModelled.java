@@ -18,6 +18,9 @@ public final class NotModelled {
   private static final String FLAG = "--unknown-flag=";
   private static final String CONFIGURATION = "--other-configuration";
 
+  /** Marks a file that has other code inside its unity source. */
+  public static final String UNITY = CONFIGURATION + "=unity";
+
   /** Marks flags that no build has confirmed. Proofs are still made, and name this. */
   public static final String GUESSED = "--guessed-flags";
 
@@ -75,7 +78,7 @@ public final class NotModelled {
 
   /** Why the marks allow no proofs. */
   static Optional<String> proofObstacle(List<String> flags) {
-    if (flags.contains(CONFIGURATION)) {
+    if (flags.contains(CONFIGURATION) || flags.contains(UNITY)) {
       return Optional.of("the build also compiles the file to other code");
     }
     Optional<String> flag = flags.stream().filter(each -> each.startsWith(FLAG)).findFirst();
