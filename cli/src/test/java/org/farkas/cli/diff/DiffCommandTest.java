@@ -205,8 +205,8 @@ class DiffCommandTest extends DiffFixture {
     assertThat(verdicts())
         .isEqualTo(
             Map.of(
-                "limit", "result", "unused", "result", "over", "result", "sign", "same", "gone",
-                "removed"));
+                "LIMIT", "open", "limit", "result", "unused", "result", "over", "result", "sign",
+                "same", "gone", "removed"));
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
   }
 

@@ -116,7 +116,7 @@ class JavaBuildsTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void suitesFollowThePropertiesOfTheBuildAndAreRemovedIfTheyFailThere() throws Exception {
+  void suitesFollowThePropertiesOfTheBuildAndItsEnvironment() throws Exception {
     reactor();
     edit(
         "pom.xml",
@@ -130,14 +130,11 @@ class JavaBuildsTest extends ProjectFixture {
         "package t; class Other { boolean isSet() { return new"
             + " ProcessBuilder().environment().containsKey(\"HEIGHT\"); } }");
 
-    assertThat(run(root().resolve("app"), "--install", "--budget=1s")).as(said()).isEqualTo(1);
+    assertThat(run(root().resolve("app"), "--install", "--budget=1s")).as(said()).isZero();
 
     assertThat(text(INSTALLED)).contains("assertEquals(9, ");
-    assertThat(said())
-        .contains(
-            "Passed in your build: 1 of 2",
-            "OtherFarkasTest.java: removed, because it fails in your build");
-    assertThat(root().resolve("app/src/test/java/t/OtherFarkasTest.java")).doesNotExist();
+    assertThat(said()).contains("Passed in your build: 2 of 2");
+    assertThat(text("app/src/test/java/t/OtherFarkasTest.java")).contains("assertTrue(");
   }
 
   @Test
@@ -204,12 +201,14 @@ class JavaBuildsTest extends ProjectFixture {
           testRuntimeOnly 'org.junit.platform:junit-platform-launcher'
         }
         test { useJUnitPlatform() }
-        tasks.register('spotlessApply')
+        tasks.register('spotlessApply') { doLast { fileTree(rootDir).include('**/*.java').each { it << '// tidy' } } }
         """);
 
     assertThat(install("app")).as(said()).isZero();
 
-    assertThat(said()).contains("./gradlew does not start", "Run: gradle spotlessApply");
+    assertThat(said()).contains("./gradlew does not start");
+    assertThat(text(INSTALLED)).endsWith("// tidy");
+    assertThat(text("app/src/main/java/t/App.java")).doesNotContain("// tidy");
     assertSuiteOfApp("org.junit.jupiter.api.Test");
     assertThat(said()).contains("Passed in your build: 1 of 1.");
     assertThat(root().resolve("app/build/test-results/test/TEST-t.AppFarkasTest.xml"))

@@ -52,6 +52,27 @@ public final class CLexer {
     return tokens;
   }
 
+  /** The tokens, with a blank or a line end wherever one changes the meaning. */
+  public static List<String> words(String text) {
+    List<String> words = new ArrayList<>();
+    List<Token> tokens = tokens(text);
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      Token last = tokens.get(Math.max(0, i - 1));
+      boolean afterMacroName =
+          token.directive() >= 0 && i == token.directive() + 3 && token.text().equals("(");
+      if (last.directive() != token.directive()) {
+        words.add("\n");
+      } else if (last.end() < token.start()
+          && (afterMacroName
+              || (last.text().equals(token.text()) && "+-&".contains(token.text())))) {
+        words.add(" ");
+      }
+      words.add(token.text());
+    }
+    return words;
+  }
+
   /** The text of each directive, from its {@code #} to its last token. */
   public static List<String> directives(String text) {
     List<Token> tokens = tokens(text);

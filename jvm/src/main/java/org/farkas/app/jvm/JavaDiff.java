@@ -12,8 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
+import org.farkas.app.jvm.changes.ClassChanges;
+import org.farkas.app.jvm.changes.FileChanges;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
@@ -162,6 +165,36 @@ public final class JavaDiff {
         classes.stream().filter(it -> !it.isEdited()).toList(),
         it -> it.entry().name(),
         it -> it.run(rest));
+    new ClassChanges(job, was, now, it -> source(it, filter)).report(edited);
+    new FileChanges(job, it -> filter.takes(job.root.relativize(it)))
+        .report(
+            Stream.of(before, after)
+                .flatMap(it -> it.ownEntries().keySet().stream())
+                .filter(Files::isDirectory)
+                .toList(),
+            after.untested().keySet().stream()
+                .map(job.versions::current)
+                .collect(Collectors.toSet()));
+  }
+
+  /** A class may also change through a constant or a generator, while its source does not. */
+  private Optional<Path> source(ClassNode type, FileFilter filter) {
+    String name = ClassUnit.sourceFile(type);
+    return changedSource(type, filter)
+        .or(
+            () ->
+                Optional.of(
+                        job.versions.files().stream()
+                            .filter(it -> it.endsWith(name))
+                            .findFirst()
+                            .orElse(job.root.resolve(name)))
+                    .filter(
+                        it ->
+                            it.startsWith(job.root)
+                                && JavaProject.isChosen(
+                                    filter,
+                                    job.root.relativize(it),
+                                    type.name.replace('/', '.').replaceFirst("\\$.*", ""))));
   }
 
   /** Also for interfaces and other classes without code, which have no entries. */

@@ -74,6 +74,10 @@ public final class MethodGraph {
   public final SortedMap<String, Method> methods = new TreeMap<>();
 
   public final Map<String, ClassNode> classes = new TreeMap<>();
+
+  /** The methods with the name of one that their class inherits from a library. */
+  public final Set<String> overriders = new HashSet<>();
+
   private final Collection<ClassPath> paths;
 
   /** Of methods, fields, classes, libraries and resources. */
@@ -94,7 +98,12 @@ public final class MethodGraph {
           ProjectFiles.below(entry, "").stream()
               .filter(it -> !it.toString().endsWith(".class"))
               .sorted()
-              .forEach(it -> hashes.merge(RESOURCES, ContentHash.ofFile(it), String::concat));
+              .forEach(
+                  it ->
+                      hashes.merge(
+                          RESOURCES,
+                          entry.relativize(it) + ContentHash.ofFile(it),
+                          String::concat));
         });
     classes
         .keySet()
@@ -105,7 +114,8 @@ public final class MethodGraph {
     classes.values().forEach(this::add);
   }
 
-  private List<String> supertypes(String name) {
+  /** A class and all that it extends, as far as the project declares that. */
+  public List<String> supertypes(String name) {
     return Reachable.from(
         name,
         it ->
@@ -137,6 +147,9 @@ public final class MethodGraph {
           type.name + "." + field.name,
           field.desc + field.value + (field.access & Opcodes.ACC_VOLATILE));
     }
+    // A library that gets an object may read its fields and annotations.
+    hashes.put("shape of " + type.name, ClassDeclarations.shape(type));
+    use("callbacks of " + type.name, "shape of " + type.name);
     Set<String> ofLibraries =
         supertypes(type.name).stream()
             .filter(it -> !classes.containsKey(it))
@@ -165,6 +178,7 @@ public final class MethodGraph {
         // A library that gets an object may call such a method.
         if (ofLibraries.contains(node.name)) {
           use("callbacks of " + type.name, key);
+          overriders.add(key);
         }
       }
     }
@@ -183,6 +197,7 @@ public final class MethodGraph {
             null);
     original.accept(copy);
     copy.localVariables = null;
+    copy.visibleAnnotations = ClassDeclarations.annotations(copy.visibleAnnotations);
     copy.parameters = null;
     copy.maxLocals = 0;
     int parameters =

@@ -12,8 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ModuleTrial {
+  private static final Set<String> GUARDED =
+      Set.of(StopReasons.FILE, StopReasons.FILE_SYSTEM, StopReasons.NETWORK, StopReasons.PROCESS);
+
   private final Launcher launcher;
   private final Messages.Setup setup;
   private final List<Messages.RunTest> tests;
@@ -52,6 +57,11 @@ public final class ModuleTrial {
     Map<String, byte[]> compiled = compiled(any, sources);
     this.tests = JunitTrial.enabled(compiled);
     this.setup = joined(members, compiled);
+    members.stream()
+        .map(it -> it.unit().name())
+        .filter(it -> !compiled.containsKey(it + "Test"))
+        .forEach(
+            it -> effects.put(it, new TreeSet<>(Set.of("its suite could not run in the sandbox"))));
     for (int known = -1; known < failures.size() && !tests.isEmpty() && !whole.cancelled(); ) {
       known = failures.size();
       List<Messages.RunTest> left = tests.stream().filter(it -> !failures.containsKey(it)).toList();
@@ -123,8 +133,11 @@ public final class ModuleTrial {
 
   private Messages.Result run(Messages.RunTest test, ChildJvm jvm) {
     Messages.Result result = jvm.run(test);
-    result
-        .toleratedEffects()
+    Stream.concat(
+            result.toleratedEffects().stream(),
+            Stream.of(result.detail())
+                .filter(GUARDED::contains)
+                .map(it -> test.method() + " " + it))
         .forEach(it -> effects.computeIfAbsent(owner(test), _ -> new TreeSet<>()).add(it));
     return result;
   }

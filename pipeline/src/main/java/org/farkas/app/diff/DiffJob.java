@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
@@ -51,6 +52,9 @@ import org.jspecify.annotations.NullMarked;
 public final class DiffJob {
   /** The subfolder for tests, certificates and what they need. */
   public static final String EVIDENCE = "differences";
+
+  /** The name in the row of a whole file. */
+  public static final String FILE = "(the file)";
 
   public static final String PAGE = "diff.html";
 
@@ -169,6 +173,16 @@ public final class DiffJob {
     }
   }
 
+  /** Adds an open row for a change that nothing compares. */
+  public void leaveOpen(String name, Path file, int line, String reason) {
+    read(file);
+    add(Compared.open(place(name, file, line), reason, Map.of()));
+  }
+
+  public synchronized boolean hasRow(Predicate<Compared> wanted) {
+    return functions.values().stream().anyMatch(wanted);
+  }
+
   /** Puts an edited function before the callers with its verdict. */
   public synchronized void showFirst(Place function) {
     first.add(function);
@@ -241,7 +255,9 @@ public final class DiffJob {
     Map<String, SideBySide> sides = new TreeMap<>();
     List<String> others = new ArrayList<>();
     for (Path file : changed) {
-      if (read.contains(file)) {
+      if (read.contains(file)
+          && BuildInputs.isText(file)
+          && BuildInputs.isText(versions.old(file))) {
         sides.put(root.relativize(file).toString(), SideBySide.of(versions.old(file), file));
       } else if (errors.isEmpty() && Versions.isSource(file) && file.startsWith(root)) {
         others.add(root.relativize(file).toString());

@@ -31,9 +31,12 @@ public final class DiffText {
     for (Compared each : shown) {
       text.append(
           line(
-              ("%-9s  %-" + width + "s  %s:%d")
+              ("%-9s  %-" + width + "s  %s%s")
                   .formatted(
-                      each.verdict(), each.name(), each.place().file(), each.place().line())));
+                      each.verdict(),
+                      each.name(),
+                      each.place().file(),
+                      each.place().line() == 0 ? "" : ":" + each.place().line())));
       if (each.verdict() != Verdict.SAME) {
         each.details().stream().forEach(it -> text.append(line("    " + it)));
       }

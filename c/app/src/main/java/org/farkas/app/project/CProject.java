@@ -85,7 +85,7 @@ public final class CProject implements Project, AutoCloseable {
   /** The functions of headers that a module has claimed, by place and name. */
   final Set<String> headerFunctions = ConcurrentHashMap.newKeySet();
 
-  private final ProjectInventory inventory;
+  final ProjectInventory inventory;
 
   /** By source file, its configurations that are not tested. */
   private final Map<Path, List<Untested>> otherConfigurations = new ConcurrentHashMap<>();

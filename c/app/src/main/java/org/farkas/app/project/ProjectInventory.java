@@ -260,9 +260,18 @@ final class ProjectInventory {
     return new ModuleSource(host.name(), host.file(), flags);
   }
 
+  BuildDescription build() {
+    return build;
+  }
+
+  /** Whether a file with an absolute path is no test or example, and not excluded. */
+  boolean isProduct(Path file) {
+    return scope.isLinkable(file, sources.root());
+  }
+
   /** Whether modules may be linked with a file. */
   boolean isLinkable(ModuleSource source) {
-    return scope.isLinkable(sources.root().resolve(source.file()), sources.root());
+    return isProduct(sources.root().resolve(source.file()));
   }
 
   /** The configurations of a module that are not tested. */

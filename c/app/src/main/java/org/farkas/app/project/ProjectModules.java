@@ -7,12 +7,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.buildsystem.BuildDescription;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.LinkPlan;
 import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.report.Untested;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,6 +45,20 @@ public record ProjectModules(CProject project) {
   /** Whether the functions of a file count; its path is absolute. */
   public boolean counts(Path file) {
     return project.isOwnHeader(root().relativize(file));
+  }
+
+  public BuildDescription build() {
+    return project.inventory.build();
+  }
+
+  /** Whether a file is no test or example, and not excluded; its path is absolute. */
+  public boolean isProduct(Path file) {
+    return project.inventory.isProduct(file);
+  }
+
+  /** The configurations in which the build compiles a file to other code. */
+  public List<Untested> otherConfigurations(ModuleSource source) {
+    return project.inventory.otherConfigurations(source);
   }
 
   private ModuleRequest request(ModuleSource source) {

@@ -122,7 +122,7 @@ public final class Calls {
     if (source.function(name).map(FunctionInfo::fromSystemHeader).orElse(false)) {
       requireArguments(state, name, call, arguments);
     }
-    if (PlainOutput.is(name, call, module)) {
+    if (PlainOutput.is(name, call, module) && !foreign.runsAt(name)) {
       streams.given(state, name, places(arguments), call, here);
       return anyResult(state, name, call);
     }

@@ -27,9 +27,11 @@ import org.jspecify.annotations.NullMarked;
  * is many times faster than loading it as a {@link Program}.
  *
  * @param files the file and its headers, without system headers
+ * @param flags those with which clang has read it
  */
 @NullMarked
-public record PlainBitcode(Path bitcode, BitcodeSymbols symbols, List<Path> files) {
+public record PlainBitcode(
+    Path bitcode, BitcodeSymbols symbols, List<Path> files, List<String> flags) {
   private static final Pattern FILE_NAME = Pattern.compile("(?:\\\\[ #]|[^\\s\\\\])++");
 
   /**
@@ -72,14 +74,17 @@ public record PlainBitcode(Path bitcode, BitcodeSymbols symbols, List<Path> file
     ClangDriver driver = ClangFrontEnd.driver(language, ClangTools.unpacked().clang(), folder);
     Path bitcode = folder.resolve("plain" + BitcodeFile.SUFFIX);
     Path rule = folder.resolve("plain.d");
-    boolean asWritten = flags.target().isEmpty() && flags.inputCharset().isEmpty();
+    // A proof must be about the lines that the build's compiler reads.
+    List<String> used = flags.original();
+    boolean asWritten =
+        last.isEmpty() && flags.target().isEmpty() && flags.inputCharset().isEmpty();
     if (!asWritten
         || !compiles(() -> driver.compilePlain(file, flags.original(), last, bitcode, rule))) {
-      CheckedSources adapted = CheckedSources.of(List.of(file), driver, flags, folder, false);
-      driver.compilePlain(file, adapted.flagsFor(file), last, bitcode, rule);
+      used = CheckedSources.of(List.of(file), driver, flags, folder, false).flagsFor(file);
+      driver.compilePlain(file, used, last, bitcode, rule);
     }
     ClangTools.loadLibraries();
-    return new PlainBitcode(bitcode, BitcodeSymbols.of(bitcode), prerequisites(rule));
+    return new PlainBitcode(bitcode, BitcodeSymbols.of(bitcode), prerequisites(rule), used);
   }
 
   private static boolean compiles(Runnable compilation) {

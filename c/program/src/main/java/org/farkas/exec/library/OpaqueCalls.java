@@ -63,7 +63,7 @@ public final class OpaqueCalls {
     if (module.globals().containsKey(ERROR_NUMBER)) {
       result.add(new Region.Variable(ERROR_NUMBER));
     }
-    if (bodiless && PlainOutput.is(name, call, module)) {
+    if (bodiless && PlainOutput.is(name, call, module) && !foreign.runsAt(name)) {
       return result;
     }
     for (Value argument : call.arguments()) {

@@ -30,7 +30,7 @@ final class SelfContainedFunctions {
   /** Whether a function without a body is one. */
   static boolean contains(String name, SourceModel source) {
     if (LibraryModels.treatment(name) != LibraryModels.Treatment.STUB) {
-      return !name.matches("f(write|flush)(_unlocked)?");
+      return !name.matches("f(write|flush)(_unlocked)?|(__)?v?dprintf(_chk)?");
     }
     return source
         .function(name)

@@ -34,6 +34,30 @@ public final class MavenProject {
     return !surefireVersion.matches("2\\.(1?\\d|2[01])(\\D.*)?");
   }
 
+  /** Whether two POMs differ only in descriptions, and in how the tests are built and run. */
+  public static boolean buildAlike(Path one, Path other) {
+    return !product(one).isEmpty() && product(one).equals(product(other));
+  }
+
+  private static List<Pom> product(Path file) {
+    return Pom.read(file).stream()
+        .map(
+            pom ->
+                pom.without(
+                    it ->
+                        it.text("scope").equals("test")
+                            || it.text("artifactId")
+                                .matches(
+                                    "maven-(surefire|failsafe|javadoc|site)-plugin|jacoco-maven-plugin")))
+        .flatMap(it -> it.children().stream())
+        .filter(
+            it ->
+                !it.name()
+                    .matches(
+                        "name|description|url|inceptionYear|organization|licenses|developers|contributors|mailingLists|scm|(issue|ci|distribution)Management|reporting"))
+        .toList();
+  }
+
   static JavaBuild build(ModuleFolder folder, BuildRun run) {
     Path pom = ProjectFiles.real(folder.path()).resolve(POM);
     Path root = reactorOf(pom);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -71,6 +72,18 @@ record Pom(String name, String text, List<Pom> children) {
     return all("modules/module")
         .map(each -> file.resolveSibling(each.text()))
         .map(each -> Files.isDirectory(each) ? each.resolve(MavenProject.POM) : each);
+  }
+
+  /** The same without the elements that match, at any depth. */
+  Pom without(Predicate<Pom> unwanted) {
+    return new Pom(
+        name,
+        text,
+        children.stream()
+            .filter(unwanted.negate())
+            .map(it -> it.without(unwanted))
+            .filter(it -> !it.children.isEmpty() || !it.name.matches("dependencies|plugins|build"))
+            .toList());
   }
 
   /** The text of the first element at a path; empty if there is none. */

@@ -21,7 +21,7 @@ import org.farkas.frontend.clang.ast.Syntax;
  * are undefined there, and no matter of order. It is asked for too many rather than too few.
  */
 public final class UnorderedEffects {
-  private static final Set<String> WITHOUT_EFFECT =
+  public static final Set<String> WITHOUT_EFFECT =
       Set.of(
           "abs",
           "labs",

@@ -76,6 +76,10 @@ public final class NotModelled {
         && CompilerQuery.ofBuiltInClang().accepts(flags);
   }
 
+  public static List<String> unknownFlags(List<String> flags) {
+    return flags.stream().filter(it -> it.startsWith(FLAG)).toList();
+  }
+
   /** Why the marks allow no proofs. */
   static Optional<String> proofObstacle(List<String> flags) {
     if (flags.contains(CONFIGURATION) || flags.contains(UNITY)) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.text.CLexer;
 import org.jspecify.annotations.NullMarked;
@@ -64,6 +65,11 @@ public final class ConditionalGroups {
       return line;
     }
 
+    /** The line of the directive that ends it. */
+    public int endLine() {
+      return endLine;
+    }
+
     /** Whether some of these lines are its own. */
     public boolean isIn(NavigableMap<Integer, String> lines) {
       return !lines.subMap(line, false, endLine, false).isEmpty();
@@ -110,6 +116,13 @@ public final class ConditionalGroups {
 
   public List<Group> all() {
     return groups;
+  }
+
+  /** The directive of a group, after the earlier ones of its conditional. */
+  public String condition(Group group) {
+    return Stream.concat(group.before().stream(), Stream.of(group))
+        .map(it -> "#" + masked.substring(it.start, it.end).strip().replaceAll("\\s+", " "))
+        .collect(Collectors.joining(" "));
   }
 
   /** The innermost group around each {@code #error}. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
 import org.farkas.app.diff.Versions;
@@ -40,6 +41,9 @@ final class AffectedFiles {
 
   /** The files with other text, headers or flags. */
   final Set<Path> touched = new TreeSet<>();
+
+  /** The touched files outside the scope that do not compile. */
+  final Set<Path> unreadable = ConcurrentHashMap.newKeySet();
 
   private final DiffJob job;
   private final ProjectVersion before;
@@ -102,7 +106,11 @@ final class AffectedFiles {
               .reaching(affected));
       List<String> words =
           affected.stream()
-              .filter(it -> !before.exporters(it).isEmpty() && sought.add(it) && !it.equals("main"))
+              .filter(
+                  it ->
+                      Stream.of(before, after).anyMatch(version -> !version.exporters(it).isEmpty())
+                          && sought.add(it)
+                          && !it.equals("main"))
               .map(AffectedFiles::word)
               .toList();
       grows =
@@ -193,6 +201,9 @@ final class AffectedFiles {
                 && (before.inScope.contains(file) || after.inScope.contains(file))) {
               job.read(file);
               throw e;
+            }
+            if (touched.contains(file)) {
+              unreadable.add(file);
             }
             DebugLog.failure("a file outside the change does not compile", e);
           }

@@ -77,16 +77,17 @@ record FileCode(Input input, PlainBitcode bitcode, Map<String, Definition> defin
     if (!name.isEmpty()) {
       return Stream.of(name, input.prefix() + name).filter(definitions::containsKey).toList();
     }
+    return symbolsAt(Path.of(function.where().file()), function.where().line()).sorted().toList();
+  }
+
+  Stream<String> symbolsAt(Path file, int line) {
     return definitions.entrySet().stream()
         .filter(
             it ->
-                it.getValue().where().line() == function.where().line()
-                    && Path.of(function.where().file())
-                        .endsWith(
-                            String.valueOf(Path.of(it.getValue().where().file()).getFileName())))
-        .map(Map.Entry::getKey)
-        .sorted()
-        .toList();
+                it.getValue().where().line() == line
+                    && file.endsWith(
+                        String.valueOf(Path.of(it.getValue().where().file()).getFileName())))
+        .map(Map.Entry::getKey);
   }
 
   /** Identifies its code. */

@@ -39,6 +39,8 @@ final class FunctionPairs {
    * @param edited whether its own text or code has changed
    * @param callable whether tests can call both with the same arguments
    * @param obstacle why it can have no proof
+   * @param unspecified whether that is one of the {@link ProofObstacles}, which its callers cannot
+   *     hide
    */
   record Pair(
       FunctionInfo before,
@@ -48,18 +50,21 @@ final class FunctionPairs {
       boolean rewritten,
       boolean edited,
       boolean callable,
-      Optional<String> obstacle) {}
+      Optional<String> obstacle,
+      boolean unspecified) {}
 
   final List<Pair> pairs = new ArrayList<>();
 
   private final ModuleDiff module;
   private final DiffJob job;
+  private final ProofObstacles obstacles;
   private final Map<String, String> texts = new HashMap<>();
 
   /** Also reports the added and the removed functions. A version without functions is empty. */
   FunctionPairs(ModuleDiff module, Optional<Open> before, Optional<Open> after) {
     this.module = module;
     this.job = module.project.job;
+    this.obstacles = new ProofObstacles(module);
     List<FunctionInfo> olds = functions(before);
     List<FunctionInfo> news = functions(after);
     Set<String> affected = module.affected();
@@ -164,6 +169,7 @@ final class FunctionPairs {
         Stream.concat(module.now().symbols(now).stream(), module.was().symbols(old).stream())
             .distinct()
             .toList();
+    module.project.paired.addAll(symbols);
     ChangedTypes types = new ChangedTypes();
     boolean callable = types.add(old, now);
     boolean resigned =
@@ -182,6 +188,7 @@ final class FunctionPairs {
           Stream.of(before, after)
               .flatMap(it -> obstacle(it).stream())
               .findFirst()
+              .or(() -> obstacles.of(symbols, rewritten))
               .or(() -> Optional.of("its types have changed").filter(_ -> types.reinterprets()))
               .or(
                   () ->
@@ -191,7 +198,17 @@ final class FunctionPairs {
                                   symbols.isEmpty()
                                       || now.template().isPresent()
                                       || isTemplate(after)));
-      pairs.add(new Pair(old, now, place, symbols, rewritten, edited, callable, obstacle));
+      pairs.add(
+          new Pair(
+              old,
+              now,
+              place,
+              symbols,
+              rewritten,
+              edited,
+              callable,
+              obstacle,
+              obstacles.of(symbols, rewritten).isPresent()));
     }
   }
 

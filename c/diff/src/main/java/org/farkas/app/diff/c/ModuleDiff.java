@@ -3,7 +3,6 @@ package org.farkas.app.diff.c;
 import static org.farkas.report.DiffReport.LATE;
 
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +42,8 @@ final class ModuleDiff {
   final ChangedSymbols changes;
 
   private final DiffJob job;
-  private final List<Path> oldFiles;
-  private final List<Path> newFiles;
+  final List<Path> oldFiles;
+  final List<Path> newFiles;
 
   ModuleDiff(ProjectDiff project, Path old, Path file) {
     this.project = project;
@@ -120,7 +119,7 @@ final class ModuleDiff {
       own(affected())
           .forEach(it -> job.add(Compared.open(project.place(now(), file, it), LATE, Map.of())));
       if (job.changed.contains(file)) {
-        job.add(Compared.open(job.place("(the file)", file, 0), LATE, Map.of()));
+        job.add(Compared.open(job.place(DiffJob.FILE, file, 0), LATE, Map.of()));
       }
       return;
     }
@@ -140,7 +139,7 @@ final class ModuleDiff {
                 this, functions, proofs, earlier.result().orElseThrow(), after.orElseThrow())
             .run(time);
       }
-      addOtherChanges(functions);
+
     } finally {
       opened.forEach(Open::close);
     }
@@ -175,32 +174,6 @@ final class ModuleDiff {
         }
         DebugLog.failure("linking the changed callees", e);
         others = List.of();
-      }
-    }
-  }
-
-  /** Changed code or data that no compared function reaches, such as a table for other programs. */
-  private void addOtherChanges(FunctionPairs functions) {
-    Set<String> compared =
-        functions.pairs.stream().flatMap(it -> it.symbols().stream()).collect(Collectors.toSet());
-    for (String name : changes.affected(project.same)) {
-      if (name.startsWith(now().input().prefix() + "llvm.") && !name.endsWith("used")) {
-        job.add(
-            Compared.open(
-                job.place("(start-up code)", file, 0),
-                "constructors of variables and assembly outside functions are not compared",
-                Map.of()));
-      } else if (changes.edited().contains(name)
-          && was().exports(name)
-          && !name.startsWith("_ZT")
-          && (now().exports(name) || !was().exportedFunctions().contains(name))
-          && !ProjectDiff.hasMoved(project.before, project.after, name)
-          && Collections.disjoint(changes.reaching(Set.of(name)), compared)) {
-        job.add(
-            Compared.open(
-                project.place(now(), file, name),
-                "its definition has changed, and no compared function of its file uses it",
-                Map.of()));
       }
     }
   }

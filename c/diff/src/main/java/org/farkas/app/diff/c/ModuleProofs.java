@@ -155,6 +155,7 @@ final class ModuleProofs {
     boolean shielded =
         !proofs.containsKey(pair.place())
             && !pair.symbols().isEmpty()
+            && !pair.unspecified()
             && pair.symbols().stream().allMatch(check::isShielded);
     if (shielded) {
       proofs.put(pair.place(), new SameCertificate.Proof(pair.place(), List.of(), pair.symbols()));

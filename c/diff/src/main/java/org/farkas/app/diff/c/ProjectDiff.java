@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +17,6 @@ import org.farkas.app.diff.DiffJob;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.buildsystem.BuildChoices;
 import org.farkas.app.project.module.ModuleOptions;
-import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.Background;
@@ -40,9 +38,13 @@ public final class ProjectDiff {
   final ProjectVersion after;
   final AffectedFiles files;
   final DifferenceTests tests;
+  final BuildChanges build;
 
   /** The symbols that are proved the same. */
   final Set<String> same = ConcurrentHashMap.newKeySet();
+
+  /** The symbols of the functions that modules have matched. */
+  final Set<String> paired = ConcurrentHashMap.newKeySet();
 
   /** The functions of headers that a module has taken. */
   final Set<List<Object>> claimed = new HashSet<>();
@@ -54,6 +56,7 @@ public final class ProjectDiff {
     this.tests = new DifferenceTests(job, current.root());
     addDeletedFiles();
     this.files = new AffectedFiles(job, before, after);
+    this.build = new BuildChanges(job, before, after, files);
   }
 
   /**
@@ -142,24 +145,21 @@ public final class ProjectDiff {
         }
       }
     }
-    for (Path file : wholeProject ? job.changed : List.<Path>of()) {
-      if (FileKind.HEADER.has(file)
-          && !job.hasRead(file)
-          && after.project.counts(file)
-          && HeaderText.of(job.versions.old(file)).hasFunctionBody()) {
-        job.read(file);
-        job.add(
-            Compared.open(
-                job.place("(the file)", file, 0),
-                "it defines functions, but no compared file includes it",
-                Map.of()));
-      }
-    }
     Budget rest = job.forCallers(start);
     for (ModuleDiff each : callers) {
       if (each.callsChangedCode()) {
         job.attempt(job.root.relativize(each.file).toString(), () -> each.run(rest));
       }
+    }
+    if (!job.whole.cancelled()) {
+      List<Path> touched =
+          files.touched.stream()
+              .filter(it -> before.inScope.contains(it) || after.inScope.contains(it))
+              .toList();
+      new DeclarationChanges(this, touched).report();
+      new UnreadLines(this, touched).report(wholeProject);
+      new LinkChanges(this).report(touched);
+      build.report(wholeProject);
     }
   }
 

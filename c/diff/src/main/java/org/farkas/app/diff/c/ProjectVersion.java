@@ -1,20 +1,25 @@
 package org.farkas.app.diff.c;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.farkas.app.diff.DiffJob;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.ProjectModules;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.frontend.clang.SourceOutline;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,6 +34,7 @@ final class ProjectVersion {
   final NavigableMap<Path, FileCode> compiled = new ConcurrentSkipListMap<>();
 
   private final DiffJob job;
+  private final Map<Path, SourceOutline> outlines = new ConcurrentHashMap<>();
 
   ProjectVersion(CProject project, DiffJob job) {
     this.project = new ProjectModules(project);
@@ -82,5 +88,23 @@ final class ProjectVersion {
 
   List<Path> exporters(String symbol) {
     return compiled.keySet().stream().filter(it -> code(it).exports(symbol)).toList();
+  }
+
+  /** That of a compiled file. Its paths are those of this version. */
+  SourceOutline outline(Path file) {
+    return outlines.computeIfAbsent(
+        file,
+        _ -> {
+          try {
+            return SourceOutline.of(
+                project.root().resolve(code(file).input().file()), code(file).bitcode());
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  Stream<SourceOutline> outlines(Collection<Path> files) {
+    return files.stream().filter(compiled::containsKey).map(this::outline);
   }
 }
