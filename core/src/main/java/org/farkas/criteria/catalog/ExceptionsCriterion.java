@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Branch coverage, and the exceptional exits: each {@code throw} statement is executed, and each
- * branch that can fail is left by an exception. It is not in {@link Criterion#ALL}, because C has
+ * branch that can fail is left by an exception. It is not in {@link Criteria#ALL}, because C has
  * no exceptions.
  */
 @NullMarked

@@ -27,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
 public record SourceOutline(
     List<Declaration> declarations, List<CompilerFreedom> functions, UserLines lines) {
   /** Reads a file as it was compiled. */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral") // The lock of the shared libclang index.
   public static SourceOutline of(Path file, PlainBitcode compiled) throws IOException {
     ClangTools tools = ClangTools.unpacked();
     Language language = Language.of(file);
