@@ -18,3 +18,17 @@ int flushed(const char *view, FILE *file) {
   fflush(file);
   return view[0] != was ? 1 : 0;
 }
+
+// open in unbuffered: view[0] != was true
+int unbuffered(const char *view, FILE *file) {
+  char was = view[0];
+  fputs("z", file);
+  return view[0] != was ? 1 : 0;
+}
+
+// infeasible in logged: view[0] != was true
+int logged(const char *view) {
+  char was = view[0];
+  fprintf(stderr, "z");
+  return view[0] != was ? 1 : 0;
+}

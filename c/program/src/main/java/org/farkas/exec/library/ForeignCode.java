@@ -1,5 +1,7 @@
 package org.farkas.exec.library;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.farkas.cfg.regions.MemoryRegions;
 import org.farkas.ir.Barrier;
@@ -30,6 +32,7 @@ public final class ForeignCode {
   private final FunctionInfo unit;
   private final Surroundings surroundings;
   private final MemoryRegions regions;
+  private final Map<String, Boolean> selfContained = new HashMap<>();
 
   /**
    * For one proof.
@@ -84,13 +87,21 @@ public final class ForeignCode {
                   Name.NOT_OVERRIDDEN, shown(source.weakDefinitions().weakName(callee))))
           : Optional.empty();
     }
-    if (onlyReads(callee) || SelfContainedFunctions.contains(callee, source)) {
+    if (onlyReads(callee) || isSelfContained(callee)) {
       return Optional.empty();
     }
     return Optional.of(
         source.function(callee).isPresent()
             ? new NamedAssumption(Name.LOCAL_EFFECTS, shown(callee))
             : ofUnit(Name.LOCAL_CALLBACKS));
+  }
+
+  private boolean isSelfContained(String callee) {
+    return selfContained.computeIfAbsent(
+        callee,
+        name ->
+            SelfContainedFunctions.contains(name, source)
+                && !SelfContainedFunctions.printsToFile(name, module));
   }
 
   /** Whether a function without a body is declared {@code const} or {@code pure}. */

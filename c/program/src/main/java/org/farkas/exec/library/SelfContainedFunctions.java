@@ -1,6 +1,12 @@
 package org.farkas.exec.library;
 
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import org.farkas.ir.Function;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.Module;
+import org.farkas.ir.Value;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -37,6 +43,33 @@ final class SelfContainedFunctions {
         .filter(FunctionInfo::fromSystemHeader)
         .filter(each -> NAMES.matcher(LibraryNames.spelled(name)).matches() || isMath(each.type()))
         .isPresent();
+  }
+
+  /** Whether a module may print with this function to a stream other than stdout and stderr. */
+  static boolean printsToFile(String name, Module module) {
+    boolean streamFirst = name.matches("(__)?v?fw?printf(_chk)?");
+    if (!streamFirst && !name.matches("(fputs|fputc|(_IO_)?putc)(_unlocked)?")) {
+      return false;
+    }
+    List<Function> callers =
+        module.functions().values().stream().filter(each -> each.calls(name::equals)).toList();
+    return callers.isEmpty()
+        || !callers.stream()
+            .allMatch(each -> passesStandardStreams(each, name, streamFirst ? 0 : 1));
+  }
+
+  private static boolean passesStandardStreams(Function caller, String callee, int position) {
+    Map<Integer, Instruction> definitions = caller.definitions();
+    return caller
+        .instructions()
+        .allMatch(
+            each ->
+                !(each instanceof Instruction.Call call && call.calleeName().equals(callee))
+                    || (position < call.arguments().size()
+                        && call.arguments().get(position) instanceof Value.Register stream
+                        && definitions.get(stream.index()) instanceof Instruction.Load load
+                        && load.address() instanceof Value.GlobalAddress variable
+                        && variable.name().matches("stdout|stderr")));
   }
 
   private static boolean isMath(CType.Function type) {
