@@ -34,6 +34,7 @@
     <module>c/app</module>
     <module>c/diff</module>
     <module>agent</module>
+    <module>bytecode</module>
     <module>jvm</module>
     <module>cli</module>
   </modules>

@@ -68,7 +68,7 @@ class RepeatedWorkTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.GATE)
-  void aCFileWithPreparedEntriesAndAWarningPassesFiveFrontEnds() throws IOException {
+  void aCFileWithPreparedEntriesAndAWarningPassesSixFrontEnds() throws IOException {
     Path file =
         source(
             """
@@ -79,17 +79,17 @@ class RepeatedWorkTest extends CommandLineFixture {
             int gauge_full(const struct gauge *g) { return g->level > 9 ? 1 : 0; }
             """);
 
-    assertThat(passes(file)).isEqualTo("{PARSE=2, BITCODE=1, MUTANTS=1, TRIAL=1}");
+    assertThat(passes(file)).isEqualTo("{PARSE=2, BITCODE=1, MUTANTS=1, TRIAL=1, LISTING=1}");
     assertThat(processes("farkas-entries\\.c")).hasSize(1);
     // No process has escaped the count.
     assertThat(processes(" -x c "))
         .filteredOn(line -> !line.matches(".*( -E |farkas-entries|harness\\.c|/models/).*"))
-        .hasSize(3);
+        .hasSize(4);
   }
 
   @Test
   @InTier(Tier.GATE)
-  void aCppFilePassesSixFrontEnds() throws IOException {
+  void aCppFilePassesSevenFrontEnds() throws IOException {
     Path file =
         Files.writeString(
             folder.resolve("unit.cpp"),
@@ -105,7 +105,8 @@ class RepeatedWorkTest extends CommandLineFixture {
             };
             """);
 
-    assertThat(passes(file)).isEqualTo("{PARSE=2, HEADER=1, BITCODE=1, MUTANTS=1, TRIAL=1}");
+    assertThat(passes(file))
+        .isEqualTo("{PARSE=2, HEADER=1, BITCODE=1, MUTANTS=1, TRIAL=1, LISTING=1}");
   }
 
   @Test

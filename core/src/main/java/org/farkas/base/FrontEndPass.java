@@ -20,7 +20,9 @@ public enum FrontEndPass {
   MUTANTS,
   TRIAL,
   /** A plain compilation that tells other files what this one defines. */
-  CALLEE;
+  CALLEE,
+  /** The build's compiler lists the functions that it emits. */
+  LISTING;
 
   private static final Map<Path, Path> FILES_BY_SCRATCH = new HashMap<>();
   private static final Map<Path, Map<FrontEndPass, Integer>> COUNTS = new HashMap<>();

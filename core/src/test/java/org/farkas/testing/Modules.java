@@ -29,6 +29,7 @@ public final class Modules {
           "c/app",
           "c/diff",
           "agent",
+          "bytecode",
           "jvm",
           "cli");
 

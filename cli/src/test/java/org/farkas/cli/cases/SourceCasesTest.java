@@ -91,7 +91,8 @@ class SourceCasesTest extends CommandLineFixture {
     assertThat(OUTPUT.keySet()).containsAll(all);
     assertThat(OUTPUT.get(all.getFirst()).getFirst().resolve("tests")).doesNotExist();
     for (SourceCase wrong : all.subList(1, 3)) {
-      assertThatThrownBy(() -> check(wrong, all)).hasMessageContaining("infeasible in f");
+      assertThatThrownBy(() -> check(wrong, all))
+          .hasMessageContainingAll("infeasible in f", "covered in f: x % 2 == 3 false");
     }
   }
 
@@ -106,17 +107,19 @@ class SourceCasesTest extends CommandLineFixture {
       run(all.stream().filter(each -> each.run().equals(tested.run())).toList());
     }
     assertThat(OUTPUT.get(tested)).as("the units of %s", tested).isNotEmpty();
+    List<String> verdicts = new ArrayList<>();
     List<String> gaps = new ArrayList<>();
     for (Path unit : OUTPUT.get(tested)) {
       String name = unit.getFileName().toString();
       JsonNode result = result(unit.getParent(), name);
       for (JsonNode item : result.get("items")) {
         String verdict = item.get("verdict").asText();
+        verdicts.add(
+            "%s in %s: %s %s"
+                .formatted(
+                    verdict, name, item.path("text").asText(), item.path("outcome").asText()));
         if (!verdict.equals("covered")) {
-          gaps.add(
-              "%s in %s: %s %s"
-                  .formatted(
-                      verdict, name, item.get("text").asText(), item.get("outcome").asText()));
+          gaps.add(verdicts.getLast());
         }
       }
       if (tested.run().stage() != Stage.VERDICTS) {
@@ -125,7 +128,9 @@ class SourceCasesTest extends CommandLineFixture {
             .isSubsetOf("compared", "finding");
       }
     }
-    assertThat(gaps).as("%s", tested).containsExactlyInAnyOrderElementsOf(tested.gaps());
+    assertThat(gaps)
+        .as("%s, whose verdicts are:%n%s", tested, String.join("\n", verdicts))
+        .containsExactlyInAnyOrderElementsOf(tested.gaps());
     for (String command : tested.commands()) {
       Path output = OUTPUT.get(tested).getFirst().getParent();
       assertThat(farkas(command, output.toString())).as("%s: %s", tested, said()).isZero();

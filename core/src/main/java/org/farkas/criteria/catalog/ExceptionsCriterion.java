@@ -13,8 +13,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Branch coverage, and the exceptional exits: each {@code throw} statement is executed, and each
- * branch that can fail is left by an exception. It is not in {@link Criteria#ALL}, because C has
- * no exceptions.
+ * branch that can fail is left by an exception. It is not in {@link Criteria#ALL}, because C has no
+ * exceptions.
  */
 @NullMarked
 public final class ExceptionsCriterion implements Criterion {

@@ -380,9 +380,11 @@ final class TestBodySource {
               + "assertThrows(%s.class, () -> %s);".formatted(type, call),
           step);
     } else {
+      String arguments =
+          context.junit() == JUnit.JUNIT4 ? "\"no exception\", thrown" : "thrown, \"no exception\"";
       add(
-          "%1$s thrown = null;\ntry {\n  %2$s;\n} catch (%1$s caught) {\n  thrown = caught;\n}\nassertNotNull(thrown);"
-              .formatted(type, call),
+          "%1$s thrown = null;\ntry {\n  %2$s;\n} catch (%1$s caught) {\n  thrown = caught;\n}\nassertNotNull(%3$s);"
+              .formatted(type, call, arguments),
           step);
     }
     message.ifPresent(

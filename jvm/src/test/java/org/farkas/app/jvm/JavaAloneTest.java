@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.spi.ToolProvider;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
@@ -24,13 +24,19 @@ class JavaAloneTest {
   private static final long MOST_BYTES = 20_000_000;
 
   @Test
-  void itsClassPathIsSmallAndHasNoNativeSolverOrCompiler() throws IOException {
+  void itsClassPathIsSmallAndHasNoNativeSolverOrCompiler(@TempDir Path folder) throws IOException {
     String dependencies = Files.readString(Path.of("target/class-path.txt"));
     long bytes = 0;
     for (String entry : (dependencies + ":target/classes").split(File.pathSeparator, -1)) {
-      try (Stream<Path> files = Files.walk(Path.of(entry))) {
-        bytes += files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+      // A plugin gets each module as a jar.
+      Path jar = Path.of(entry);
+      if (Files.isDirectory(jar)) {
+        jar = folder.resolve("module.jar");
+        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+        assertThat(tool.run(System.out, System.err, "cf", jar.toString(), "-C", entry, "."))
+            .isZero();
       }
+      bytes += Files.size(jar);
     }
 
     assertThat(dependencies).contains("jacoco").doesNotContain("bytedeco", "javasmt", "ortools");

@@ -166,9 +166,7 @@ public final class Options {
           .help("Also write the suites into the Maven or Gradle project.");
   public static final Option<Boolean> ALLOW_EFFECTS =
       toggle("allow-effects", RUN, PROJECT, JAVA, SAME_RESULTS)
-          .help(
-              "Also install and run suites whose static initialisers or loggers use files,"
-                  + " processes or the network.");
+          .help("Allow initialisers and loggers to act outside the sandbox.");
   public static final Option<String> FORMAT =
       text("format", "NAMES", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(
@@ -191,10 +189,9 @@ public final class Options {
   public static final Option<String> TEST_COMMAND =
       text("run", "COMMAND|none", OWN_TESTS, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(
-              "The shell command that builds and runs the tests (repeatable). It runs outside the"
-                  + " sandbox, with your rights.",
-              "It works in a copy of the project. The default is the test command of CMake, Meson,"
-                  + " Make, Maven or Gradle. Use 'none' with --merge.");
+              "Shell command to build and test; not sandboxed (repeatable).",
+              "It runs with your rights in a copy of the project. The default is the test command"
+                  + " of CMake, Meson, Make, Maven or Gradle. Use 'none' with --merge.");
 
   public static final Option<Long> RUN_TIMEOUT =
       declare(

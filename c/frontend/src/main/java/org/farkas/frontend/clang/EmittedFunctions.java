@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
+import org.farkas.base.FrontEndPass;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.ToolRun;
@@ -98,6 +99,7 @@ public final class EmittedFunctions {
               "-x",
               language == Language.CPP ? "c++" : "c",
               program.originalFile().toAbsolutePath().toString()));
+      FrontEndPass.LISTING.count(scratch);
       ToolRun run =
           ToolRun.run(
               command,

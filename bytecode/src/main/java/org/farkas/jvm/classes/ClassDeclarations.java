@@ -23,10 +23,9 @@ public final class ClassDeclarations {
 
   /** The annotations that a program can read, except those that only inform the compiler. */
   public static List<AnnotationNode> annotations(@Nullable List<AnnotationNode> all) {
-    return Stream.ofNullable(all)
-        .flatMap(List::stream)
-        .filter(it -> !it.desc.matches("Ljava/lang/\\w+;"))
-        .toList();
+    return all == null
+        ? List.of()
+        : all.stream().filter(it -> !it.desc.matches("Ljava/lang/\\w+;")).toList();
   }
 
   public static String of(ClassNode type) {
