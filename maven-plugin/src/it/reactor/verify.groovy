@@ -1,5 +1,6 @@
 def log = new File(basedir, 'build.log').text
 assert log =~ /Tests run: [1-9]\d*, Failures: 0, Errors: 0.* in shop\.ShopFarkasTest/
+assert log.contains('Passed in your build: 2 of 2')
 assert log.count('Changed behaviour') == 2
 assert log.contains("'soon'")
 assert log.contains('Linux on aarch64 is not supported')

@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Plugin;
+import org.apache.maven.model.io.xpp3.MavenXpp3Writer;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs Farkas on all modules of the build. {@code farkas.yaml} has the other options. */
 @NullMarked
 abstract class FarkasMojo extends AbstractMojo {
-  private static final String SUREFIRE = "org.apache.maven.plugins:maven-surefire-plugin";
+
   private static final String ALLOW_UNCONTAINED = "farkas.allowUncontained";
 
   @Parameter(defaultValue = "${session}", readonly = true)
@@ -180,6 +182,7 @@ abstract class FarkasMojo extends AbstractMojo {
     putIfSet(request, "--allow-uncontained", allowsUncontained() ? "true" : null);
     putIfSet(request, "jdk", System.getProperty("java.home"));
     putIfSet(request, "partial", projects.size() < allProjects.size() ? "true" : null);
+    put(request, "maven", session == null ? List.of() : NestedMaven.command(session));
     int count = 0;
     for (MavenProject each : projects) {
       // The lifecycle that has compiled the module ran on a copy of it.
@@ -192,25 +195,13 @@ abstract class FarkasMojo extends AbstractMojo {
   }
 
   private static void describe(MavenProject module, String prefix, Properties request)
-      throws DependencyResolutionRequiredException {
-    Optional<String> surefire =
-        Optional.ofNullable(module.getPlugin(SUREFIRE)).map(Plugin::getVersion);
+      throws DependencyResolutionRequiredException, IOException {
+    StringWriter pom = new StringWriter();
+    new MavenXpp3Writer().write(pom, module.getModel());
+    putIfSet(request, prefix + "pom", pom.toString());
     putIfSet(request, prefix + "name", module.getArtifactId());
     putIfSet(request, prefix + "classes", module.getBuild().getOutputDirectory());
     putIfSet(request, prefix + "tests", module.getBuild().getTestSourceDirectory());
-    putIfSet(request, prefix + "surefire", surefire.orElse(null));
-    putIfSet(
-        request,
-        prefix + "encoding",
-        module.getProperties().getProperty("project.build.sourceEncoding"));
-    putIfSet(request, prefix + "arg-line", module.getProperties().getProperty("argLine"));
-    putIfSet(
-        request,
-        prefix + "surefire-xml",
-        Optional.ofNullable(module.getPlugin(SUREFIRE))
-            .map(Plugin::getConfiguration)
-            .map(Object::toString)
-            .orElse(null));
     put(request, prefix + "class-path", module.getTestClasspathElements());
     put(request, prefix + "sources", module.getCompileSourceRoots());
     put(

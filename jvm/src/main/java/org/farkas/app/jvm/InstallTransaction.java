@@ -50,16 +50,15 @@ final class InstallTransaction {
     this.log = out.resolve(".farkas-install.log");
   }
 
-  /** With {@code tried} false, as inside a running build, it only writes them. */
-  void run(List<StagedSuite> suites, boolean tried, Budget whole) {
+  void run(List<StagedSuite> suites, Budget whole) {
     boolean kept = false;
     try {
       suites.forEach(it -> it.write(out));
-      if (tried && suites.stream().anyMatch(StagedSuite::isChanged)) {
+      if (suites.stream().anyMatch(StagedSuite::isChanged)) {
         new OutputFolder(out, "", true)
             .store(OutputFile.text(String.valueOf(log.getFileName()), "", false));
       }
-      kept = !tried || !Files.exists(log);
+      kept = !Files.exists(log);
       for (int builds = 0; !kept && builds < MAX_BUILDS && !whole.cancelled(); builds++) {
         kept =
             passes(
@@ -74,7 +73,7 @@ final class InstallTransaction {
             .forEach(it -> reject(it, "has not passed in your build"));
       }
     }
-    if (kept && tried && rejected.isEmpty() && !log.toFile().delete()) {
+    if (kept && rejected.isEmpty() && !log.toFile().delete()) {
       DebugLog.log("no %s to delete", log);
     }
   }

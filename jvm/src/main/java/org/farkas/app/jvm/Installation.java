@@ -122,7 +122,7 @@ final class Installation {
             .ifPresentOrElse(
                 why -> refuse(suite, "not installed, because " + why), () -> suites.add(suite));
       }
-      transaction.run(suites, code.input().build().isEmpty(), whole);
+      transaction.run(suites, whole);
       suites.forEach(
           it ->
               count(

@@ -33,9 +33,13 @@ public final class JavaJob {
    * A finished run.
    *
    * @param installation what {@code --install} has done, as lines for the user; else empty
-   * @param status of the search and the installation together
+   * @param installed the status of the installation
    */
-  public record Result(ProjectJob.Outcome outcome, String installation, ExitStatus status) {}
+  public record Result(ProjectJob.Outcome outcome, String installation, ExitStatus installed) {
+    public ExitStatus status() {
+      return outcome.status().and(installed);
+    }
+  }
 
   /**
    * Builds the code unless the input has a build, generates the suites, and installs them on
@@ -102,8 +106,8 @@ public final class JavaJob {
                     .toList());
       }
       return installation
-          .map(each -> new Result(outcome, each.summary(), outcome.status().and(each.finish())))
-          .orElse(new Result(outcome, "", outcome.status()));
+          .map(each -> new Result(outcome, each.summary(), each.finish()))
+          .orElse(new Result(outcome, "", ExitStatus.DECIDED));
     }
   }
 

@@ -76,6 +76,7 @@ public final class PluginMain {
     log.print(result.installation());
     boolean satisfied =
         report.changes().isEmpty()
+            && result.installed() == ExitStatus.DECIDED
             && report.existing().stream().allMatch(each -> each.failed().isEmpty())
             && report.requirements().stream().allMatch(report::meets);
     return result.status() == ExitStatus.OPEN && satisfied ? ExitStatus.DECIDED : result.status();

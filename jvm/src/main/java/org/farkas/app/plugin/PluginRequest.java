@@ -17,8 +17,8 @@ import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.FormatChecks;
 import org.farkas.app.jvm.builds.InactiveModules;
 import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.builds.MavenModules;
 import org.farkas.app.jvm.builds.MavenProject;
-import org.farkas.app.jvm.builds.MavenSettings;
 import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.options.Option;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * What the Maven plugin asks for. Every key has a list of values, as {@code KEY.0}, {@code KEY.1}
- * and so on. The keys are the flags of options, {@code jdk}, those below {@code modules.N}, and
- * {@code partial} if the user has chosen some of the modules.
+ * and so on. The keys are the flags of options, {@code jdk}, the command {@code maven}, those below
+ * {@code modules.N}, and {@code partial} if the user has chosen some of the modules.
  */
 @NullMarked
 record PluginRequest(Properties properties) {
@@ -61,28 +61,21 @@ record PluginRequest(Properties properties) {
         modules,
         untested,
         FormatChecks.ofMaven(plugins),
-        MavenProject.tests(folder, Map.of()));
+        MavenProject.tests(all("maven"), folder, Map.of()));
   }
 
   private BuiltModule module(String prefix) {
-    List<Path> classPath = paths(prefix + "class-path");
-    return new BuiltModule(
+    return MavenModules.described(
+        first(prefix + "pom").orElse(""),
         first(prefix + "name").orElseThrow(),
-        paths(prefix + "classes"),
-        classPath,
-        classPath,
+        paths(prefix + "classes").getFirst(),
+        paths(prefix + "class-path"),
         paths(prefix + "sources").stream()
             .filter(Files::isDirectory)
             .flatMap(folder -> ProjectFiles.below(folder, ".java").stream())
             .toList(),
         paths(prefix + "tests").getFirst(),
-        first("jdk").map(Path::of),
-        first(prefix + "surefire").map(MavenProject::runsJunitPlatform).orElse(true),
-        MavenSettings.of(
-            first(prefix + "arg-line").orElse(""),
-            first(prefix + "surefire-xml").orElse(""),
-            first(prefix + "encoding").orElse(""),
-            0));
+        first("jdk").map(Path::of));
   }
 
   private List<Path> paths(String key) {

@@ -36,6 +36,16 @@ class PluginMainTest {
   void describeOneModule() throws IOException {
     file("farkas.yaml", "deterministic: true\nbudget: 1s\n");
     compile(SIGN);
+    // Stands in for Maven, which reports the suite as passed.
+    Path maven =
+        file(
+            "maven.sh",
+            """
+            sleep 0.1; mkdir -p app/surefire-reports
+            echo '<testsuite><testcase name="a"/></testsuite>' > app/surefire-reports/TEST-t.SignFarkasTest.xml
+            """);
+    request.setProperty("maven.0", "sh");
+    request.setProperty("maven.1", maven.toString());
     request.setProperty("modules.0.name.0", "app");
     request.setProperty("modules.0.classes.0", root + "/app/classes");
     request.setProperty("modules.0.sources.0", root + "/app/src/main/java");
@@ -126,5 +136,14 @@ class PluginMainTest {
 
     request.setProperty("partial.0", "true");
     assertThat(run("out", false)).as(said()).isEqualTo(ExitStatus.DECIDED);
+  }
+
+  @Test
+  void aSuiteThatMavenDoesNotRunIsTakenBackAndFailsTheGoal() throws IOException {
+    file("maven.sh", "");
+
+    assertThat(run("out", true)).as(said()).isEqualTo(ExitStatus.OPEN);
+    assertThat(said()).contains("is not run by your build");
+    assertThat(root.resolve("app/src/test/java/t/SignFarkasTest.java")).doesNotExist();
   }
 }

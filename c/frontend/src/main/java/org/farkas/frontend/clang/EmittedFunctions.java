@@ -48,7 +48,7 @@ public final class EmittedFunctions {
 
   private EmittedFunctions() {}
 
-  /** Those with a body in the user's files that the program lacks. None if the compiler fails. */
+  /** Those with a body in the user's files that the program lacks. */
   public static List<UnmarkedCode> missingIn(Program program) {
     Set<List<Object>> known =
         program.source().functions().stream()
@@ -74,19 +74,38 @@ public final class EmittedFunctions {
     return missing;
   }
 
+  /** Clang stands in for a compiler that is missing, or that needs more of the build's flags. */
   private static String listing(Program program) {
-    Optional<Path> compiler = program.toolchain().compiler();
-    if (compiler.isEmpty()) {
-      return "";
-    }
+    return program
+        .toolchain()
+        .compiler()
+        .flatMap(
+            it ->
+                listing(
+                    program,
+                    it,
+                    CompilerReading.preprocessorFlags(
+                        ClangFlags.withToolchain(
+                            program.source().language(), program.clangFlags())),
+                    program.originalFile()))
+        .or(
+            () ->
+                listing(
+                    program,
+                    program.clangExecutable(),
+                    program.instrumentedFlags(),
+                    program.instrumentedFile()))
+        .orElse("");
+  }
+
+  private static Optional<String> listing(
+      Program program, Path compiler, List<String> flags, Path file) {
     Language language = program.source().language();
     try (var _ = Activity.COMPILERS.start()) {
       Path scratch =
           Files.createTempDirectory(program.instrumentedFile().resolveSibling(""), "emitted");
-      List<String> command = new ArrayList<>(List.of(compiler.get().toString()));
-      command.addAll(
-          CompilerReading.preprocessorFlags(
-              ClangFlags.withToolchain(language, program.clangFlags())));
+      List<String> command = new ArrayList<>(List.of(compiler.toString()));
+      command.addAll(flags);
       command.addAll(
           List.of(
               "-w",
@@ -98,7 +117,7 @@ public final class EmittedFunctions {
               scratch + "/unit.s",
               "-x",
               language == Language.CPP ? "c++" : "c",
-              program.originalFile().toAbsolutePath().toString()));
+              file.toAbsolutePath().toString()));
       FrontEndPass.LISTING.count(scratch);
       ToolRun run =
           ToolRun.run(
@@ -108,10 +127,11 @@ public final class EmittedFunctions {
               scratch.resolve("log"),
               TIMEOUT_MILLIS);
       if (!run.succeeded()) {
-        DebugLog.log("the build's compiler lists no functions: %s", run.output());
+        DebugLog.log("%s lists no functions: %s", compiler, run.output());
+        return Optional.empty();
       }
       Files.deleteIfExists(scratch.resolve("unit.s"));
-      return ProjectFiles.text(scratch.resolve("unit.su"), StandardCharsets.UTF_8);
+      return Optional.of(ProjectFiles.text(scratch.resolve("unit.su"), StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -3,6 +3,7 @@ package org.farkas.exec.library;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
@@ -45,8 +46,16 @@ final class SelfContainedFunctions {
         .isPresent();
   }
 
-  /** Whether a module may print with this function to a stream other than stdout and stderr. */
+  /**
+   * Whether a module may print with this function to a mapped file. Only one that maps files or
+   * redirects streams itself is taken to do so through stdout and stderr.
+   */
   static boolean printsToFile(String name, Module module) {
+    if (OutputFunctions.contains(name)
+        && Stream.of("mmap", "mmap64", "freopen", "freopen64", "dup2", "dup3")
+            .anyMatch(module.functions()::containsKey)) {
+      return true;
+    }
     boolean streamFirst = name.matches("(__)?v?fw?printf(_chk)?");
     if (!streamFirst && !name.matches("(fputs|fputc|(_IO_)?putc)(_unlocked)?")) {
       return false;

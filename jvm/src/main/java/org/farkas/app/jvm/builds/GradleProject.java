@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,11 @@ final class GradleProject {
   /** The compiler's first error, or else Gradle's own message. */
   private static final Pattern ERROR =
       Pattern.compile("(?m)^(.*: error: .*)|^\\* What went wrong:\\R((?:.+\\R){1,3})");
+
+  /** Source sets that are no part of the product. */
+  private static final Pattern OF_DEVELOPMENT =
+      Pattern.compile(
+          "(?i).*(test|bench|jmh|fuzz|example|sample|demo|snippet).*|it|integration|e2e");
 
   private GradleProject() {}
 
@@ -125,10 +131,30 @@ final class GradleProject {
     return new JavaBuild(
         BuildTool.GRADLE,
         projects.stream().map(each -> module(folder, each)).toList(),
-        Map.of(),
+        untested(folder, projects),
         FormatChecks.ofGradle(
             program, projects.stream().flatMap(each -> texts(each, "formatTasks")).toList()),
         tests(folder, start, run));
+  }
+
+  private static Map<Path, String> untested(ModuleFolder folder, List<JsonNode> projects) {
+    Map<Path, String> all = new LinkedHashMap<>();
+    projects.stream()
+        .flatMap(it -> it.path("otherSources").propertyStream())
+        .filter(set -> !OF_DEVELOPMENT.matcher(set.getKey()).matches())
+        .forEach(
+            set ->
+                set.getValue()
+                    .valueStream()
+                    .map(it -> folder.named(Path.of(it.asText())))
+                    .filter(MavenModules::hasCode)
+                    .forEach(
+                        it ->
+                            all.put(
+                                it,
+                                "it is in the source set %s; Farkas tests only main"
+                                    .formatted(set.getKey()))));
+    return all;
   }
 
   private static TestCommand tests(ModuleFolder folder, List<String> start, BuildRun run) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The modules of a project that Maven has built, in the folders that Maven names. */
 @NullMarked
-final class MavenModules {
+public final class MavenModules {
   /** The name of a module's class path file; Maven fills it in. */
   static final String CLASS_PATH_FILE = "${project.groupId}+${project.artifactId}";
 
@@ -73,25 +73,64 @@ final class MavenModules {
           .filter(each -> !each.isEmpty())
           .map(Path::of)
           .forEach(classPath::add);
-      if (MavenSettings.usesModulePath(pom)) {
-        ModuleServices.folder(classes, classPath).ifPresent(classPath::add);
-      }
       byClassFolder.merge(
           classes,
-          new BuiltModule(
+          module(
+              pom,
               name,
-              List.of(classes),
-              classPath,
+              classes,
               classPath,
               sources,
               root.named(Path.of(pom.text("build/testSourceDirectory"))),
-              jdk,
-              pom.all("build/plugins/plugin")
-                  .filter(each -> each.text("artifactId").equals("maven-surefire-plugin"))
-                  .allMatch(each -> MavenProject.runsJunitPlatform(each.text("version"))),
-              MavenSettings.of(pom)),
+              jdk),
           MavenModules::merged);
     }
+  }
+
+  /** A module that a running build describes, with the text of its effective POM. */
+  public static BuiltModule described(
+      String pom,
+      String name,
+      Path classes,
+      List<Path> classPath,
+      List<Path> sources,
+      Path testFolder,
+      Optional<Path> jdk) {
+    Pom document = Pom.parse(pom);
+    return module(
+        document.all("project").findFirst().orElse(document),
+        name,
+        classes,
+        classPath,
+        sources,
+        testFolder,
+        jdk);
+  }
+
+  private static BuiltModule module(
+      Pom pom,
+      String name,
+      Path classes,
+      List<Path> given,
+      List<Path> sources,
+      Path testFolder,
+      Optional<Path> jdk) {
+    List<Path> classPath = new ArrayList<>(given);
+    if (MavenSettings.usesModulePath(pom)) {
+      ModuleServices.folder(classes, given).ifPresent(classPath::add);
+    }
+    return new BuiltModule(
+        name,
+        List.of(classes),
+        classPath,
+        classPath,
+        sources,
+        testFolder,
+        jdk,
+        pom.all("build/plugins/plugin")
+            .filter(each -> each.text("artifactId").equals("maven-surefire-plugin"))
+            .allMatch(each -> MavenProject.runsJunitPlatform(each.text("version"))),
+        MavenSettings.of(pom));
   }
 
   private static BuiltModule merged(BuiltModule first, BuiltModule second) {

@@ -117,13 +117,14 @@ public final class MavenProject {
                 .flatMap(each -> each.all("build/plugins/plugin"))
                 .map(each -> each.text("groupId") + ":" + each.text("artifactId"))
                 .toList()),
-        tests(folder, run.environment()));
+        tests(program(root).orElseThrow(), folder, run.environment()));
   }
 
   /** The command that tests the module in a folder. */
-  public static TestCommand tests(ModuleFolder folder, Map<String, String> environment) {
+  public static TestCommand tests(
+      List<String> program, ModuleFolder folder, Map<String, String> environment) {
     Path root = folder.root();
-    List<String> words = new ArrayList<>(program(root).orElse(List.of("mvn")));
+    List<String> words = new ArrayList<>(program);
     words.addAll(List.of("-B", "--fail-never", "test"));
     words.addAll(selection(ProjectFiles.real(folder.path()).resolve(POM), root));
     return new TestCommand(root, words, environment);

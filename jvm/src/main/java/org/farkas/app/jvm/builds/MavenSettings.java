@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads how Maven compiles and runs the tests of a module. */
 @NullMarked
-public final class MavenSettings {
+final class MavenSettings {
   private static final String SUREFIRE = "maven-surefire-plugin";
 
   private MavenSettings() {}
@@ -32,11 +32,6 @@ public final class MavenSettings {
             .filter(it -> it > 0)
             .findFirst()
             .orElse(0));
-  }
-
-  /** The same from the property argLine and the text of Surefire's configuration. */
-  public static TestSettings of(String argLine, String xml, String encoding, int sourceLevel) {
-    return of(argLine, Pom.parse(xml).all("configuration").toList(), encoding, sourceLevel);
   }
 
   private static TestSettings of(
