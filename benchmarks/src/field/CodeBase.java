@@ -45,4 +45,8 @@ public record CodeBase(
   CodeBase withFiles(List<String> chosen) {
     return new CodeBase(repository, commit, language, set, embedded, whole, sources, chosen);
   }
+
+  public boolean isIn(String name) {
+    return set.equals(name) || (name.equals("known") && set.matches("work|blind"));
+  }
 }

@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import field.ClassFiles;
 import field.Share;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * What a Java run has done besides covering branches.
  *
  * @param searched of the classes with branches
- * @param searchMillis of the time after the project's first build
+ * @param searchMillis of the time outside the project's builds
  * @param passed of the installed suites, by the reports of Surefire
  */
 @NullMarked
@@ -35,19 +38,33 @@ record JavaEffort(Share searched, Share searchMillis, Share passed) {
     }
     JsonNode time =
         new ObjectMapper().readTree(Files.exists(costs) ? Files.readString(costs) : "{}");
-    long passed = 0;
-    for (Path report : files(clone, "FarkasTest.txt")) {
-      passed += Files.readString(report).contains("Failures: 0, Errors: 0") ? 1 : 0;
-    }
-    // A suite that has failed has a report, but is installed no longer.
-    long installed =
-        Math.max(files(clone, "FarkasTest.java").size(), files(clone, "FarkasTest.txt").size());
     return new JavaEffort(
         searched,
         new Share(
             time.path("searchMillis").asLong(),
-            (long) (1000 * seconds) - time.path("compilerMillis").asLong()),
-        new Share(passed, installed));
+            (long) (1000 * seconds)
+                - time.path("compilerMillis").asLong()
+                - time.at("/stageMillis/BUILD").asLong()),
+        inBuild(clone).suites());
+  }
+
+  /**
+   * The installed suites by the reports of Surefire and Gradle. One that has failed has a report,
+   * but is installed no longer.
+   */
+  static SuiteCoverage inBuild(Path clone) throws IOException {
+    List<Path> reports = files(clone, "FarkasTest.xml");
+    List<String> failed = new ArrayList<>();
+    for (Path report : reports) {
+      if (Pattern.compile("<(failure|error)[ >]")
+          .matcher(Files.readString(report, StandardCharsets.ISO_8859_1))
+          .find()) {
+        failed.add(report.getFileName() + " has a failure");
+      }
+    }
+    long installed = Math.max(files(clone, "FarkasTest.java").size(), reports.size());
+    return new SuiteCoverage(
+        Share.NONE, new Share(reports.size() - failed.size(), installed), failed);
   }
 
   private static Share one(boolean counts) {

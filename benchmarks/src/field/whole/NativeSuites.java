@@ -34,15 +34,7 @@ final class NativeSuites {
   static SuiteCoverage check(NativeSources sources, Path clone, Path out) throws IOException {
     List<String> programs = programs(clone, out);
     List<String> remarks = new ArrayList<>();
-    Path plain = build(out, "plain", programs, List.of());
-    List<String> passing = new ArrayList<>();
-    for (String name : programs) {
-      if (passes(plain.resolve(name), Map.of())) {
-        passing.add(name);
-      } else {
-        remarks.add(name + (Files.exists(plain.resolve(name)) ? " fails" : " does not build"));
-      }
-    }
+    List<String> passing = passing(out, programs, remarks);
     Path measured = build(out, "coverage", passing, Suite.coverageSettings());
     BranchOutcomes outcomes = new BranchOutcomes();
     for (String name : passing) {
@@ -61,6 +53,28 @@ final class NativeSuites {
         new Share(covered, sources.branches()),
         new Share(programs.size() - remarks.size(), programs.size()),
         remarks);
+  }
+
+  /** Runs them only as their Makefile builds them. */
+  static SuiteCoverage checkPlain(Path clone, Path out) throws IOException {
+    List<String> programs = programs(clone, out);
+    List<String> remarks = new ArrayList<>();
+    return new SuiteCoverage(
+        Share.NONE, new Share(passing(out, programs, remarks).size(), programs.size()), remarks);
+  }
+
+  private static List<String> passing(Path out, List<String> programs, List<String> remarks)
+      throws IOException {
+    Path plain = build(out, "plain", programs, List.of());
+    List<String> passing = new ArrayList<>();
+    for (String name : programs) {
+      if (passes(plain.resolve(name), Map.of())) {
+        passing.add(name);
+      } else {
+        remarks.add(name + (Files.exists(plain.resolve(name)) ? " fails" : " does not build"));
+      }
+    }
+    return passing;
   }
 
   private static List<String> programs(Path clone, Path out) throws IOException {

@@ -17,20 +17,27 @@ import org.jspecify.annotations.Nullable;
  * The stored runs of one version of Farkas with one budget. Each code base has a folder.
  *
  * @param limit the wall time after which Farkas is stopped
+ * @param quick whether the runs have no reference build, and so no branches
  */
 @NullMarked
-record RunStore(Path folder, Duration budget, Duration limit) {
+record RunStore(Path folder, Duration budget, Duration limit, boolean quick) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String RESULT = "result.json";
 
-  static RunStore of(Path field, Path launcher, @Nullable String name, int budgetSeconds, int cut)
+  static RunStore of(
+      Path field, Path launcher, @Nullable String name, int budgetSeconds, int cut, boolean quick)
       throws IOException {
     String version = name == null ? commitOf(launcher) : name;
     Duration budget = Duration.ofSeconds(budgetSeconds);
     return new RunStore(
-        field.toRealPath().resolve("whole-runs/%s-%ds-x%d".formatted(version, budgetSeconds, cut)),
+        field
+            .toRealPath()
+            .resolve(
+                "whole-runs/%s-%ds-x%d%s"
+                    .formatted(version, budgetSeconds, cut, quick ? "-quick" : "")),
         budget,
-        budget.multipliedBy(cut));
+        budget.multipliedBy(cut),
+        quick);
   }
 
   /** Refuses a changed checkout, because the runs of two versions would end in one table. */

@@ -36,7 +36,10 @@ public final class WholeField implements Callable<Integer> {
   @Option(names = "--language", split = ",", description = "c, cpp, java, or several")
   List<String> languages = new ArrayList<>(List.of("c"));
 
-  @Option(names = "--set", split = ",", description = "work, blind (prints only totals), or both")
+  @Option(
+      names = "--set",
+      split = ",",
+      description = "known, its halves work and blind, or a round such as round1")
   List<String> sets = new ArrayList<>(List.of("work"));
 
   @Option(names = "--only", split = ",", description = "only repositories with one in the name")
@@ -54,8 +57,11 @@ public final class WholeField implements Callable<Integer> {
   @Option(names = "--name", description = "names the stored runs; default: the launcher's commit")
   @Nullable String name;
 
-  @Option(names = "--seconds", description = "the --total-budget of each code base")
-  int budgetSeconds = 180;
+  @Option(names = "--quick", description = "one minute for each code base, and no reference build")
+  boolean quick;
+
+  @Option(names = "--seconds", description = "the --total-budget; default: 180, or 60 with --quick")
+  @Nullable Integer seconds;
 
   @Option(names = "--cut", description = "stop Farkas at this multiple of the budget")
   int cut = 2;
@@ -74,6 +80,7 @@ public final class WholeField implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    int budgetSeconds = seconds != null ? seconds : quick ? 60 : 180;
     if (budgetSeconds < 1 || cut < 1) {
       throw new IOException("--seconds and --cut must be at least 1");
     }
@@ -82,7 +89,7 @@ public final class WholeField implements Callable<Integer> {
       WholeTable.printSizes(bases, folder, System.out);
       return 0;
     }
-    RunStore store = RunStore.of(folder, launcher, name, budgetSeconds, cut);
+    RunStore store = RunStore.of(folder, launcher, name, budgetSeconds, cut, quick);
     if (!report) {
       measureMissing(bases, store);
     }
@@ -92,13 +99,13 @@ public final class WholeField implements Callable<Integer> {
   private List<CodeBase> selected() throws IOException {
     List<CodeBase> bases =
         Stream.of(new ObjectMapper().readValue(manifest.toFile(), CodeBase[].class))
-            .filter(base -> base.whole() && sets.contains(base.set()))
+            .filter(base -> base.whole() && sets.stream().anyMatch(base::isIn))
             .filter(base -> languages.contains(base.language()))
             .filter(base -> only.isEmpty() || only.stream().anyMatch(base.repository()::contains))
             .toList();
     if (bases.isEmpty()
         || !List.of("c", "cpp", "java").containsAll(languages)
-        || !List.of("work", "blind").containsAll(sets)) {
+        || !sets.stream().allMatch(it -> it.matches("known|work|blind|round\\d+"))) {
       throw new IOException(
           manifest + " has no such code base for --whole; check --language, --set and --only");
     }

@@ -20,7 +20,8 @@ record WholeResult(
     int status,
     double seconds,
     SuiteCoverage coverage,
-    @Nullable JavaEffort java) {
+    @Nullable JavaEffort java,
+    @Nullable RunAccount account) {
 
   String exitCode() {
     return status == Command.TIMED_OUT ? "cut" : Integer.toString(status);

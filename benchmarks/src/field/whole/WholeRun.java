@@ -26,7 +26,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
 
   /** Throws only if the working copy is not prepared. A failure of Farkas is a low score. */
   void measure(CodeBase base, Path project) throws IOException {
-    MainSources sources = MainSources.of(base, project);
+    MainSources sources = store.quick() ? null : MainSources.of(base, project);
     Path folder = store.emptyFolder(base);
     Path clone = folder.resolve(project.getFileName());
     git(folder, "clone", "--quiet", "--no-checkout", project.toString(), clone.toString());
@@ -34,7 +34,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
 
     List<String> arguments =
         new ArrayList<>(List.of(".", "--total-budget", store.budget().toSeconds() + "s"));
-    if (sources instanceof JavaSources) {
+    if (base.language().equals("java")) {
       arguments.add("--install");
     }
     Path costs = folder.resolve("costs.json");
@@ -45,7 +45,12 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
             arguments,
             folder.resolve("generate.txt"),
             Map.of("FARKAS_JAVA_OPTS", "-Dfarkas.costs=" + costs));
-    SuiteCoverage coverage = check(sources, clone, folder);
+    SuiteCoverage coverage =
+        sources != null
+            ? check(sources, clone, folder)
+            : base.language().equals("java")
+                ? JavaEffort.inBuild(clone)
+                : NativeSuites.checkPlain(clone, clone.resolve("farkas-out"));
     store.write(
         base,
         new WholeResult(
@@ -56,7 +61,8 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
             coverage,
             sources instanceof JavaSources java
                 ? JavaEffort.of(java, clone, costs, run.seconds())
-                : null));
+                : null,
+            RunAccount.of(clone.resolve("farkas-out"), run, costs, coverage.remarks())));
   }
 
   private SuiteCoverage check(MainSources sources, Path clone, Path folder) throws IOException {

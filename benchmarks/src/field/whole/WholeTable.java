@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,15 +53,24 @@ record WholeTable(RunStore store, PrintStream out) {
         bases.stream()
             .collect(
                 groupingBy(base -> base.language() + ", " + base.set(), TreeMap::new, toList()));
-    boolean complete = true;
     for (Map.Entry<String, List<CodeBase>> group : groups.entrySet()) {
-      complete &= printGroup(group.getKey(), group.getValue());
+      if (!store.quick()) {
+        printGroup(group.getKey(), group.getValue());
+      }
     }
-    return complete;
+    Map<String, WholeResult> runs = new LinkedHashMap<>();
+    for (CodeBase base : bases) {
+      store.read(base).ifPresent(it -> runs.put(base.repository(), it));
+    }
+    AccountTable.print("targets", runs, store.budget(), out);
+    if (runs.size() < bases.size()) {
+      out.println("Not yet measured: " + (bases.size() - runs.size()) + ". Run again to go on.");
+    }
+    return runs.size() == bases.size();
   }
 
   /** Leaves out the totals of an incomplete group, which would not be comparable. */
-  private boolean printGroup(String title, List<CodeBase> bases) throws IOException {
+  private void printGroup(String title, List<CodeBase> bases) throws IOException {
     out.println("\n| " + title + " | branches | suites that count | time / budget | exit codes |");
     out.println("|---|---|---|---|---|");
     List<WholeResult> results = new ArrayList<>();
@@ -68,7 +78,7 @@ record WholeTable(RunStore store, PrintStream out) {
     for (CodeBase base : bases) {
       Optional<WholeResult> result = store.read(base);
       result.ifPresent(results::add);
-      if (result.isPresent() && !base.set().equals("blind")) {
+      if (result.isPresent()) {
         row(base.repository(), List.of(result.get()));
         result
             .map(WholeResult::java)
@@ -90,13 +100,10 @@ record WholeTable(RunStore store, PrintStream out) {
               / results.size();
       out.printf(
           Locale.ROOT, "| **mean of %d** | **%.1f %%** | | | |%n", results.size(), 100 * mean);
-    } else {
-      notes.add("* Not yet measured: " + missing + " of " + bases.size() + ". Run again to go on.");
     }
     if (!notes.isEmpty()) {
       out.println("\n" + String.join("\n", notes));
     }
-    return missing == 0;
   }
 
   private void row(String title, List<WholeResult> results) {

@@ -48,7 +48,8 @@ class WholeBenchmarkTest {
   @Test
   void aFileThatFarkasSkipsCountsAsNotCovered() throws Exception {
     assertThat(whole("exec '%s/farkas' \"$@\" --exclude two.c".formatted(CHECKOUT), 30))
-        .containsPattern("acme/pair . 50.0 % \\(2 of 4\\) . 1 of 1 . [\\d.]+ . 0 ");
+        .containsPattern("acme/pair . 50.0 % \\(2 of 4\\) . 1 of 1 . [\\d.]+ . 0 ")
+        .contains("| acme/pair | yes | 3 |");
   }
 
   @Test
@@ -60,7 +61,20 @@ class WholeBenchmarkTest {
         .containsPattern("acme/pair . 100.0 % \\(4 of 4\\) . 2 of 2 . [\\d.]+ . cut ");
   }
 
+  @Test
+  void aQuickRunNeedsNoReferenceBuildAndALostFileIsNotClean() throws Exception {
+    Files.delete(folder.resolve("acme/pair/field-whole/compile_commands.json"));
+
+    assertThat(
+            whole("echo oops >>two.c; exec '%s/farkas' \"$@\"".formatted(CHECKOUT), 30, "--quick"))
+        .contains("| acme/pair | no | 3 | 0 | 0 | 0 | 1 | 0 |", "two.c failed: compile-error");
+  }
+
   private String whole(String generate, int seconds) throws Exception {
+    return whole(generate, seconds, "--set=known");
+  }
+
+  private String whole(String generate, int seconds, String option) throws Exception {
     Path launcher = folder.resolve("launcher");
     Files.writeString(launcher, "#!/bin/sh\n[ \"$1\" = generate ] || exit 0\n" + generate + "\n");
     run(folder, "chmod", "+x", launcher.toString());
@@ -72,6 +86,7 @@ class WholeBenchmarkTest {
         "--manifest=field.json",
         "--name=test",
         "--launcher=" + launcher,
-        "--seconds=" + seconds);
+        "--seconds=" + seconds,
+        option);
   }
 }
