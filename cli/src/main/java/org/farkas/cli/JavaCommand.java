@@ -58,6 +58,7 @@ final class JavaCommand {
     console.print(
         ProjectSummary.ofJava(
             outcome.report(),
+            out,
             (System.nanoTime() - startNanos) / 1_000_000,
             configuration.settings().get(Options.ALL_FINDINGS),
             console.style()));

@@ -136,6 +136,7 @@ record ProjectCommand(Session session, CRunOptions options) {
     console.print(
         ProjectSummary.of(
             outcome.report(),
+            project.out(),
             (System.nanoTime() - startNanos) / 1_000_000,
             configuration.settings().get(Options.ALL_FINDINGS),
             console.style()));

@@ -4,14 +4,19 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
 import org.farkas.job.CrashReport;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.report.Report;
@@ -30,6 +35,10 @@ public final class TerminalConsole implements UserInterface {
   private final ProgressDisplay display;
   private final Set<String> noted = new HashSet<>();
   private final Set<Optional<StackTraceElement>> bugs = new HashSet<>();
+
+  /** By the text of an error, the units that it has stopped. */
+  private final Map<String, SequencedSet<String>> errors = new LinkedHashMap<>();
+
   private boolean anySummary;
   private boolean nested;
   private boolean allFindings;
@@ -99,8 +108,17 @@ public final class TerminalConsole implements UserInterface {
   public ExitStatus failed(String unit, Throwable failure) {
     Diagnostic diagnostic = CrashReport.of(failure, arguments);
     display.finished(unit);
-    problem(unit.isEmpty() ? "" : unit + ": ", "error", diagnostic);
+    if (isNew(unit, diagnostic)) {
+      problem(unit.isEmpty() ? "" : unit + ": ", "error", diagnostic);
+    }
     return ExitStatus.of(diagnostic.category());
+  }
+
+  private synchronized boolean isNew(String unit, Diagnostic error) {
+    Set<String> units =
+        errors.computeIfAbsent(
+            error.code() + error.where() + error.message(), _ -> new LinkedHashSet<>());
+    return units.add(unit) && units.size() == 1;
   }
 
   /** One bug gets one warning, however many searches and units meet it. */
@@ -134,6 +152,14 @@ public final class TerminalConsole implements UserInterface {
 
   @Override
   public synchronized void ended(ExitStatus status) {
+    errors.values().stream()
+        .filter(it -> it.size() > 1)
+        .forEach(
+            it ->
+                note(
+                    "the error of %s also stopped %s"
+                        .formatted(
+                            it.getFirst(), Suggestions.listing(it.stream().skip(1).toList()))));
     exitCause.filter(_ -> status == ExitStatus.OPEN && !nested).ifPresent(this::note);
   }
 

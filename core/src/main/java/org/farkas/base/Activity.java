@@ -17,7 +17,15 @@ public enum Activity {
   /** The strategies, with the runs that confirm their inputs. */
   SEARCH,
   /** All other work on a Java class. */
-  CLASS;
+  CLASS,
+  /** The project's own build, also with installed suites. */
+  BUILD,
+  /** All other work to read a C or C++ file and build its programs. */
+  READING,
+  /** Shrinking and strengthening their tests. */
+  POLISHING,
+  /** Choosing, writing and running the tests of a suite. */
+  DELIVERY;
 
   private static final Map<Thread, Activity> CURRENT = new HashMap<>();
   private static final Map<Activity, Long> NANOS = new EnumMap<>(Activity.class);

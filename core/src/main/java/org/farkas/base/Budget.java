@@ -13,6 +13,7 @@ public final class Budget {
 
   private final Clock clock;
   private final long deadlineNanos;
+  private final long startNanos;
   private final AtomicBoolean cancelled;
 
   /** Set while the branch that this budget belongs to is stopped. */
@@ -20,6 +21,7 @@ public final class Budget {
 
   private Budget(Clock clock, long deadlineNanos, AtomicBoolean cancelled, AtomicBoolean stopped) {
     this.clock = clock;
+    this.startNanos = clock.wallNanos();
     this.deadlineNanos = deadlineNanos;
     this.cancelled = cancelled;
     this.stopped = stopped;
@@ -118,5 +120,10 @@ public final class Budget {
   /** Milliseconds left, 0 when exhausted. */
   public long remainingMillis() {
     return calledOff() ? 0 : Math.max(0, (deadlineNanos - clock.wallNanos()) / 1_000_000L);
+  }
+
+  /** The time since this budget was made. */
+  public long elapsedMillis() {
+    return (clock.wallNanos() - startNanos) / 1_000_000L;
   }
 }

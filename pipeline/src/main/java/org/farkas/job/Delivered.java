@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.mutants.MutantRun;
@@ -66,6 +67,8 @@ public record Delivered(
 
   /** The remark on a test whose program is missing. */
   public static Remark.LeftOut notWritten(DiagnosticException problem) {
-    return new Remark.LeftOut("no test program was written: " + problem.diagnostic().message());
+    return new Remark.LeftOut(
+        "no test program was written: " + problem.diagnostic().message(),
+        problem.diagnostic().category() == Category.INTERNAL);
   }
 }

@@ -5,9 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
 import org.farkas.base.FrontEndPass;
+import org.farkas.base.json.AddedLater;
 import org.farkas.base.json.RecordJson;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +21,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record RunCosts(
-    long compilerMillis, long searchMillis, Map<String, Map<FrontEndPass, Integer>> passes) {
+    long compilerMillis,
+    long searchMillis,
+    @AddedLater Map<Activity, Long> stageMillis,
+    Map<String, Map<FrontEndPass, Integer>> passes) {
   /** The system property that names the file for them. */
   public static final String PROPERTY = "farkas.costs";
 
@@ -34,7 +40,12 @@ public record RunCosts(
       Files.writeString(
           Path.of(file),
           RecordJson.write(
-              new RunCosts(Activity.COMPILERS.millis(), Activity.SEARCH.millis(), passes)));
+              new RunCosts(
+                  Activity.COMPILERS.millis(),
+                  Activity.SEARCH.millis(),
+                  Stream.of(Activity.values())
+                      .collect(Collectors.toMap(it -> it, Activity::millis)),
+                  passes)));
     } catch (IOException e) {
       DebugLog.failure("cannot write " + file, e);
     }

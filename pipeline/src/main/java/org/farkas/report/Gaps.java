@@ -48,7 +48,8 @@ public final class Gaps {
                     kind(item),
                     detail.apply(item),
                     item.verdict().unsupported(),
-                    item.verdict() instanceof Verdict.Infeasible proof && proof.assumed()))
+                    item.verdict() instanceof Verdict.Infeasible proof && proof.assumed(),
+                    cause(item, report)))
         .toList();
   }
 
@@ -113,5 +114,23 @@ public final class Gaps {
                     .stream())
         .findFirst()
         .orElse("no test of the suite shows it");
+  }
+
+  private static String cause(Report.Item item, Report report) {
+    if (!(item.verdict() instanceof Verdict.Covered)) {
+      return item.verdict() instanceof Verdict.Open open ? open.kind().label() : "";
+    }
+    List<Report.TestEntry> sound =
+        report.tests().stream()
+            .filter(it -> item.tests().contains(it.id()) && it.fault().isEmpty())
+            .toList();
+    boolean lost =
+        sound.stream()
+            .anyMatch(it -> it.remark().orElse(null) instanceof Remark.LeftOut out && out.lost());
+    return lost
+        ? ModuleReport.Gap.LOST
+        : sound.isEmpty() && !item.tests().isEmpty()
+            ? ModuleReport.Gap.FAULT
+            : ModuleReport.Gap.LEFT_OUT;
   }
 }

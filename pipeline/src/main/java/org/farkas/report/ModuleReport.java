@@ -3,6 +3,7 @@ package org.farkas.report;
 import java.util.List;
 import java.util.SortedMap;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.json.AddedLater;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -63,6 +64,8 @@ public record ModuleReport(
    * @param detail the reason, the tests or the certificates, depending on the kind
    * @param unsupported whether it is open because of an unsupported construct
    * @param assumed whether its proof rests on an assumption that the user has accepted
+   * @param cause the label of an open target's reason, or one of the constants; empty for a proof,
+   *     and in the results of earlier releases
    */
   public record Gap(
       String key,
@@ -74,7 +77,17 @@ public record ModuleReport(
       GapKind kind,
       String detail,
       boolean unsupported,
-      boolean assumed) {}
+      boolean assumed,
+      @AddedLater String cause) {
+    /** Only tests that fault reach it. */
+    public static final String FAULT = "fault";
+
+    /** Its test does not build or pass. */
+    public static final String LOST = "lost";
+
+    /** No suite can or may hold its test. */
+    public static final String LEFT_OUT = "left out";
+  }
 
   /** What a finding needs besides a call. The first is the most likely to be a real fault. */
   public enum Rank {

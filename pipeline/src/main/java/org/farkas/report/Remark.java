@@ -4,8 +4,17 @@ package org.farkas.report;
 public sealed interface Remark {
   String reason();
 
-  /** The test is among the data only. */
-  record LeftOut(String reason) implements Remark {}
+  /**
+   * The test is among the data only.
+   *
+   * @param lost whether it should be in the suite, but Farkas has failed to write it so that it
+   *     passes
+   */
+  record LeftOut(String reason, boolean lost) implements Remark {
+    public LeftOut(String reason) {
+      this(reason, false);
+    }
+  }
 
   /** Volatile objects change between the test's reads, so only the instrumented text can run it. */
   record Instrumented() implements Remark {

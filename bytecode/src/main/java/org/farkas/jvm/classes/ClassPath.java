@@ -308,7 +308,10 @@ public final class ClassPath implements AutoCloseable {
       throw DiagnosticException.user(
           e instanceof UnsupportedClassVersionError ? "class-too-new" : "class-damaged",
           "%s cannot be loaded: %s".formatted(name, e.toString().lines().findFirst().orElse("")),
-          "compile it and its dependencies for Java 25 or older");
+          String.valueOf(e.getMessage()).matches("(?is).*preview features.*")
+              ? "Farkas does not support preview features: compile it without --enable-preview, or"
+                  + " use --exclude"
+              : "compile it and its dependencies for Java 25 or older");
     }
   }
 

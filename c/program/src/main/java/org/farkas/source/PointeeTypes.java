@@ -51,8 +51,12 @@ public record PointeeTypes(
   /** A parameter of a function that the file defines. */
   public record Parameter(String function, int index) {}
 
-  /** What one function passes to another. */
-  public record Argument(String caller, String function, int index) {}
+  /** What one function passes to another in one line, or with line 0 in all its calls. */
+  public record Argument(String caller, String function, int index, int line) {
+    public Argument(String caller, String function, int index) {
+      this(caller, function, index, 0);
+    }
+  }
 
   /** A member of a struct or union. */
   public record Member(CType.Record record, String name) {}

@@ -52,7 +52,11 @@ public record Effect(Kind kind, String stub, String place, int offset, int bytes
                     Integer.parseInt(it.group(4)),
                     Integer.parseInt(it.group(5)),
                     Integer.parseInt(it.group(6))))
-        .filter(it -> it.isOfObject() || it.place.matches("\\d{1,2}"));
+        .filter(
+            it ->
+                it.isOfObject()
+                    || it.place.matches(
+                        it.kind == Kind.FILL ? "\\d{1,2}(>\\d{1,7})?" : "\\d{1,2}"));
   }
 
   public static Stream<Effect> in(InputVector inputs) {
@@ -68,7 +72,15 @@ public record Effect(Kind kind, String stub, String place, int offset, int bytes
   }
 
   public int parameter() {
-    return Integer.parseInt(place);
+    return Integer.parseInt(place.split(">", -1)[0]);
+  }
+
+  /**
+   * If the buffer is two pointers away, the offset of the first in the parameter's structure; or
+   * -1.
+   */
+  public int via() {
+    return place.contains(">") ? Integer.parseInt(place.split(">", -1)[1]) : -1;
   }
 
   /** Names an object by the pointers that lead to it, which is the same in every layout. */

@@ -32,7 +32,7 @@ public record FailedCheck(int code) {
           "a library function gets a null pointer",
           "an integer operation overflows",
           "a built-in function gets an invalid argument",
-          "it frees an input, which is a variable in a test");
+          "it frees a part of an input");
 
   /** The code of a check without its kind. */
   public static int place(String file, int line) {

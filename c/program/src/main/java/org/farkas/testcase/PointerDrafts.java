@@ -187,7 +187,8 @@ final class PointerDrafts {
     String stub = StubNames.forPointerTo(type);
     List<PointerTarget> targets = new ArrayList<>();
     for (FunctionInfo candidate : source.functions()) {
-      if (candidate.addressTaken() && StubNames.forPointerTo(candidate.type()).equals(stub)) {
+      if (candidate.addressTaken()
+          && StubNames.signature(candidate.type()).equals(StubNames.signature(type))) {
         targets.add(new PointerTarget.Function(candidate.name()));
       }
     }

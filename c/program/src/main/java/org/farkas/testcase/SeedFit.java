@@ -335,7 +335,7 @@ public final class SeedFit {
               && same(a.element(), b.element());
       case CType.Function a ->
           other instanceof CType.Function b
-              && StubNames.forPointerTo(a).equals(StubNames.forPointerTo(b));
+              && StubNames.signature(a).equals(StubNames.signature(b));
       case CType.Opaque a ->
           other instanceof CType.Opaque b
               && a.spelling().equals(b.spelling())

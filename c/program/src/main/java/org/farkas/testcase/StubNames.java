@@ -1,5 +1,8 @@
 package org.farkas.testcase;
 
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.WeakIdentityCache;
 import org.farkas.source.CType;
 
@@ -8,6 +11,9 @@ public final class StubNames {
   private static final String PREFIX = "farkas_pointer_stub_";
 
   private static final WeakIdentityCache<CType.Function, String> NAMES =
+      new WeakIdentityCache<>(type -> signature(type) + enumerations(type));
+
+  private static final WeakIdentityCache<CType.Function, String> SIGNATURES =
       new WeakIdentityCache<>(type -> name(type, true));
 
   private StubNames() {}
@@ -15,6 +21,35 @@ public final class StubNames {
   /** The stub for a function-pointer type; equal types give equal names. */
   public static String forPointerTo(CType.Function type) {
     return NAMES.get(type);
+  }
+
+  /** The same for types that differ only in their enumerations. Stored tests may have this name. */
+  public static String signature(CType.Function type) {
+    return SIGNATURES.get(type);
+  }
+
+  /** Both names, unless they are equal. */
+  public static List<String> all(CType.Function type) {
+    return Stream.of(forPointerTo(type), signature(type)).distinct().toList();
+  }
+
+  private static String enumerations(CType.Function type) {
+    String key = enumerators(type);
+    return key.isBlank() ? "" : "_" + Integer.toHexString(key.hashCode());
+  }
+
+  /** An enumeration has several spellings, but only one first constant. */
+  private static String enumerators(CType type) {
+    return switch (type) {
+      case CType.Enumeration it when !it.constants().isEmpty() -> it.constants().getFirst().name();
+      case CType.Pointer it -> enumerators(it.pointee());
+      case CType.Array it -> enumerators(it.element());
+      case CType.Function it ->
+          Stream.concat(Stream.of(it.result()), it.parameters().stream())
+              .map(StubNames::enumerators)
+              .collect(Collectors.joining(" "));
+      default -> "";
+    };
   }
 
   /** The name of that stub in scenarios, which stays the same if a structure gains a member. */

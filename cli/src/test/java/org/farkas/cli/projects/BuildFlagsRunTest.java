@@ -165,7 +165,7 @@ class BuildFlagsRunTest extends ProjectFolderFixture {
   void oneBadCommandCostsOneFile() throws IOException {
     file("tank.c", TANK);
     file("fast.c", "double half(double x) { return x / 2; }\n");
-    file("Makefile", "all:\n\tcc -c tank.c\n\tcc -c fast.c -ffast-math\n");
+    file("Makefile", "all:\n\tcc -c tank.c\n\tcc -c fast.c -Xclang -menable-no-nans\n");
 
     assertThat(run()).as(said()).isEqualTo(2);
     assertThat(shown()).contains("fast.c failed: inexact-floats");

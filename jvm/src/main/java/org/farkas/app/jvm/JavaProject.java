@@ -92,9 +92,12 @@ final class JavaProject implements Project {
     if (project.writesSuites()) {
       new OrphanedSuites(code, options).follow(chosen, user::note);
     }
+    // The installation runs the build once more.
+    ProjectOptions left =
+        project.after(whole.elapsedMillis() * (installation.isPresent() ? 2 : 1), user::note);
     tests = project.existing().map(_ -> measure(whole));
 
-    ProjectJob.Outcome outcome = new ProjectJob(this, project, user, whole).run();
+    ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     return new ProjectJob.Outcome(outcome.report(), outcome.status().and(proofs));
   }
 

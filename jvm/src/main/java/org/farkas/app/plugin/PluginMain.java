@@ -72,7 +72,9 @@ public final class PluginMain {
             input, configuration, Optional.empty(), log, Budget.ofMillis(Long.MAX_VALUE));
     ProjectReport report = result.outcome().report();
     long millis = (System.nanoTime() - startNanos) / 1_000_000;
-    log.print(ProjectSummary.ofJava(report, millis, false, Style.PLAIN));
+    log.print(
+        ProjectSummary.ofJava(
+            report, configuration.settings().get(Options.OUT), millis, false, Style.PLAIN));
     log.print(result.installation());
     boolean satisfied =
         report.changes().isEmpty()

@@ -30,8 +30,8 @@ import org.farkas.base.json.RecordJson;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A {@link SuiteRecord} as sorted lines of JSON. Each function has a paragraph, so that Git merges
- * changes to different functions. A merge may also leave a line twice, which does no harm.
+ * A {@link SuiteRecord} as lines of JSON. Each function has a paragraph, so that Git merges changes
+ * to different functions. A merge may also leave a line twice, which does no harm.
  */
 @NullMarked
 public final class RecordFile {
@@ -148,10 +148,7 @@ public final class RecordFile {
         .forEach(it -> lines.add(NODES.objectNode().put("type", it.name()).put("is", it.text())));
     lines.add("");
     new TreeSet<>(record.support()).forEach(it -> lines.add(NODES.textNode(it)));
-    for (Section each :
-        record.sections().stream()
-            .sorted(Comparator.comparing(it -> it.function().name()))
-            .toList()) {
+    for (Section each : record.sections()) {
       lines.add("");
       lines.add(NODES.arrayNode().add(each.function().name()).add(each.function().text()));
       for (Fact kind : Fact.values()) {

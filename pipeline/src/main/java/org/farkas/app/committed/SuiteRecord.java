@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,6 +115,28 @@ public record SuiteRecord(
                                         ? it.withStamp(suite.stampOf(it.name()))
                                         : it)
                             .toList()))
+            .toList());
+  }
+
+  /**
+   * The same with its old sections in their places, and each new one after that of the function
+   * before it in the source. Branches whose sources merge then add lines in different places.
+   */
+  public SuiteRecord ordered(SuiteRecord before, List<String> functions) {
+    List<String> order =
+        new ArrayList<>(before.sections.stream().map(it -> it.function().name()).toList());
+    for (int i = 0; i < functions.size(); i++) {
+      if (!order.contains(functions.get(i))) {
+        order.add(i == 0 ? 0 : order.indexOf(functions.get(i - 1)) + 1, functions.get(i));
+      }
+    }
+    Map<String, Integer> places = new HashMap<>();
+    order.forEach(it -> places.putIfAbsent(it, places.size()));
+    return with(
+        sections.stream()
+            .sorted(
+                Comparator.comparingInt(
+                    it -> places.getOrDefault(it.function().name(), order.size())))
             .toList());
   }
 

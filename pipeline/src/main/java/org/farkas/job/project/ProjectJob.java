@@ -214,11 +214,21 @@ public final class ProjectJob {
         queue.stopOpening();
       }
     }
+    return inOrder(listed, sources, running);
+  }
+
+  private static List<Project.Done> inOrder(
+      List<Project.Source> listed,
+      List<Project.Source> sources,
+      List<CompletableFuture<Project.Done>> running) {
     IdentityHashMap<Project.Source, Project.Done> done = new IdentityHashMap<>();
     for (int i = 0; i < running.size(); i++) {
       done.put(sources.get(i), running.get(i).join());
     }
-    return listed.stream().flatMap(it -> Stream.ofNullable(done.get(it))).toList();
+    return listed.stream()
+        .map(
+            it -> done.getOrDefault(it, new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED)))
+        .toList();
   }
 
   private void noteShortBudget(long compileMillis) {
@@ -238,7 +248,9 @@ public final class ProjectJob {
 
   /** Modules are opened here and in order, so that they claim and reuse as in a local run. */
   private List<Project.Done> modulesOn(Supplier<Cluster> machines) {
-    List<Project.Source> sources = project.modules();
+    List<Project.Source> listed = project.modules();
+    List<Project.Source> sources =
+        project.sharesQueue() ? listed.stream().sorted(project.runOrder()).toList() : listed;
     long weight = sources.stream().mapToLong(Project.Source::weight).sum();
     SearchTime time = new SearchTime(options, whole, weight);
     ProjectQueue queue = options.queue(whole, weight);
@@ -262,7 +274,7 @@ public final class ProjectJob {
       }
       cluster.run(whole);
     }
-    return done.stream().map(CompletableFuture::join).toList();
+    return inOrder(listed, sources, done);
   }
 
   private CompletableFuture<Project.Opened> send(
@@ -353,8 +365,7 @@ public final class ProjectJob {
                 Untested.ofFile(each, "no time was left to compile it; run the command again")));
     List<Project.Source> sources = project.modules();
     for (int i = 0; i < sources.size(); i++) {
-      if (i >= done.size()
-          || (done.get(i).report().isEmpty() && done.get(i).status() == ExitStatus.INTERRUPTED)) {
+      if (done.get(i).report().isEmpty() && done.get(i).status() == ExitStatus.INTERRUPTED) {
         all.add(Untested.ofFile(sources.get(i).file(), "the run was interrupted"));
       }
     }

@@ -4,11 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.job.existing.ExistingOptions;
 import org.farkas.job.queue.ProjectQueue;
 import org.farkas.report.ProjectReport;
+import org.farkas.report.console.Style;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,6 +38,7 @@ public record ProjectOptions(
     List<Justification> justifications,
     Optional<Supplier<Cluster>> cluster,
     Optional<ExistingOptions> existing) {
+  private static final long LEAST_USEFUL_MILLIS = 20_000;
 
   /** Whether the run measures the existing tests, and generates none. */
   public boolean onlyMeasures() {
@@ -55,6 +58,26 @@ public record ProjectOptions(
   /** Whether the run may change the files that a team commits. */
   public boolean writesSuites() {
     return !onlyMeasures() && !policy.checks();
+  }
+
+  /**
+   * The same with what fixed costs leave of the total budget. If that is too little for a useful
+   * result, the run says so and takes longer.
+   *
+   * @param fixedMillis what the command has used so far, and will need after its modules
+   */
+  public ProjectOptions after(long fixedMillis, Consumer<String> notes) {
+    if (totalMillis.isEmpty() || deterministic || cluster.isPresent()) {
+      return this;
+    }
+    long total = totalMillis.getAsLong();
+    long least = Math.min(total, Math.max(total / 3, LEAST_USEFUL_MILLIS));
+    if (fixedMillis + least > total + Math.max(total, LEAST_USEFUL_MILLIS) / 5) {
+      notes.accept(
+          "warning: the project's builds take about %s of --total-budget, so the run will take about %s"
+              .formatted(Style.duration(fixedMillis), Style.duration(fixedMillis + least)));
+    }
+    return withTotalMillis(Math.max(least, total - fixedMillis));
   }
 
   /** The same with another total budget. */

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ModuleReport.FunctionEntry;
 import org.farkas.report.ModuleReport.Gap;
@@ -112,7 +113,10 @@ final class SharedTargets {
         kind,
         detail,
         unsupported,
-        gap.assumed() && !kind.needsJustification());
+        gap.assumed() && !kind.needsJustification(),
+        kind == gap.kind()
+            ? gap.cause()
+            : kind == GapKind.OPEN ? OpenReason.Kind.UNSUPPORTED.label() : "");
   }
 
   /** The report of a module while its shared targets are replaced or removed. */

@@ -29,6 +29,9 @@ public final class ProjectQueue {
   /** The part of a total budget that is not kept for the reports. */
   private static final double FILES_SHARE = 0.96;
 
+  /** The part of the processor time that early trials may take. */
+  private static final double TRIAL_SHARE = 0.04;
+
   private static final double LEAST_SHARE = 0.6;
 
   /** So long a run without a total budget does not give up a function that makes no progress. */
@@ -53,6 +56,8 @@ public final class ProjectQueue {
 
   /** Whether processors are kept free for the next file. */
   private boolean opening;
+
+  private long trialMillis;
 
   /**
    * Starts the time.
@@ -140,7 +145,8 @@ public final class ProjectQueue {
 
   /** About how long it will take to compile the files that are not open yet. */
   public synchronized long unopenedMillis() {
-    return unopened.stream().mapToLong(each -> each.compileMillis).sum() / shared.processors();
+    return shared.pace.expectedMillis(unopened.stream().mapToLong(each -> each.compileMillis).sum())
+        / shared.processors();
   }
 
   /** Files done, targets decided and the time left, followed by a text. */
@@ -161,6 +167,16 @@ public final class ProjectQueue {
       parts.add("up to " + shared.leftMillis() / 1_000 + " s left");
     }
     return String.join(", ", parts) + "; " + text;
+  }
+
+  /** Takes the time for an early trial, if there is any. */
+  synchronized boolean grantsTrial(long millis) {
+    boolean grants =
+        hasDeadline()
+            && (double) (trialMillis + millis)
+                <= TRIAL_SHARE * shared.processors() * (double) totalMillis.getAsLong();
+    trialMillis += grants ? millis : 0;
+    return grants;
   }
 
   long toleranceMillis() {

@@ -1,11 +1,13 @@
 package org.farkas.job.queue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
+import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.jspecify.annotations.NullMarked;
@@ -91,7 +93,9 @@ public final class QueuedFile {
     return whole().cancelled()
         ? 0
         : queue.hasDeadline()
-            ? Math.min(account.untilDeliveryMillis(), account.leftMillis() - load.deliveryMillis())
+            ? Math.min(
+                account.untilDeliveryMillis(),
+                account.leftMillis() - account.pace.expectedMillis(load.deliveryMillis()))
             : Integer.MAX_VALUE;
   }
 
@@ -104,7 +108,8 @@ public final class QueuedFile {
    * The reserve is only an estimate, so a file's first tests are worth the risk of a small overrun.
    */
   public boolean isTooLateToOpen() {
-    return spareMillis() < Math.min(0, compileMillis - 3 * queue.toleranceMillis());
+    return spareMillis()
+        < Math.min(0, account.pace.expectedMillis(compileMillis) - 3 * queue.toleranceMillis());
   }
 
   /** The processor time that is left for a part of its polishing; very long without a limit. */
@@ -193,8 +198,26 @@ public final class QueuedFile {
         Rank.DELIVERY,
         () -> {
           account.startDelivery(this);
-          return work.get();
+          return measured(load.deliveryMillis(), work);
         });
+  }
+
+  /** Delivers a few tests in advance if a deadline leaves time. That shows what deliveries cost. */
+  public <T> Optional<T> tryEarly(long estimatedMillis, Supplier<T> work) {
+    long millis = account.pace.expectedMillis(estimatedMillis);
+    return spareMillis() > 2 * millis && queue.grantsTrial(millis)
+        ? Optional.of(call(Rank.SWEEP, () -> measured(estimatedMillis, work)))
+        : Optional.empty();
+  }
+
+  private <T> T measured(long estimatedMillis, Supplier<T> work) {
+    long start = whole().nowMillis();
+    T result;
+    try (var _ = Activity.DELIVERY.start()) {
+      result = work.get();
+    }
+    account.pace.add(estimatedMillis, whole().nowMillis() - start);
+    return result;
   }
 
   /** With counted work the steps take turns, because what one finds changes the next one. */
@@ -229,7 +252,10 @@ public final class QueuedFile {
         item -> {
           double own = part * (double) weightOf.applyAsLong(item) / total;
           long millis = Math.min(carried.getAndSet(0) + polishingMillis(own), spareMillis());
-          long used = work.applyAsLong(item, millis);
+          long used;
+          try (var _ = Activity.POLISHING.start()) {
+            used = work.applyAsLong(item, millis);
+          }
           spent(used);
           carried.addAndGet(millis - used);
           polished(own);

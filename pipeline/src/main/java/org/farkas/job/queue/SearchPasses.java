@@ -61,6 +61,9 @@ public final class SearchPasses {
 
     /** Runs one pass on so many threads. */
     void search(Budget budget, int workers);
+
+    /** Says that it gets no further pass for lack of progress, although time is left. */
+    default void stalled() {}
   }
 
   private final QueuedFile file;
@@ -84,7 +87,14 @@ public final class SearchPasses {
    * @param helpers called directly only for what the first passes of the entry points leave
    */
   public void run(List<? extends Unit> entryPoints, List<? extends Unit> helpers) {
+    run(entryPoints, helpers, () -> {});
+  }
+
+  /** The same with work that follows the first sweeps. */
+  public void run(
+      List<? extends Unit> entryPoints, List<? extends Unit> helpers, Runnable afterSweeps) {
     sweep(entryPoints, false);
+    afterSweeps.run();
     file.swept();
     if (helpers.stream().anyMatch(Unit::untried)) {
       search(entryPoints, true);
@@ -210,6 +220,13 @@ public final class SearchPasses {
     public boolean run() {
       List<Target> wanted = unit.wanted();
       if (!isDue(wanted)) {
+        if (!onlyFirst
+            && !wanted.isEmpty()
+            && unit.fixedMillis().isEmpty()
+            && !file.whole().cancelled()
+            && account.searchMillis(false) > lastMillis) {
+          unit.stalled();
+        }
         return false;
       }
       long millis = wishedMillis(wanted);

@@ -14,6 +14,8 @@ final class TimeAccount {
   /** Polishing keeps at most this part of the time that is left when all files are open. */
   private static final double POLISHING_SHARE = 0.4;
 
+  final Pace pace = new Pace();
+
   /** Real time, or the counted work of one file. */
   private final Budget clock;
 
@@ -76,7 +78,7 @@ final class TimeAccount {
             it ->
                 Math.max(
                     0,
-                    it.getValue().deliveryMillis()
+                    pace.expectedMillis(it.getValue().deliveryMillis())
                         - now
                         + deliveryStarts.getOrDefault(it.getKey(), now)));
   }

@@ -1,15 +1,15 @@
 package org.farkas.report.console;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
 import org.farkas.base.ShortList;
 import org.farkas.criteria.catalog.MutationCriterion;
 import org.farkas.report.AppliedJustification;
@@ -24,35 +24,38 @@ import org.jspecify.annotations.NullMarked;
 /** The summary of a project run: a line per file, the total, and what needs attention. */
 @NullMarked
 public final class ProjectSummary {
-  /** Longer lists are cut; {@code project.json} has all of them. */
+  /** The faults and failing tests that are listed; {@code project.json} has all of them. */
   private static final int MAX_LISTED = 10;
 
   /** The untested functions of a file that are named. */
   private static final int MAX_NAMES = 5;
 
-  /** The characters of a condition that are shown. */
-  private static final int MAX_TEXT = 50;
+  private static final int MAX_FILES = 3;
 
   private final ProjectReport report;
   private final boolean java;
   private final boolean allFindings;
   private final Style style;
   private final StringBuilder out = new StringBuilder();
+  private final SummaryLists lists;
 
   private ProjectSummary(ProjectReport report, boolean java, boolean allFindings, Style style) {
     this.allFindings = allFindings;
     this.report = report;
     this.java = java;
     this.style = style;
+    this.lists = new SummaryLists(out, style, DebugLog.isOn());
   }
 
-  public static String of(ProjectReport report, long millis, boolean allFindings, Style style) {
-    return new ProjectSummary(report, false, allFindings, style).write(millis);
+  public static String of(
+      ProjectReport report, Path folder, long millis, boolean allFindings, Style style) {
+    return new ProjectSummary(report, false, allFindings, style).write(folder, millis);
   }
 
   /** The summary of a Java project, which has methods. */
-  public static String ofJava(ProjectReport report, long millis, boolean allFindings, Style style) {
-    return new ProjectSummary(report, true, allFindings, style).write(millis);
+  public static String ofJava(
+      ProjectReport report, Path folder, long millis, boolean allFindings, Style style) {
+    return new ProjectSummary(report, true, allFindings, style).write(folder, millis);
   }
 
   /** Only the lines about justifications, and whether the requirements are met. */
@@ -63,11 +66,13 @@ public final class ProjectSummary {
     return summary.out.toString();
   }
 
-  private String write(long millis) {
+  private String write(Path folder, long millis) {
+    GapSummary gaps = new GapSummary(report, folder, millis, lists);
+    gaps.losses();
     ProjectTable.lines(report, java, hasProofs(), style).forEach(this::line);
     total(millis);
     out.append(BuildText.of(report.build(), style));
-    lists();
+    lists(gaps);
     reviews();
     requirements();
     return out.toString();
@@ -207,40 +212,50 @@ public final class ProjectSummary {
     }
   }
 
-  private void lists() {
+  private void lists(GapSummary gaps) {
     if (report.existing().isPresent()) {
       ExistingTestRun run = report.existing().get();
-      list(style.bad("Failing tests") + " (they earn no coverage)", problems(run.failed()));
-      list(style.attention("Not measured"), problems(run.unmeasured()));
+      lists.list(style.bad("Failing tests") + " (they earn no coverage)", problems(run.failed()));
+      lists.list(style.attention("Not measured"), problems(run.unmeasured()));
     }
-    list(
+    lists.list(
         style.attention("Not tested") + " (exclude it, or justify it in farkas.yaml)",
         untested(report.missing(), this::reason));
-    list(
+    lists.list(
         "Not tested, but justified",
         untested(
             report.untested().stream().filter(report.excused()::containsKey).toList(),
             each -> Objects.requireNonNull(report.excused().get(each)).reason()));
-    gaps(report.onlyMeasured() ? "Not covered" : "Open", ModuleReport.GapKind.OPEN);
-    gaps("Covered, but not in the suite", ModuleReport.GapKind.NOT_IN_SUITE);
+    gaps.open();
+    gaps.notInSuite();
     Map<Boolean, List<ModuleReport.RankedFinding>> findings =
         report.findings().stream()
             .collect(Collectors.partitioningBy(each -> each.rank() == ModuleReport.Rank.FAULT));
-    list(style.bad("Faults found"), findings.getOrDefault(true, List.of()), this::finding);
+    lists.list(
+        style.bad("Faults found"),
+        findings.getOrDefault(true, List.of()),
+        allFindings || findings.getOrDefault(true, List.of()).size() <= MAX_LISTED
+            ? MAX_LISTED
+            : SummaryLists.SHORT,
+        this::finding);
     List<ModuleReport.RankedFinding> unlikely = findings.getOrDefault(false, List.of());
     if (allFindings) {
-      list("Less likely faults", unlikely, this::finding);
+      lists.list("Less likely faults", unlikely, MAX_LISTED, this::finding);
     } else if (!unlikely.isEmpty()) {
       line("");
       line(Summary.unlikelyFaults(unlikely.size(), "project.json") + ", or pass --all-findings");
     }
-    list(
+    lists.list(
         style.attention("Changed behaviour") + remedy("--accept rewrites the expectations"),
-        changes(true));
-    list(
+        changes(true),
+        MAX_LISTED,
+        lists::item);
+    lists.list(
         style.attention("Cannot compare")
             + remedy("generate adapts these tests if it can; --accept drops the rest"),
-        changes(false));
+        changes(false),
+        MAX_LISTED,
+        lists::item);
   }
 
   private String remedy(String usual) {
@@ -267,21 +282,28 @@ public final class ProjectSummary {
         .orElse(code.reason());
   }
 
-  /** One line for each file and reason. */
-  private static List<String> untested(List<Untested> all, Function<Untested, String> reason) {
+  /** One line for each file and reason. Many files with one reason share a line. */
+  private List<String> untested(List<Untested> all, Function<Untested, String> reason) {
+    List<String> lines = new ArrayList<>();
+    grouped(all, reason)
+        .forEach(
+            (why, alike) -> {
+              Map<String, List<Untested>> files = grouped(alike, Untested::file);
+              if (files.size() > MAX_FILES && !lists.verbose()) {
+                lines.add(ShortList.of(List.copyOf(files.keySet()), MAX_FILES) + ": " + why);
+              } else {
+                files
+                    .values()
+                    .forEach(it -> lines.add(it.getFirst().place() + names(it) + ": " + why));
+              }
+            });
+    return lines.stream().map(Printable::line).toList();
+  }
+
+  private static Map<String, List<Untested>> grouped(
+      List<Untested> all, Function<Untested, String> key) {
     return all.stream()
-        .collect(
-            Collectors.groupingBy(
-                each -> List.of(each.file(), reason.apply(each)),
-                LinkedHashMap::new,
-                Collectors.toList()))
-        .values()
-        .stream()
-        .map(
-            group ->
-                group.getFirst().place() + names(group) + ": " + reason.apply(group.getFirst()))
-        .map(Printable::line)
-        .toList();
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 
   private static String names(List<Untested> group) {
@@ -295,75 +317,21 @@ public final class ProjectSummary {
         finding.message().startsWith(finding.kind())
             ? finding.message()
             : finding.kind() + (finding.message().isEmpty() ? "" : ": " + finding.message());
-    String fault = item(finding.where() + ": " + finding.rank().marked(message));
+    String fault = lists.item(finding.where() + ": " + finding.rank().marked(message));
     return java && !finding.test().isEmpty()
         ? fault + style.wrap("Shown by " + finding.test() + ".", "      ", "      ")
         : fault;
   }
 
-  /** One line for each function and reason. Refused functions have a list of their own. */
-  private void gaps(String title, ModuleReport.GapKind kind) {
-    Set<List<String>> refused =
-        report.untested().stream()
-            .filter(each -> each.targets() == 0)
-            .map(each -> List.of(each.file(), each.function(), each.reason()))
-            .collect(Collectors.toSet());
-    Collection<List<ModuleReport.Gap>> groups =
-        report
-            .gaps()
-            .filter(gap -> gap.kind() == kind && !report.isJustified(gap))
-            .filter(
-                gap -> !refused.contains(List.of(gap.where().file(), gap.function(), gap.detail())))
-            .collect(
-                Collectors.groupingBy(
-                    gap -> List.of(gap.where().file(), gap.function(), gap.detail()),
-                    LinkedHashMap::new,
-                    Collectors.toList()))
-            .values();
-    list(title, groups.stream().map(this::group).toList());
-  }
-
-  private String group(List<ModuleReport.Gap> gaps) {
-    ModuleReport.Gap first = gaps.getFirst();
-    String more = gaps.size() == 1 ? "" : " and " + (gaps.size() - 1) + " more";
-    String text =
-        first.text().length() > MAX_TEXT
-            ? first.text().substring(0, MAX_TEXT - 3) + "..."
-            : first.text();
-    return "%s: `%s` %s%s in %s"
-            .formatted(first.where(), text, first.outcome(), more, first.function())
-        + (report.onlyMeasured() ? "" : ": " + first.detail());
-  }
-
-  private String item(String text) {
-    return style.wrap(text, "  ", "      ");
-  }
-
-  private void list(String title, List<String> lines) {
-    list(title, lines, this::item);
-  }
-
-  private <T> void list(String title, List<T> lines, Function<T, String> item) {
-    if (lines.isEmpty()) {
-      return;
-    }
-    line("");
-    line(style.bold(title));
-    lines.stream().limit(MAX_LISTED).map(item).forEach(out::append);
-    if (lines.size() > MAX_LISTED) {
-      line("  ... and %d more in project.json".formatted(lines.size() - MAX_LISTED));
-    }
-  }
-
   private void reviews() {
     List<AppliedJustification> all = report.justifications();
-    list(
+    lists.list(
         style.attention("Justifications to review") + " (their code has changed)",
         all.stream()
             .filter(AppliedJustification::needsReview)
             .map(each -> review(each, "if it still holds, write"))
             .toList());
-    list(
+    lists.list(
         "Justifications without a hash (a new output folder does not show that their code has"
             + " changed)",
         all.stream()

@@ -118,6 +118,9 @@ public final class ProjectJson {
         });
     if (gap.kind().needsJustification()) {
       json.writeStringField("reason", gap.detail());
+      if (!gap.cause().isEmpty()) {
+        json.writeStringField("cause", gap.cause());
+      }
     } else {
       json.writeStringField(
           "provedFor",

@@ -208,7 +208,8 @@ class JustificationCommentsTest {
       for (String outcome : List.of("true", "false", "taken")) {
         SourceSpan where = new SourceSpan("a.c", 2, 1);
         if (comment.matches(
-            new Gap("", "f", where, text, outcome, List.of(), GapKind.OPEN, "", false, false))) {
+            new Gap(
+                "", "f", where, text, outcome, List.of(), GapKind.OPEN, "", false, false, ""))) {
           matched.add(text + " " + outcome);
         }
       }

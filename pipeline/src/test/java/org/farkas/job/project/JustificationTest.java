@@ -34,7 +34,8 @@ class JustificationTest {
                 ModuleReport.GapKind.OPEN,
                 "",
                 false,
-                false));
+                false,
+                ""));
   }
 
   @Test

@@ -80,6 +80,11 @@ class SearchPassesTest {
     }
 
     @Override
+    public void stalled() {
+      log.add("stalled " + name);
+    }
+
+    @Override
     public void search(Budget budget, int workers) {
       log.add("pass " + name);
       lengths.add(budget.remainingMillis());
@@ -188,5 +193,47 @@ class SearchPassesTest {
         .run(List.of(new Slow("caller", 5, 0)), List.of(new Slow("helper", 5, 5)));
 
     assertThat(log).startsWith("sweep caller", "pass caller", "sweep helper", "pass helper");
+  }
+
+  /**
+   * The real queue from the first sweep to the last delivery, with compilers three times as slow.
+   */
+  @Test
+  void aRunOnASlowMachineEndsOnTime() {
+    ProjectQueue queue = queueOf(180_000, 3);
+    List<QueuedFile> files = Stream.generate(() -> queue.add(1, 0)).limit(3).toList();
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (QueuedFile file : files) {
+        queue.open(file);
+        threads.execute(
+            () -> {
+              file.report(new FileLoad(500, 0, 0, 10_000));
+              new SearchPasses(file)
+                  .run(
+                      List.of(new Slow("f", 500, 1)),
+                      List.of(),
+                      () -> file.tryEarly(6_000, () -> spend(18_000)));
+              file.deliver(() -> spend(30_000));
+              queue.close(file);
+            });
+      }
+      queue.stopOpening();
+    }
+
+    assertThat(whole.elapsedMillis()).isBetween(170_000L, 207_000L);
+  }
+
+  private long spend(long millis) {
+    whole.spend(millis * 1_000_000);
+    return millis;
+  }
+
+  @Test
+  void aSearchThatEndsWithTimeLeftHasStalled() {
+    passesByDefault(5, 1, 1);
+    assertThat(log).doesNotContain("stalled f");
+
+    passesByDefault(5, 0, 1);
+    assertThat(log).endsWith("stalled f");
   }
 }

@@ -5,6 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
@@ -105,19 +106,20 @@ final class CppBodies {
             .ifPresentOrElse(
                 reason -> tests.leaveOut(SuiteParts.test(test), reason), () -> writable.add(body));
       } catch (RuntimeException e) {
-        tests.leaveOut(SuiteParts.test(test), Attempt.unwritable(e));
+        tests.lose(SuiteParts.test(test), Attempt.unwritable(e));
       }
     }
     recordings.record(writable);
     for (CppTestBody body : writable) {
       String name = SuiteParts.test(body.test());
-      recordings
-          .of(body.test())
+      CppRecording recording = recordings.of(body.test());
+      recording
           .undefinedBehaviour()
-          .ifPresentOrElse(
-              what ->
-                  tests.leaveOut(name, "it has undefined behaviour that UBSan reports: " + what),
-              () -> needs.put(name, body.needs()));
+          .map("it has undefined behaviour that UBSan reports: "::concat)
+          .or(
+              () ->
+                  recording.freedInputs().isEmpty() ? Optional.empty() : of(body.test()).obstacle())
+          .ifPresentOrElse(why -> tests.leaveOut(name, why), () -> needs.put(name, body.needs()));
     }
     return needs;
   }

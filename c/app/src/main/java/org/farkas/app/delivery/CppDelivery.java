@@ -129,7 +129,7 @@ public final class CppDelivery {
     Map<String, Set<String>> needs = prepared();
     // No stub is optional: the constructors of static objects may call it before any test.
     SuiteReduction.Result reduced = new SuiteReduction(needs, Set.of(), this::attempt).run();
-    reduced.leftOut().forEach(tests::leaveOut);
+    reduced.leftOut().forEach(tests::lose);
 
     List<OutputFile> files =
         reduced.files().stream()

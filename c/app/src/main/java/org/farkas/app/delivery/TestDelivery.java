@@ -142,7 +142,7 @@ public record TestDelivery(
 
     List<OutputFile> files = new ArrayList<>();
     for (SuiteReduction.Result part : List.of(regular, findings)) {
-      part.leftOut().forEach(tests::leaveOut);
+      part.leftOut().forEach(tests::lose);
       for (EmittedFile file : part.files()) {
         files.add(OutputFile.text("tests/" + file.name(), file.content(), true));
         file.leftOut().forEach(each -> tests.leaveOut(SuiteParts.test(each.id()), each.reason()));

@@ -73,7 +73,7 @@ final class TestStates {
     } else if (remarks.putIfAbsent(name, new Remark.NotCompared(reason)) == null) {
       tests.put(name, withoutComparison(test));
     } else {
-      leaveOut(name, reason);
+      lose(name, reason);
     }
   }
 
@@ -106,8 +106,17 @@ final class TestStates {
 
   /** Leaves a test out, unless it is left out already. It stays among the stored inputs. */
   void leaveOut(String name, String reason) {
+    leaveOut(name, new Remark.LeftOut(reason));
+  }
+
+  /** The same for a test that does not build or pass. */
+  void lose(String name, String reason) {
+    leaveOut(name, new Remark.LeftOut(reason, true));
+  }
+
+  private void leaveOut(String name, Remark remark) {
     if (tests.remove(name) != null) {
-      remarks.put(name, new Remark.LeftOut(reason));
+      remarks.put(name, remark);
     }
   }
 

@@ -30,6 +30,7 @@ import org.farkas.app.project.module.OpenModule;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DebugLog;
@@ -282,7 +283,9 @@ final class CModule implements Project.Source {
 
   private Read read(ModuleOptions given) {
     ModuleOptions options = given.only(claimable());
-    return new Read(options, ModuleState.hashes(List.of(file()), layout.root()), linked(options));
+    try (var _ = Activity.READING.start()) {
+      return new Read(options, ModuleState.hashes(List.of(file()), layout.root()), linked(options));
+    }
   }
 
   private Project.Opened compile(ModuleOptions given, String settings) {

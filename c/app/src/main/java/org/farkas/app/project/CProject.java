@@ -3,6 +3,7 @@ package org.farkas.app.project;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class CProject implements Project, AutoCloseable {
-  private static final long LEAST_MILLIS_AFTER_BUILD = 60_000;
 
   final ProjectLayout layout;
   final ProjectOptions options;
@@ -90,6 +90,10 @@ public final class CProject implements Project, AutoCloseable {
   /** By source file, its configurations that are not tested. */
   private final Map<Path, List<Untested>> otherConfigurations = new ConcurrentHashMap<>();
 
+  /** The project's own tests run outside the total budget. */
+  private final long ownTestsMillis;
+
+  private Comparator<Source> order = (_, _) -> 0;
   private final FileFilter filter;
   private final Optional<Measurement> measurement;
   private final List<ModuleSource> chosen;
@@ -144,7 +148,7 @@ public final class CProject implements Project, AutoCloseable {
       Budget whole) {
     ConflictMarkers.requireNone(options.out());
     OutputFolder out = new OutputFolder(options.out(), "", true);
-    long startMillis = whole.nowMillis();
+
     this.inventory =
         new ProjectInventory(
             selection,
@@ -154,9 +158,11 @@ public final class CProject implements Project, AutoCloseable {
             options.existing().isPresent(),
             user,
             whole);
-    this.options = afterBuild(options, whole.nowMillis() - startMillis);
+    this.options = options;
     this.filter = inventory.filter;
+    long startMillis = whole.nowMillis();
     ChosenModules choice = ChosenModules.of(selection, inventory, options, user, whole);
+    this.ownTestsMillis = choice.own().isPresent() ? whole.nowMillis() - startMillis : 0;
     ProjectSources found = choice.sources();
     Optional<OwnTests> own = choice.own();
     this.chosen = choice.modules();
@@ -191,14 +197,9 @@ public final class CProject implements Project, AutoCloseable {
     noteRenamed(chosen);
   }
 
-  /**
-   * A build, also that of the committed suites, takes its time from the total budget, but leaves
-   * half of it, and a minute.
-   */
-  private static ProjectOptions afterBuild(ProjectOptions options, long buildMillis) {
-    long total = options.totalMillis().orElse(0);
-    long left = Math.max(total - buildMillis, Math.max(total / 2, LEAST_MILLIS_AFTER_BUILD));
-    return left >= total || options.deterministic() ? options : options.withTotalMillis(left);
+  @Override
+  public Comparator<Source> runOrder() {
+    return order;
   }
 
   /** Whether the build also compiles a module to other code. */
@@ -258,18 +259,19 @@ public final class CProject implements Project, AutoCloseable {
     if (options.onlyMeasures()) {
       return new ProjectJob(this, options, user, whole).run();
     }
-    long startMillis = whole.nowMillis();
+
     try (ExecutorService threads = Executors.newFixedThreadPool(options.cores())) {
       modules.forEach(each -> each.startCommittedSuite(whole, threads));
       // A check reads the sources meanwhile, unless that writes wrappers which suites compile.
       if (options.writesSuites() || Files.exists(layout.resolve("generated/linked"))) {
         modules.forEach(CModule::judged);
       }
-      return runJob(afterBuild(options, whole.nowMillis() - startMillis), whole);
+      return runJob(options.after(whole.elapsedMillis() - ownTestsMillis, user::note), whole);
     }
   }
 
   private ProjectJob.Outcome runJob(ProjectOptions left, Budget whole) {
+    order = ModuleOrder.of(modules, layout, left);
     // Suites are tried in the tests folder, so the header must be there first.
     ExitStatus header =
         options.writesSuites() ? new BuildFiles(this).writeHeader() : ExitStatus.DECIDED;

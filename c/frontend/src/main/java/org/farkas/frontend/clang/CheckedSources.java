@@ -295,6 +295,7 @@ final class CheckedSources {
     }
     if (compiles || result instanceof CompilerReading.Adapted) {
       misread.addAll(reading.changedByOptimisation());
+      misread.addAll(reading.onlyInOldStandard());
     }
     if (isMisread()) {
       withholdProofs(MISREAD);
@@ -374,6 +375,15 @@ final class CheckedSources {
       SourceSizeLimit.checkBytes(file, output);
       String text = Files.readString(output, StandardCharsets.ISO_8859_1);
       SourceSizeLimit.checkLines(file, text);
+      flags
+          .replaced()
+          .proofObstacle(text, flags.toolchain().language())
+          .filter(_ -> flags.proofObstacle().isEmpty())
+          .ifPresent(
+              reason -> {
+                notes.add("some code gets no proofs, because " + reason);
+                withholdProofs(reason);
+              });
       // An overlay can change while the flags that name it stay the same.
       if (complete && overlay.flags().isEmpty()) {
         scans.put(file, new Scan(used, text));

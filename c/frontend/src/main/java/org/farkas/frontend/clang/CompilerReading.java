@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -58,6 +59,9 @@ final class CompilerReading {
 
   private static final Pattern OF_OPTIMISER =
       Pattern.compile("__(OPTIMIZE|OPTIMIZE_SIZE|NO_INLINE)__");
+
+  private static final Pattern STATEMENT =
+      Pattern.compile("\\b(if|for|while|switch)\\(|return|throw[^(]|[?=]");
 
   private final ClangDriver driver;
   private final CheckedSources sources;
@@ -175,6 +179,32 @@ final class CompilerReading {
         places.addAll(plain.differences(optimised));
       }
     }
+    return places;
+  }
+
+  /** The statements that the build's standard has, and the newer one of the tests lacks. */
+  List<SourceSpan> onlyInOldStandard() throws IOException {
+    Optional<String> standard = sources.flags().replaced().oldStandard();
+    if (standard.isEmpty()) {
+      return List.of();
+    }
+    List<String> flags = new ArrayList<>(sources.flagsFor(file));
+    flags.add(standard.get());
+    Map<Path, NavigableMap<Integer, String>> tested = ofClang().code();
+    List<SourceSpan> places = new ArrayList<>();
+    UserLines.of(driver.directives(toolchain.clang(), file, flags).output())
+        .code()
+        .forEach(
+            (path, lines) ->
+                lines.forEach(
+                    (line, code) -> {
+                      if (STATEMENT.matcher(code).find()
+                          && !tested
+                              .getOrDefault(path, Collections.emptyNavigableMap())
+                              .containsKey(line)) {
+                        places.add(new SourceSpan(path.toString(), line, 0));
+                      }
+                    }));
     return places;
   }
 

@@ -37,6 +37,7 @@ public record ConfiguredText(UserLines lines, List<String> semantics) {
     flags.original().stream().filter(OF_SEMANTICS.asMatchPredicate()).forEach(semantics::add);
     flags.target().map(CrossTarget::name).ifPresent(semantics::add);
     flags.proofObstacle().ifPresent(semantics::add);
+    semantics.add(flags.replaced().toString());
     semantics.add(flags.toolchain().identity());
     return new ConfiguredText(UserLines.of(run.output()), semantics);
   }

@@ -335,7 +335,7 @@ final class SourceReader {
     CTypeReader types = new CTypeReader(unit);
     DeclarationDescriber describer = new DeclarationDescriber(original, types);
     PointeeUses pointees = new PointeeUses(types, whole);
-    WrittenArguments written = new WrittenArguments(types);
+    WrittenArguments written = new WrittenArguments(types, it -> original.where(it).line());
     ContainerUses containers = new ContainerUses(types);
     ConstantFinder constants = new ConstantFinder(original, Language.C);
     FixedAddresses addresses = new FixedAddresses(types, original::text);
@@ -359,7 +359,7 @@ final class SourceReader {
     UnorderedEffects effects = new UnorderedEffects();
     FlowGraphReader flow = new FlowGraphReader(text, original);
     PaddedInitialisers padded = new PaddedInitialisers(types);
-    TargetLayouts layouts = new TargetLayouts(flags.target(), unit, text);
+    TargetLayouts layouts = new TargetLayouts(flags, unit, text);
     AddressIdioms idioms = new AddressIdioms(flags.target().isPresent());
     PartialFile.Cut cut =
         partial.map(each -> each.cut(unit, text)).orElse(new PartialFile.Cut(Set.of(), text));

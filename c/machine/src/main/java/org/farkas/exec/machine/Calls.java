@@ -4,6 +4,7 @@ import java.util.List;
 import org.farkas.exec.library.LibraryCalls;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.StreamFunctions;
+import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.SymbolicAccess;
 import org.farkas.exec.memory.SymbolicPointer;
@@ -103,9 +104,17 @@ final class Calls {
         unmodelled.output(function.name(), op);
         x.state.inputState().observed().ifPresent(each -> each.printing(function.name(), op));
       }
-      case Callee.Unsupported function ->
-          throw x.unsupported("function '" + LibraryNames.spelled(function.name()) + "'");
+      case Callee.Unsupported function -> {
+        String reason = "function '" + LibraryNames.spelled(function.name()) + "'";
+        throw function.name().contains("longjmp") && x.state.placeSaved()
+            ? x.uninterpreted(reason)
+            : x.unsupported(reason);
+      }
       case Callee.Stub stub -> {
+        if (UnsupportedFunctions.registersCode(stub.name())) {
+          x.decisions.presume(
+              "the code that %s() gets does not run".formatted(LibraryNames.spelled(stub.name())));
+        }
         List<MemoryObject> used = streams.requireOpen(stub.name(), op);
         presumeInputUntouched(stub.name(), op);
         variableArguments.given(stub.name(), op);

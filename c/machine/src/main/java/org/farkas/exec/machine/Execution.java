@@ -249,4 +249,9 @@ final class Execution {
   Interruption cut(PathEnd.Limit limit, String reason) {
     return Interruption.end(new PathEnd.Cut(limit, reason, where()));
   }
+
+  /** Ends the path at an operation that only a native run can perform. */
+  Interruption uninterpreted(String reason) {
+    return Interruption.end(new PathEnd.Unsupported(reason, where(), true));
+  }
 }

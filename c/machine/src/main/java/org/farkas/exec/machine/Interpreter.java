@@ -271,7 +271,11 @@ final class Interpreter {
           uninitialised(op);
           at++;
         }
-        case Op.Unsupported op -> throw x.unsupported(op.reason());
+        // No sanitizer sees what assembler code does.
+        case Op.Unsupported op ->
+            throw op.reason().contains("assembler")
+                ? x.unsupported(op.reason())
+                : x.uninterpreted(op.reason());
         case Op.Undefined op -> throw x.undefined(op.kind());
       }
       executed++;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.semantics.BitFunction;
 import org.farkas.exec.semantics.UndefinedKind;
@@ -44,7 +45,9 @@ final class Intrinsics {
       overflow.call(name, op);
     } else if (!memory(base, op) && !control(base, op) && !floats.intrinsic(base, op)) {
       if (!UNPREDICTABLE.matcher(name).matches()) {
-        throw x.unsupported("compiler intrinsic " + fullName);
+        throw UnsupportedFunctions.contains(fullName)
+            ? x.unsupported("compiler intrinsic " + fullName)
+            : x.uninterpreted("compiler intrinsic " + fullName);
       }
       unpredictable(name, op);
     }
@@ -68,7 +71,7 @@ final class Intrinsics {
   private void bitFunction(BitFunction function, Op.Call op) {
     int width = x.program.width(op.argumentTypes()[0]);
     if (width == 0) {
-      throw x.unsupported("a compiler intrinsic on " + op.argumentTypes()[0]);
+      throw x.uninterpreted("a compiler intrinsic on " + op.argumentTypes()[0]);
     }
     boolean plain = true;
     for (int i = 0; i < function.arity(); i++) {

@@ -54,8 +54,16 @@ public sealed interface PathEnd {
     }
   }
 
-  /** A construct that Farkas does not support. */
-  record Unsupported(String reason, SourceSpan where) implements PathEnd {
+  /**
+   * A construct that Farkas does not support.
+   *
+   * @param runsNatively whether it is only a computation or jump, which sanitizers can check
+   */
+  record Unsupported(String reason, SourceSpan where, boolean runsNatively) implements PathEnd {
+    public Unsupported(String reason, SourceSpan where) {
+      this(reason, where, false);
+    }
+
     static final String UNWRITTEN_OUTPUT = "a read of memory that the stub of ";
 
     static final String MISSING_ARGUMENT = "the types of the variable arguments are unknown";

@@ -93,16 +93,23 @@ final class PlayedEffects {
     ValueSlot pointer = new ValueSlot();
     pointer.set(x.bits(operand), x.reference(operand));
     MemoryObject object = possible.decided(pointer).orElseThrow(this::misfit);
-    long at = pointer.bits + effect.offset();
+
     if (effect.kind() == Effect.Kind.CALLBACK) {
       callBack(effect, object, values, op);
-    } else if (at < object.sizeBytes()
-        && x.access.pointerAt(x.memory(), object, (int) at, pointer)) {
-      MemoryObject buffer = possible.decided(pointer).orElseThrow(this::misfit);
-      copy(values, buffer, (int) pointer.bits);
     } else {
+      MemoryObject holder = effect.via() < 0 ? object : follow(object, effect.via(), pointer);
+      MemoryObject buffer = follow(holder, effect.offset(), pointer);
+      copy(values, buffer, (int) pointer.bits);
+    }
+  }
+
+  /** Replaces a pointer into an object with the one that is stored at an offset from it. */
+  private MemoryObject follow(MemoryObject object, int offset, ValueSlot pointer) {
+    long at = pointer.bits + offset;
+    if (at >= object.sizeBytes() || !x.access.pointerAt(x.memory(), object, (int) at, pointer)) {
       throw misfit();
     }
+    return possible.decided(pointer).orElseThrow(this::misfit);
   }
 
   private void callBack(Effect effect, MemoryObject function, MemoryObject values, Op.Call op) {

@@ -62,7 +62,8 @@ record PossibleEffects(Execution x) {
               inputs.layout().stubs().of(stub).has(new StubSummary.OnlyReads(i))
                   ? List.of()
                   : around(stub, pointer, object, argument.bits));
-          all.addAll(buffers(stub, i, pointer.pointee(), object, (int) argument.bits));
+          all.addAll(
+              buffers(stub, String.valueOf(i), pointer.pointee(), object, (int) argument.bits));
         } else if (callback.isEmpty()
             && call.callback(x.program.source()).isPresent()
             && x.program.module().defines(object.name())
@@ -158,7 +159,7 @@ record PossibleEffects(Execution x) {
         .toList();
   }
 
-  private List<Effect> buffers(String stub, int parameter, CType row, MemoryObject object, int at) {
+  private List<Effect> buffers(String stub, String place, CType row, MemoryObject object, int at) {
     List<Effect> all = new ArrayList<>();
     List<CType.Field> fields =
         row instanceof CType.Record record
@@ -169,6 +170,17 @@ record PossibleEffects(Execution x) {
       for (CType.Field field : fields) {
         int offset = (int) (i * row.sizeBytes() + field.offsetBits() / Byte.SIZE);
         ValueSlot inner = new ValueSlot();
+        // Such as the vectors of recvmsg. The lists of the inputs would fork the run too often.
+        if (!place.contains(">")
+            && object.input().isEmpty()
+            && field.type() instanceof CType.Pointer type
+            && type.pointee().containsPointer()
+            && x.access.pointerAt(x.memory(), object, at + offset, inner)
+            && inner.reference instanceof MemoryObject next
+            && next.hasContents()
+            && decided(inner).isPresent()) {
+          all.addAll(buffers(stub, place + ">" + offset, type.pointee(), next, (int) inner.bits));
+        }
         if (field.type() instanceof CType.Pointer type
             && !type.pointeeConst()
             && type.pointee().voidAsBytes() instanceof CType.Int element
@@ -185,12 +197,7 @@ record PossibleEffects(Execution x) {
           if (count > 0) {
             all.add(
                 new Effect(
-                    Effect.Kind.FILL,
-                    stub,
-                    String.valueOf(parameter),
-                    offset,
-                    (int) element.sizeBytes(),
-                    (int) count));
+                    Effect.Kind.FILL, stub, place, offset, (int) element.sizeBytes(), (int) count));
           }
         }
       }

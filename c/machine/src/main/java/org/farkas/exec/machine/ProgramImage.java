@@ -37,6 +37,7 @@ import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.source.language.Language;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.PointerSlot;
@@ -305,7 +306,8 @@ final class ProgramImage {
     if (name.startsWith("llvm.")) {
       return new Callee.Intrinsic(name);
     }
-    if (UnsupportedFunctions.contains(name)) {
+    if (UnsupportedFunctions.contains(name)
+        && !(UnsupportedFunctions.registersCode(name) && source.language() == Language.C)) {
       return new Callee.Unsupported(name);
     }
     return switch (LibraryModels.treatment(name)) {
@@ -467,7 +469,8 @@ final class ProgramImage {
   void notePointerStubs(InputObject object) {
     for (PointerSlot slot : object.slots()) {
       if (slot.type().pointee() instanceof CType.Function function && notedTypes.add(function)) {
-        pointerStubs.merge(StubNames.forPointerTo(function), function, ProgramImage::wider);
+        StubNames.all(function)
+            .forEach(it -> pointerStubs.merge(it, function, ProgramImage::wider));
       }
     }
   }

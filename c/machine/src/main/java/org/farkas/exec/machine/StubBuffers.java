@@ -121,7 +121,10 @@ final class StubBuffers {
     }
     long chosen = counted ? refilled(function, type, parameter, object) : arrayBytes;
     long filled =
-        Math.max(unset(object, at, (int) size), Math.min(chosen, MAX_FILLED_BYTES) / size);
+        Math.max(
+            unset(object, at, (int) size),
+            Math.min(chosen, element instanceof CType.Array ? MAX_COUNTED_BYTES : MAX_FILLED_BYTES)
+                / size);
     Room room = new Room(operand, element, fitting, further, (int) Math.min(fitting, filled));
     if (!counted) {
       return Optional.of(

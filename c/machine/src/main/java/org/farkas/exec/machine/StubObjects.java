@@ -39,13 +39,18 @@ public final class StubObjects {
 
   /**
    * What a stub writes through a parameter {@code void *}: what all functions that a unit may run
-   * pass for it. Who calls through a pointer may pass anything.
+   * pass for it, or else what this call passes. Who calls through a pointer may pass anything.
    */
-  Optional<CType.Pointer> written(String name, CType.Function type, int parameter, String unit) {
+  Optional<CType.Pointer> written(
+      String name, CType.Function type, int parameter, String unit, PointeeTypes.Argument call) {
     return type.parameters().get(parameter) instanceof CType.Pointer pointer
             && pointer.pointee() instanceof CType.Void
             && !pointer.pointeeConst()
         ? passed(name, parameter, unit)
+            .or(
+                () ->
+                    Optional.ofNullable(program.source().pointees().written().get(call))
+                        .filter(it -> !(it instanceof CType.Void)))
             .map(to -> to instanceof CType.Array array ? array.element() : to)
             .map(to -> new CType.Pointer(to, false, pointer.sizeBytes()))
         : Optional.empty();

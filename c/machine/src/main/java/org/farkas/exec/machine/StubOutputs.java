@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.ir.Type;
 import org.farkas.source.CType;
+import org.farkas.source.PointeeTypes;
 
 /**
  * Where a function without source writes: what its pointer arguments lead to, and how much of it.
@@ -43,7 +44,13 @@ final class StubOutputs {
       Optional<CType.Pointer> written =
           library || untyped
               ? Optional.empty()
-              : objects.written(name, type, i, x.state.inputState().layout().function());
+              : objects.written(
+                  name,
+                  type,
+                  i,
+                  x.state.inputState().layout().function(),
+                  new PointeeTypes.Argument(
+                      x.frame.code.function().name(), name, i, x.where().line()));
       if (simple
           && op.argumentTypes()[first + i] instanceof Type.Pointer
           && (StubObjects.isOutput(type.parameters().get(i), library)

@@ -1,5 +1,6 @@
 package org.farkas.exec.library;
 
+import java.lang.foreign.Linker;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -47,6 +48,7 @@ public final class LibraryModels {
           "allocation.c",
           "memory.c",
           "copies.c",
+          "bounded.c",
           "comparisons.c",
           "searches.c",
           "fortified.c",
@@ -148,7 +150,7 @@ public final class LibraryModels {
     if (StreamFunctions.contains(functionName)) {
       return Treatment.MODELLED_FOR_INPUT;
     }
-    if (Content.FILE_OF.containsKey(functionName)) {
+    if (Content.FILE_OF.containsKey(functionName) && isInLibrary(functionName)) {
       return Treatment.MODELLED;
     }
     if (BuiltInFunctions.contains(functionName)) {
@@ -223,6 +225,17 @@ public final class LibraryModels {
   }
 
   private static Stream<String> filesOf(Collection<String> functions) {
-    return functions.stream().map(Content.FILE_OF::get).filter(Objects::nonNull);
+    return functions.stream()
+        .filter(LibraryModels::isInLibrary)
+        .map(Content.FILE_OF::get)
+        .filter(Objects::nonNull);
+  }
+
+  /**
+   * Where the C library lacks a function, it is the project's own, and no model may stand for it.
+   */
+  private static boolean isInLibrary(String name) {
+    return !"bounded.c".equals(Content.FILE_OF.get(name))
+        || Linker.nativeLinker().defaultLookup().find(name).isPresent();
   }
 }

@@ -15,12 +15,6 @@ public final class UnsupportedFunctions {
           "siglongjmp",
           "fork",
           "vfork",
-          "pthread_create",
-          "thrd_create",
-          "signal",
-          "sigaction",
-          "atexit",
-          "at_quick_exit",
           "getcontext",
           "setcontext",
           "makecontext",
@@ -32,9 +26,19 @@ public final class UnsupportedFunctions {
           "llvm.set.rounding",
           "llvm.x86.sse.ldmxcsr");
 
+  private static final Set<String> REGISTERING =
+      Set.of("pthread_create", "thrd_create", "signal", "sigaction", "atexit", "at_quick_exit");
+
   private UnsupportedFunctions() {}
 
+  /**
+   * Whether it takes code that may run at any later time. Tests may stub it, but proofs may not.
+   */
+  public static boolean registersCode(String name) {
+    return REGISTERING.contains(name);
+  }
+
   public static boolean contains(String name) {
-    return NAMES.contains(name) || AtomicLibrary.contains(name);
+    return NAMES.contains(name) || registersCode(name) || AtomicLibrary.contains(name);
   }
 }

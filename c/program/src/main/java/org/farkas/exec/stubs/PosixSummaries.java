@@ -90,7 +90,7 @@ final class PosixSummaries {
     if (WRITING.contains(name)) {
       return StubSummary.of(new ReturnsRange(-1, 2), errno);
     }
-    if (name.equals("mmap") || name.equals("shmat")) {
+    if (name.matches("mmap|shmat|signal")) {
       return StubSummary.of(new ReturnsOneOf(List.of(-1L)), errno);
     }
     return NULL_ON_FAILURE.contains(name) ? StubSummary.of(errno) : StubSummary.NONE;

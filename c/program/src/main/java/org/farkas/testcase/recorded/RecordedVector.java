@@ -293,7 +293,7 @@ public final class RecordedVector {
             .symbolAt(address)
             .flatMap(symbol -> unit.source().function(symbol.name()))
             .filter(each -> each.addressTaken() || ALLOCATORS.contains(each.name()))
-            .filter(each -> StubNames.forPointerTo(each.type()).equals(stub))
+            .filter(each -> StubNames.signature(each.type()).equals(StubNames.signature(type)))
             .map(FunctionInfo::name)
             .filter(unit.symbols())
             .orElse(stub));

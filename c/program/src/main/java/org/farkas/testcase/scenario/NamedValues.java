@@ -15,6 +15,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
@@ -55,8 +56,14 @@ final class NamedValues {
       for (PointerSlot slot : inputs.object(id).slots()) {
         // Two stubs must not get one name.
         if (slot.type().pointee() instanceof CType.Function type
-            && !pointerStubs.containsValue(StubNames.inScenarios(type))) {
-          pointerStubs.put(StubNames.forPointerTo(type), StubNames.inScenarios(type));
+            && !pointerStubs.containsKey(StubNames.forPointerTo(type))) {
+          String stub = StubNames.forPointerTo(type);
+          pointerStubs.put(
+              stub,
+              Stream.of(StubNames.inScenarios(type), stub)
+                  .filter(it -> !pointerStubs.containsValue(it))
+                  .findFirst()
+                  .orElse(stub + "_2"));
         }
       }
     }

@@ -341,7 +341,7 @@ final class ScenarioObjects {
     }
     if (source
         .function(name)
-        .filter(each -> StubNames.forPointerTo(each.type()).equals(stub))
+        .filter(each -> StubNames.signature(each.type()).equals(StubNames.signature(type)))
         .isEmpty()) {
       throw otherType(path);
     }

@@ -109,11 +109,13 @@ char *strncpy(char *restrict to, const char *restrict from, size_t size);
 char *stpncpy(char *restrict to, const char *restrict from, size_t size);
 char *strcat(char *restrict to, const char *restrict from);
 char *strncat(char *restrict to, const char *restrict from, size_t limit);
-size_t strlcpy(char *restrict to, const char *restrict from, size_t size);
-size_t strlcat(char *restrict to, const char *restrict from, size_t size);
 size_t strxfrm(char *restrict to, const char *restrict from, size_t size);
 char *strdup(const char *string);
 char *strndup(const char *string, size_t limit);
+
+/* bounded.c */
+size_t strlcpy(char *restrict to, const char *restrict from, size_t size);
+size_t strlcat(char *restrict to, const char *restrict from, size_t size);
 
 /* comparisons.c */
 int strcmp(const char *left, const char *right);

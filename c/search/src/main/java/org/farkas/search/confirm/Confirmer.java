@@ -42,7 +42,7 @@ import org.farkas.trace.Trace;
  * The only way to coverage: runs a candidate on the real program and in the machine, and credits
  * what both agree on up to the first undefined behaviour.
  *
- * <p>Where the machine cannot finish a run of a C++ unit, {@link NativeCheck} stands in for it.
+ * <p>Where the machine cannot finish a run, {@link NativeCheck} stands in for it.
  *
  * <p>A run that ends in undefined behaviour is kept in reserve: it is credited only at the end, for
  * targets that no clean run reached. Safe for use by several threads; one candidate runs at a time.

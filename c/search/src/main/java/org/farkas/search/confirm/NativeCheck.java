@@ -28,9 +28,9 @@ import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Stands in for the machine where it cannot finish a run of a C++ unit. The inputs run several
- * times under sanitizers, with other uninitialised memory, addresses, times and random numbers.
- * They are clean if all runs return on the path of the plain native run. Not thread-safe.
+ * Stands in for the machine where it cannot finish a run. The inputs run several times under
+ * sanitizers, with other uninitialised memory, addresses, times and random numbers. They are clean
+ * if all runs return on the path of the plain native run. Not thread-safe.
  */
 @NullMarked
 public final class NativeCheck {
@@ -59,8 +59,7 @@ public final class NativeCheck {
   /** The machine's run, or what the sanitizers say of the whole run if the machine stops early. */
   ConcreteRun continued(InputVector inputs, NativeRun run, ConcreteRun concrete) {
     int predicted = Math.min(concrete.trace().size(), concrete.vouchedWords());
-    if (!task.source().language().has(Language.Trait.CLASS_LIBRARY)
-        || !stopsEarly(concrete.end(), inputs)
+    if (!takesOver(task, concrete.end(), inputs)
         || concrete.completed().isPresent()
         || concrete.trace().commonPrefix(run.trace()) < predicted
         || crashesThere(run, concrete)
@@ -76,6 +75,15 @@ public final class NativeCheck {
   /** A function or variable without a definition has the address 0, which needs no sanitizer. */
   private static boolean crashesThere(NativeRun run, ConcreteRun concrete) {
     return run.end().kind() == RunEnd.Kind.CRASHED && run.trace().size() == concrete.trace().size();
+  }
+
+  /** In C, a run that is too long, or depends on an address or a device, stays with the machine. */
+  static boolean takesOver(UnitTask task, PathEnd end, InputVector inputs) {
+    return task.source().language().has(Language.Trait.CLASS_LIBRARY)
+        ? stopsEarly(end, inputs)
+        : end instanceof PathEnd.Unsupported it
+            && it.runsNatively()
+            && !task.function().type().variadic();
   }
 
   /** Whether the machine's own limits end a run, and nothing in the run is wrong. */
@@ -197,7 +205,7 @@ public final class NativeCheck {
   }
 
   private static PathEnd explained(PathEnd end, String obstacle) {
-    return end instanceof PathEnd.Unsupported(String reason, SourceSpan where)
+    return end instanceof PathEnd.Unsupported(String reason, SourceSpan where, _)
         ? new PathEnd.Unsupported(reason + "; the native run " + obstacle, where)
         : end;
   }

@@ -9,7 +9,6 @@ import org.farkas.model.Assumption;
 import org.farkas.search.Effort;
 import org.farkas.search.Precondition;
 import org.farkas.search.UnitTask;
-import org.farkas.source.language.Language;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -67,9 +66,7 @@ final class RoomierInputs {
       instructions += run.instructions();
       task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
       now = run.end();
-      boolean goesOn =
-          task.source().language().has(Language.Trait.CLASS_LIBRARY)
-              && NativeCheck.stopsEarly(now, larger);
+      boolean goesOn = NativeCheck.takesOver(task, now, larger);
       if ((RunComparison.isClean(now) || goesOn) && Precondition.meant(task, machine, larger)) {
         return Optional.of(new Run(larger, run));
       }

@@ -54,7 +54,7 @@ public final class RunComparison {
           at(RunFault.Kind.FAULT, assertion(aborted.message()), aborted.where());
       case PathEnd.Bound bound ->
           RunFault.of("an access beyond the assumed size of the inputs: " + bound.assumption());
-      case PathEnd.Unsupported(String reason, SourceSpan where) ->
+      case PathEnd.Unsupported(String reason, SourceSpan where, _) ->
           at(RunFault.Kind.UNSUPPORTED, "an unsupported construct: " + reason, where);
       case PathEnd.Approximate(String reason, SourceSpan where) ->
           at(RunFault.Kind.ADDRESS, reason, where);

@@ -36,7 +36,12 @@ public final class CallSummary {
     CppCall unit = function.entry().get().unit();
     CppObjects objects =
         new CppObjects(
-            inputs, source, new CppValues(source.constants(), Map.of()), Set.of(), _ -> false);
+            inputs,
+            source,
+            new CppValues(source.constants(), Map.of()),
+            Set.of(),
+            Map.of(),
+            _ -> false);
     CppCalls calls =
         new CppCalls(function, objects, 0, 0, (_, call) -> new Evaluation(call, false));
     calls.buildArguments(unit);

@@ -66,6 +66,8 @@ public record CppSuite(
           "fill.cpp",
           "farkas_near",
           "near.cpp",
+          "farkas_heap",
+          "heap.cpp",
           "FarkasPointsTo",
           "points_to.cpp",
           "FARKAS_PRIVATE",

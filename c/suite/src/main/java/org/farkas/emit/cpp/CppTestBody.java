@@ -56,6 +56,7 @@ public final class CppTestBody {
             source,
             context.values(),
             entry.effects().observers().withInitialisers(),
+            recording.freedInputs(),
             id ->
                 test.skipped().observed().isPresent()
                     && test.accesses().of(id).findAny().isEmpty());

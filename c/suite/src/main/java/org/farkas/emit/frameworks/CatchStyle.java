@@ -1,5 +1,7 @@
 package org.farkas.emit.frameworks;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,15 +10,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.Executables;
 import org.farkas.base.Resources;
 import org.farkas.base.Shell;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.syntax.CodeText;
+import org.farkas.frontend.clang.driver.CommandWords;
 import org.jspecify.annotations.NullMarked;
 
-/** Catch2 and doctest, which have the same macros. Neither is found with pkg-config. */
+/** Catch2 and doctest, which have the same macros. */
 @NullMarked
 public final class CatchStyle extends CppStyle {
   private static final String CATCH = "catch2";
@@ -40,6 +45,9 @@ public final class CatchStyle extends CppStyle {
 
   /** Those with the compiled main function of Catch2 3 or 2, where one is installed. */
   public List<String> libraries(boolean narrow) {
+    if (name().equals(CATCH) && !narrow && !Packaged.LIBRARIES.isEmpty()) {
+      return Packaged.LIBRARIES;
+    }
     Predicate<String> has =
         library ->
             name().equals(CATCH)
@@ -56,7 +64,7 @@ public final class CatchStyle extends CppStyle {
         "#define %s\n"
             .formatted(
                 name().equals(CATCH) ? "CATCH_CONFIG_MAIN" : "DOCTEST_CONFIG_IMPLEMENT_WITH_MAIN");
-    return (libraries(narrow).getFirst().startsWith("-l") ? "" : main)
+    return (libraries(narrow).stream().anyMatch(it -> it.startsWith("-l")) ? "" : main)
         + Resources.text(CatchStyle.class, "catch/" + name() + ".cpp");
   }
 
@@ -133,6 +141,27 @@ public final class CatchStyle extends CppStyle {
                   + (each.alone() ? ", " + each.ending() : "")
                   + ") == \"\");")
           .close("}");
+    }
+  }
+
+  /** Catch2 3 outside the system's folders. It is looked for at the first use. */
+  private static final class Packaged {
+    static final List<String> LIBRARIES =
+        Executables.find("pkg-config").map(Packaged::ask).orElse(List.of());
+
+    private static List<String> ask(Path program) {
+      try {
+        Path log = Files.createTempFile("farkas", ".log");
+        try {
+          ToolRun run =
+              ToolRun.run(List.of(program.toString(), "--libs", "catch2-with-main"), log, 60_000);
+          return run.succeeded() ? CommandWords.ofResponseFile(run.output()) : List.of();
+        } finally {
+          Files.deleteIfExists(log);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 }

@@ -154,17 +154,18 @@ public record EffectText(
   }
 
   private static String nameInStub(Effect effect, Stub stub, SourceModel source) {
-    String parameter = stub.parameterNames().get(effect.parameter());
-    return effect
-        .pointee(source)
-        .flatMap(
-            it ->
-                Subobjects.path(
-                    new CType.Array(it, Short.MAX_VALUE),
-                    effect.offset(),
-                    CType.Pointer.class::isInstance))
-        .map(path -> parameter + path.replaceFirst("^\\[0]\\.", "->"))
-        .orElse(parameter);
+    StringBuilder name = new StringBuilder(stub.parameterNames().get(effect.parameter()));
+    List<CType> rows = new ArrayList<>(effect.pointee(source).stream().toList());
+    for (int offset : List.of(effect.via(), effect.offset())) {
+      if (offset >= 0 && !rows.isEmpty()) {
+        Subobjects.path(
+                new CType.Array(rows.getLast(), Short.MAX_VALUE),
+                offset,
+                it -> it instanceof CType.Pointer pointer && rows.add(pointer.pointee()))
+            .ifPresent(path -> name.append(path.replaceFirst("^\\[0]\\.", "->")));
+      }
+    }
+    return name.toString();
   }
 
   public List<String> tracing(List<Accesses.Write> writes) {

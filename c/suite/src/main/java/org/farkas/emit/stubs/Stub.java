@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.Names;
+import org.farkas.emit.values.Subobjects;
 import org.farkas.source.CType;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.StubCall;
@@ -40,7 +42,7 @@ public record Stub(
     CType.Function type,
     List<String> parameterNames,
     List<CType> declaredTypes,
-    SortedMap<Integer, Output> outputs,
+    SortedMap<Integer, List<Output>> outputs,
     Map<Integer, KeptPointee> pointees,
     boolean command,
     boolean ending,
@@ -64,6 +66,12 @@ public record Stub(
 
     CType type() {
       return array() ? new CType.Array(element, most) : element;
+    }
+
+    /** Stored tests have types of their own, so the spelling decides. */
+    boolean holds(CType type) {
+      return Subobjects.interchangeable(element, type)
+          || Declarators.spell(element).equals(Declarators.spell(type));
     }
 
     Output or(Output other) {
@@ -112,7 +120,9 @@ public record Stub(
 
   /** Whether a row holds structures that end in an array of no declared length. */
   boolean writesFlexibleArrays() {
-    return outputs.values().stream().anyMatch(each -> endsInFlexibleArray(each.type()));
+    return outputs.values().stream()
+        .flatMap(List::stream)
+        .anyMatch(each -> endsInFlexibleArray(each.type()));
   }
 
   private static boolean endsInFlexibleArray(CType type) {
@@ -155,12 +165,24 @@ public record Stub(
   }
 
   /** The member of a row that says how many elements the call writes through a parameter. */
-  String writesMember(int parameter) {
-    return "writes_" + parameterNames.get(parameter);
+  String writesMember(int parameter, Output output) {
+    return "writes_" + memberName(parameter, output);
   }
 
   /** The member of a row that holds what the call writes. */
-  String outputMember(int parameter) {
-    return "to_" + parameterNames.get(parameter);
+  String outputMember(int parameter, Output output) {
+    return "to_" + memberName(parameter, output);
+  }
+
+  /** A {@code void *} has members for each type that is written through it. */
+  private String memberName(int parameter, Output output) {
+    return parameterNames.get(parameter)
+        + (outputs.get(parameter).size() == 1
+            ? ""
+            : "_"
+                + Declarators.spell(output.element())
+                    .orElse("")
+                    .replace("*", " pointer")
+                    .replaceAll("\\W+", "_"));
   }
 }

@@ -220,9 +220,11 @@ public final class StubDefinitions {
     }
     stub.outputs()
         .forEach(
-            (parameter, output) -> {
-              out.line("int " + stub.writesMember(parameter) + ";");
-              out.line(declare(stub, output.type(), stub.outputMember(parameter)) + ";");
+            (parameter, types) -> {
+              for (Stub.Output output : types) {
+                out.line("int " + stub.writesMember(parameter, output) + ";");
+                out.line(declare(stub, output.type(), stub.outputMember(parameter, output)) + ";");
+              }
             });
     stub.numbers().reversed().forEach(key -> out.lines(SummaryText.members(stub, key)));
     if (!stub.returnsValue() && stub.outputs().isEmpty() && stub.numbers().isEmpty()) {
@@ -280,17 +282,19 @@ public final class StubDefinitions {
       out.open("if (" + call + " == &nothing) {").line(weakCall(stub)).close("}");
     }
     for (int parameter : stub.outputs().keySet()) {
-      String member = call + "->" + stub.outputMember(parameter);
-      out.open("if (" + call + "->" + stub.writesMember(parameter) + ") {");
-      String to = "(void *)" + stub.parameterNames().get(parameter);
-      boolean array = stub.outputs().get(parameter).array();
-      String size =
-          array
-              ? call + "->" + stub.writesMember(parameter) + " * sizeof " + member + "[0]"
-              : "sizeof " + member;
-      String from = (array ? "" : "&") + member;
-      out.call(OwnNames.mark("farkas_write"), List.of(to, from, size), ";");
-      out.close("}");
+      for (Stub.Output output : stub.outputs().get(parameter)) {
+        String member = call + "->" + stub.outputMember(parameter, output);
+        out.open("if (" + call + "->" + stub.writesMember(parameter, output) + ") {");
+        String to = "(void *)" + stub.parameterNames().get(parameter);
+        boolean array = output.array();
+        String size =
+            array
+                ? call + "->" + stub.writesMember(parameter, output) + " * sizeof " + member + "[0]"
+                : "sizeof " + member;
+        String from = (array ? "" : "&") + member;
+        out.call(OwnNames.mark("farkas_write"), List.of(to, from, size), ";");
+        out.close("}");
+      }
     }
     if (stub.writesResult()) {
       String to = "(void *)" + stub.parameterNames().getFirst();

@@ -176,15 +176,20 @@ public final class StubRows {
       statements.addAll(writer.late());
     }
     for (Map.Entry<Integer, Integer> output : call.outputs().tailMap(0).entrySet()) {
-      String member = stub.outputMember(output.getKey());
       InputObject object = inputs.object(output.getValue());
-      boolean array = stub.outputs().get(output.getKey()).array();
+      Stub.Output type =
+          stub.outputs().get(output.getKey()).stream()
+              .filter(it -> it.holds(object.elementType()))
+              .findFirst()
+              .orElseThrow();
+      String member = stub.outputMember(output.getKey(), type);
+      boolean array = type.array();
       ObjectInitialisers writer =
           new ObjectInitialisers(
               addresses, declared, false, inputs.values().get(output.getValue()));
       items.add(
           new Initialiser.Item(
-              "." + stub.writesMember(output.getKey()),
+              "." + stub.writesMember(output.getKey(), type),
               new Initialiser.Text(Long.toString(object.count()))));
       items.add(
           new Initialiser.Item(

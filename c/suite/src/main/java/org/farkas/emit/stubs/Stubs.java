@@ -213,8 +213,9 @@ public final class Stubs {
                     .anyMatch(id -> inputs.object(id).holdsInput()));
   }
 
-  private static SortedMap<Integer, Stub.Output> outputs(EmissionRequest request, String irName) {
-    SortedMap<Integer, Stub.Output> outputs = new TreeMap<>();
+  private static SortedMap<Integer, List<Stub.Output>> outputs(
+      EmissionRequest request, String irName) {
+    SortedMap<Integer, List<Stub.Output>> outputs = new TreeMap<>();
     for (EmissionTest test : request.tests()) {
       for (StubCall call : test.inputs().stubCalls()) {
         if (call.function().equals(irName)) {
@@ -224,7 +225,12 @@ public final class Stubs {
                   (parameter, id) -> {
                     InputObject object = test.inputs().object(id);
                     Stub.Output output = new Stub.Output(object.elementType(), object.count());
-                    outputs.merge(parameter, output, Stub.Output::or);
+                    List<Stub.Output> types =
+                        outputs.computeIfAbsent(parameter, _ -> new ArrayList<>());
+                    types.replaceAll(it -> it.holds(output.element()) ? it.or(output) : it);
+                    if (types.stream().noneMatch(it -> it.holds(output.element()))) {
+                      types.add(output);
+                    }
                   });
         }
       }

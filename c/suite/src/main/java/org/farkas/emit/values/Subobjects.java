@@ -54,7 +54,7 @@ public final class Subobjects {
   }
 
   /** Whether a pointer to one type can be used as a pointer to the other without a cast. */
-  static boolean interchangeable(CType one, CType other) {
+  public static boolean interchangeable(CType one, CType other) {
     return switch (one) {
       case CType.Void _ -> other instanceof CType.Void;
       case CType.Int a ->

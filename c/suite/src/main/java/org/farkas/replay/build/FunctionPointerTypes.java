@@ -68,6 +68,7 @@ final class FunctionPointerTypes {
 
   private void addPointee(CType.Function function) {
     if (found.putIfAbsent(StubNames.forPointerTo(function), function) == null) {
+      found.putIfAbsent(StubNames.signature(function), function);
       addSignature(function);
     }
   }

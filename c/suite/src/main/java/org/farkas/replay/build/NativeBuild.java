@@ -81,11 +81,9 @@ public final class NativeBuild {
    */
   public static NativeProgram build(ReplaySource replaySource, Path scratch) {
     NativeProgram program = new NativeBuild(replaySource, scratch, Purpose.TRACES).build();
-    return replaySource.source().language().has(Trait.CLASS_LIBRARY)
-        ? program.with(
-            new SanitizedBuild(
-                () -> new NativeBuild(replaySource, scratch, Purpose.SANITIZERS).build()))
-        : program;
+    return program.with(
+        new SanitizedBuild(
+            () -> new NativeBuild(replaySource, scratch, Purpose.SANITIZERS).build()));
   }
 
   /**

@@ -5,8 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.farkas.cfg.ReturnsTwice;
 import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.exec.library.LibraryModels;
+import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.ir.Function;
@@ -81,8 +83,13 @@ public record ReplaySource(
   public static ReplaySource of(Program program) {
     SortedSet<String> stubs = new TreeSet<>();
     SortedSet<String> endingStubs = new TreeSet<>();
+    // Without a setjmp, no run has a place to jump to.
+    boolean jumps = program.module().functions().values().stream().anyMatch(ReturnsTwice::mayIn);
     for (Function function : program.module().functions().values()) {
-      if (isStub(program.source(), function)) {
+      if (isStub(program.source(), function)
+          && !(jumps
+              && function.name().contains("longjmp")
+              && UnsupportedFunctions.contains(function.name()))) {
         stubs.add(function.name());
         if (function.noReturn() || VerifierFunctions.ends(function.name())) {
           endingStubs.add(function.name());

@@ -146,7 +146,7 @@ record StubTables(NativeProgram program, InputVector inputs, RunAddresses addres
   private long[] effect(Effect effect, InputObject values) {
     return switch (effect.kind()) {
       case READ, SET -> row(Output.SET, values, 0, address(effect).orElse(0L), 0);
-      case FILL -> row(Output.FILL, values, effect.parameter(), 0, effect.offset());
+      case FILL -> row(Output.FILL, values, effect.parameter(), effect.via() + 1, effect.offset());
       case CALLBACK ->
           row(
               Output.CALLBACK,

@@ -138,7 +138,11 @@ public record FrameworkLibrary(
           "#include <setjmp.h>\n#include <stdarg.h>\n#include <stddef.h>\n#include <stdint.h>\n";
       Files.writeString(
           file,
-          before + "#include <%s>\nint main(void) { return 0; }\n".formatted(framework.header()));
+          before
+              + (framework instanceof CatchStyle style
+                  ? style.includes(!widthFlags.isEmpty())
+                  : "#include <%s>\n".formatted(framework.header()))
+              + "int main(void) { return 0; }\n");
       List<String> command = new ArrayList<>(List.of(compiler.get()));
       command.addAll(widthFlags);
       command.addAll(compileFlags);

@@ -81,11 +81,11 @@ FARKAS_WRAP void *__wrap_calloc(size_t count, size_t size) {
   return farkas_allocation_fails() ? 0 : farkas_track(__real_calloc(count, size), count * size, SIZE_MAX);
 }
 
-/* The inputs of a C++ test are variables, which must not be freed. */
+/* Inputs lie in the arena, which is never freed. */
 static void farkas_release(void *block) {
 #ifndef FARKAS_SANITIZE
   if (farkas_in_arena(block)) {
-    farkas_record_undefined(9);
+    farkas_record_freed_input(block);
     return;
   }
   if (farkas_quarantines(block)) {
@@ -108,12 +108,12 @@ FARKAS_WRAP void *__wrap_realloc(void *block, size_t size) {
   if (!farkas_in_arena(block)) {
     return farkas_track_moved(block, __real_realloc(block, size), size);
   }
-  farkas_record_undefined(9);
   uint64_t old_size = farkas_arena_object_size(block);
   void *fresh = __real_malloc(size);
   if (fresh != 0) {
     farkas_copy(fresh, block, old_size < size ? old_size : size);
   }
+  farkas_record_freed_input(block);
   return fresh;
 }
 

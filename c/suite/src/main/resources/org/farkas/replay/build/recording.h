@@ -122,9 +122,25 @@ static struct farkas_block *farkas_block_of(const void *address) {
   return 0;
 }
 
-/* Called by operator new before it calls malloc. */
+/* Called by operator new before it calls malloc, and by operator delete before it calls free. */
 void __farkas_observe_new(int array) {
   if (farkas_next_origin == 0) farkas_next_origin = array ? farkas_of_new_array : farkas_of_new;
+}
+
+static uint64_t *farkas_reads, farkas_read_count; /* see child.h */
+
+/* The test will take such an input from the matching allocator. Its later values mean nothing. */
+static void farkas_record_freed_input(void *start) {
+  const char *allocator = farkas_next_origin == farkas_of_new ? "new" : farkas_next_origin == farkas_of_new_array ? "new_array" : "malloc";
+  farkas_next_origin = 0;
+  for (uint64_t i = 0; farkas_test_runs && farkas_guard == 0 && i < farkas_read_count; i++) {
+    if (farkas_reads[2 * i] == (uintptr_t)start) {
+      farkas_event("frees", i, allocator, 0, 0);
+      farkas_paint_over(start, farkas_reads[2 * i + 1], farkas_local_pattern);
+      return;
+    }
+  }
+  farkas_record_undefined(9);
 }
 
 /* Notes a new block, of which the first bytes have a value. */
@@ -149,6 +165,7 @@ static void *farkas_track_moved(void *old, void *start, size_t size) {
 
 /* Whether a freed block stays allocated, so that no other gets its address. */
 static int farkas_quarantines(void *start) {
+  farkas_next_origin = 0;
   struct farkas_block *block = farkas_block_of(start);
   if (block == 0) return 0;
   block->origin = farkas_dead;

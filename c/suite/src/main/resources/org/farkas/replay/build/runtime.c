@@ -32,6 +32,7 @@
 #define farkas_parse_recording()
 #define farkas_abandon_observer()
 #define farkas_record_undefined(index)
+#define farkas_record_freed_input(start)
 #define farkas_track(start, size, written) (start)
 #define farkas_track_moved(old, start, size) (start)
 #define farkas_quarantines(start) 0

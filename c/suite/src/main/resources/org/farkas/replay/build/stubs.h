@@ -7,7 +7,7 @@ enum farkas_output_kind {
   farkas_output_pointer, /* the same; a cursor if it equals `parameter` */
   farkas_member_pointer, /* `from` and `member` are offsets in the structure */
   farkas_effect_set,     /* `from` is the address that it writes to */
-  farkas_effect_fill,    /* `member` is the offset of the pointer to the buffer */
+  farkas_effect_fill,    /* `member` is the offset of the pointer to the buffer; `from` is Effect.via() + 1 */
   farkas_effect_callback /* `from` has a byte for each argument: the forwarded parameter plus one */
 };
 
@@ -41,7 +41,11 @@ static void farkas_play_effect(const struct farkas_output *effect, void **argume
     ((void (*)(void *, void *, void *, void *, void *, void *))arguments[effect->parameter])(
         a[0], a[1], a[2], a[3], a[4], a[5]);
   } else if (effect->kind == farkas_effect_fill) {
-    farkas_copy(*(void **)((char *)arguments[effect->parameter] + effect->member), values, effect->size);
+    char *holder = arguments[effect->parameter];
+    if (effect->from != 0) {
+      holder = *(char **)(holder + effect->from - 1);
+    }
+    farkas_copy(*(void **)(holder + effect->member), values, effect->size);
   } else {
     farkas_copy((void *)effect->from, values, effect->size);
   }

@@ -41,6 +41,7 @@ class CppObserversTest extends CppFixture {
             "EXPECT_ELEMENTS(result, 1, 2, 3);\n  delete[] result;",
             "EXPECT_EQ(result->mode(), Mode::Off);",
             "delete result;",
+            "= farkas_heap<",
             ".set, 170);",
             "EXPECT_EQ(result.twice(), 42);",
             "EXPECT_EQ(result.seven(), 7);")
@@ -52,6 +53,6 @@ class CppObserversTest extends CppFixture {
             "result->angry()",
             "result.length()",
             "result.where()");
-    assertThat(words()).contains("it frees an input");
+    assertThat(words()).doesNotContain("it frees");
   }
 }

@@ -1,6 +1,5 @@
 package org.farkas.app.jvm.builds;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.Executables;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.Reachable;
-import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
 /** Has Maven compile a project and name its folders and dependencies. */
@@ -22,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
 public final class MavenProject {
   static final String POM = "pom.xml";
 
-  private static final Pattern TESTS_FAILED = Pattern.compile("Failed to execute .*:testCompile ");
   private static final Pattern TOOLCHAIN =
       Pattern.compile("Toolchain in maven-compiler-plugin: JDK\\[(.+)]");
   private static final Pattern OWN_JDK = Pattern.compile("(?m)^Java version: .*, runtime: (.+)");
@@ -63,35 +59,26 @@ public final class MavenProject {
     Path root = reactorOf(pom);
     Path effective = run.scratch().resolve("effective-pom.xml");
     Path classPaths = run.scratch().resolve("class-paths");
-    List<String> command = new ArrayList<>(program(root).orElseThrow(() -> missing(folder)));
-    command.addAll(
-        List.of(
-            "-B",
-            "-V",
-            "test-compile",
-            "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
-            "org.apache.maven.plugins:maven-help-plugin:3.5.1:effective-pom",
-            "-DincludeScope=test",
-            "-Dmdep.outputFile=" + classPaths.resolve(MavenModules.CLASS_PATH_FILE),
-            "-Doutput=" + effective));
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "-B",
+                "-V",
+                "test-compile",
+                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
+                "org.apache.maven.plugins:maven-help-plugin:3.5.1:effective-pom",
+                "-DincludeScope=test",
+                "-Doutput=" + effective));
     FormatChecks.mavenSkips().forEach(command::add);
     boolean whole = root.resolve(POM).equals(pom);
     Set<Path> chosen = tree(pom, true);
     command.addAll(selection(pom, root));
-    ToolRun built = run.compile(command, root, TESTS_FAILED, "-Dmaven.test.skip=true");
-    if (!built.succeeded()) {
-      String error =
-          built
-              .output()
-              .lines()
-              .filter(line -> line.contains("ERROR") && !line.contains("COMPILATION ERROR"))
-              .findFirst()
-              .orElse("");
-      throw DiagnosticException.user(
-          "maven-failed",
-          "Maven cannot compile %s: %s".formatted(folder.path(), error.replace("[ERROR] ", "")),
-          "make 'mvn test-compile' pass in " + root);
-    }
+    MavenRun built =
+        MavenRun.of(
+            folder,
+            run,
+            command,
+            "-Dmdep.outputFile=" + classPaths.resolve(MavenModules.CLASS_PATH_FILE));
     Set<String> names =
         chosen.stream()
             .flatMap(each -> Pom.read(each).stream())
@@ -117,7 +104,7 @@ public final class MavenProject {
                 .flatMap(each -> each.all("build/plugins/plugin"))
                 .map(each -> each.text("groupId") + ":" + each.text("artifactId"))
                 .toList()),
-        tests(program(root).orElseThrow(), folder, run.environment()));
+        tests(built.program(), folder, run.environment()));
   }
 
   /** The command that tests the module in a folder. */
@@ -137,20 +124,6 @@ public final class MavenProject {
     return root.resolve(POM).equals(pom) || !chosen.equals(tree(pom, false))
         ? List.of()
         : List.of("-am", "-pl", names.collect(Collectors.joining(",")));
-  }
-
-  private static Optional<List<String>> program(Path root) {
-    return Executables.find("mvn").isPresent()
-        ? Optional.of(List.of("mvn"))
-        : Optional.of(List.of("sh", "./mvnw"))
-            .filter(_ -> Files.isRegularFile(root.resolve("mvnw")));
-  }
-
-  private static DiagnosticException missing(ModuleFolder folder) {
-    return DiagnosticException.resources(
-        "maven-missing",
-        folder.path() + " is a Maven project, but mvn is not on the PATH",
-        "install Maven, or give the class folder with --class-path for its dependencies");
   }
 
   private static Optional<Path> jdk(String output) {

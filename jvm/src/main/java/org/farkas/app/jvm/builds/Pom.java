@@ -69,7 +69,7 @@ record Pom(String name, String text, List<Pom> children) {
 
   /** The POM files of the modules that this project or profile lists, if it is in this file. */
   Stream<Path> modules(Path file) {
-    return all("modules/module")
+    return Stream.concat(all("modules/module"), all("subprojects/subproject"))
         .map(each -> file.resolveSibling(each.text()))
         .map(each -> Files.isDirectory(each) ? each.resolve(MavenProject.POM) : each);
   }

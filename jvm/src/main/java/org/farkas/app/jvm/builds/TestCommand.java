@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.farkas.base.Activity;
 import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,8 +32,10 @@ public record TestCommand(Path root, List<String> words, Map<String, String> env
                     + System.getenv().getOrDefault("MAVEN_OPTS", "")));
     environment.forEach((name, value) -> line.add(name + "=" + value));
     line.addAll(words);
-    ToolRun run = ToolRun.run(line, root, Path.of("/dev/null"), log, TIMEOUT_MILLIS);
-    return new ToolRun(run.exitCode(), run.output().replaceAll("\u001b\\[[0-9;]*m", ""));
+    try (var _ = Activity.BUILD.start()) {
+      ToolRun run = ToolRun.run(line, root, Path.of("/dev/null"), log, TIMEOUT_MILLIS);
+      return new ToolRun(run.exitCode(), run.output().replaceAll("\u001b\\[[0-9;]*m", ""));
+    }
   }
 
   /** The same with other goals and options in place of {@code test}. */

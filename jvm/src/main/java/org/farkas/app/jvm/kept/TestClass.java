@@ -47,6 +47,7 @@ final class TestClass {
 
   private final SortedMap<String, Section> sections = new TreeMap<>();
   private final List<Signature> methods;
+  private final SuiteRecord before;
   private final Set<String> followedSupport = new HashSet<>();
 
   /** With {@code force}, deleted tests may come back. */
@@ -58,6 +59,7 @@ final class TestClass {
       SequenceJson json,
       boolean force) {
     SuiteRecord record = files.record(findings);
+    this.before = record;
     this.findings = findings;
     this.path = files.source(findings);
     this.text = files.text(findings);
@@ -235,10 +237,11 @@ final class TestClass {
     } else {
       SuiteRecord record =
           new SuiteRecord(
-              JsonNodeFactory.instance.objectNode(),
-              findings ? List.of() : types,
-              Set.of(),
-              List.copyOf(sections.values()));
+                  JsonNodeFactory.instance.objectNode(),
+                  findings ? List.of() : types,
+                  Set.of(),
+                  List.copyOf(sections.values()))
+              .ordered(before, methods.stream().map(Signature::name).toList());
       files.put(ClassFiles.recordName(findings), RecordFile.text(record.restamped(last, team)));
     }
   }

@@ -81,6 +81,7 @@ public final class BuildInspector {
    */
   public BuildDescription ofFolder(Path given, List<Path> sources, BooleanSupplier ofHeaders) {
     Path home = ProjectFiles.real(given);
+    Submodules.warning(home).ifPresent(user::note);
     Path folder = BuildChoices.folder(home, sources);
     List<Path> databases = BuildChoices.databases(given);
     List<String> presets = CMakeBuild.presets(home.resolve(folder));

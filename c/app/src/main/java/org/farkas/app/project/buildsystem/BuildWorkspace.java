@@ -17,6 +17,7 @@ import org.farkas.app.existing.TreeCopy;
 import org.farkas.app.project.existing.SupportProgram;
 import org.farkas.app.project.sources.GeneratedHeaders;
 import org.farkas.app.project.sources.SourceFile;
+import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.FullDisk;
@@ -132,7 +133,7 @@ final class BuildWorkspace implements AutoCloseable {
       builder.environment().putAll(Map.of("CCACHE_DISABLE", "1", "LC_MESSAGES", "C"));
     }
     user.status("", "running the project's build");
-    try {
+    try (var _ = Activity.BUILD.start()) {
       int exitCode =
           CommandWait.exitCode(ChildProcess.start(builder), timeoutMillis(), whole, "the build")
               .orElse(TIMEOUT);

@@ -137,4 +137,10 @@ final class CMakeBuild extends ConfiguredBuild {
                         "%s --cmake-arg=-D%s=%s".formatted(option(), CMakeTargets.DEFAULT_TYPE, it))
                 .toList());
   }
+
+  /** CMake 4 refuses a project that states a minimum version before 3.5. */
+  @Override
+  List<String> remedies(String output) {
+    return Stream.of("-DCMAKE_POLICY_VERSION_MINIMUM=3.5").filter(output::contains).toList();
+  }
 }

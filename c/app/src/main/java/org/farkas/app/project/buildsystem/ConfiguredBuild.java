@@ -52,6 +52,11 @@ abstract class ConfiguredBuild implements BuildSystem {
     return found;
   }
 
+  /** The arguments that a failed configuration has asked for in its output. */
+  List<String> remedies(String output) {
+    return List.of();
+  }
+
   /** What to do if it fails. */
   abstract String advice();
 
@@ -62,7 +67,7 @@ abstract class ConfiguredBuild implements BuildSystem {
     if (Executables.find(program).isEmpty()) {
       return nothing.failing(program + " is not installed", "Install " + program + ".");
     }
-    List<String> arguments = List.of();
+    List<String> arguments = new ArrayList<>();
     workspace.announce(shown(arguments));
     for (int attempt = 0; ; attempt++) {
       Path build = workspace.folder().resolve("build" + attempt);
@@ -74,11 +79,14 @@ abstract class ConfiguredBuild implements BuildSystem {
             workspace,
             build);
       }
-      List<String> fewer = withoutOptionalParts(workspace.home.resolve(folder));
+      List<String> more = remedies(workspace.log());
+      if (arguments.containsAll(more)) {
+        more = withoutOptionalParts(workspace.home.resolve(folder));
+      }
       if (workspace.needsCopy()) {
         workspace.copyProject();
-      } else if (arguments.isEmpty() && !fewer.isEmpty()) {
-        arguments = fewer;
+      } else if (!arguments.containsAll(more)) {
+        arguments.addAll(more);
         workspace.announce(shown(arguments));
       } else {
         return nothing.failing("%s failed: %s".formatted(program, workspace.error()), advice());
@@ -92,7 +100,8 @@ abstract class ConfiguredBuild implements BuildSystem {
     }
     List<SourceFile> all = read(workspace, build);
     GeneratedHeaders headers =
-        GeneratedHeaders.keep(build, _ -> true, "generated/" + program, workspace.out);
+        GeneratedHeaders.keep(
+            build, workspace.home, _ -> true, "generated/" + program, workspace.out);
     return workspace.inProject(
         all.stream()
             .filter(each -> !each.file().startsWith(build))

@@ -2,6 +2,7 @@ package org.farkas.app.project.buildsystem;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,8 +74,9 @@ final class MesonBuild extends ConfiguredBuild {
     RecordJson.tree(build.resolve("meson-info/intro-tests.json"))
         .forEach(test -> tests.add(test.at("/cmd/0").asText()));
     Map<String, BuildTarget> byOutput = new HashMap<>();
-    List<String> headers = new ArrayList<>();
+    List<String> headers = new ArrayList<>(ofGenerators(build));
     for (JsonNode target : RecordJson.tree(build.resolve("meson-info/intro-targets.json"))) {
+
       for (JsonNode output : target.path("filename")) {
         Path file = Path.of(output.asText());
         byOutput.put(
@@ -129,5 +131,16 @@ final class MesonBuild extends ConfiguredBuild {
   @Override
   String advice() {
     return "Install what it needs, or run 'meson setup build' with your options.";
+  }
+
+  /** The headers of {@code generator()}, which the introspection does not list. */
+  private static List<String> ofGenerators(Path build) {
+    return Pattern.compile("(?m)^build (.+?): CUSTOM_COMMAND")
+        .matcher(ProjectFiles.text(build.resolve("build.ninja"), StandardCharsets.UTF_8))
+        .results()
+        .flatMap(it -> Stream.of(it.group(1).split("(?<!\\$) ", -1)))
+        .map(it -> it.replaceAll("\\$(.)", "$1"))
+        .filter(it -> it.contains(".p/") && FileKind.isIncluded(it))
+        .toList();
   }
 }

@@ -50,7 +50,7 @@ final class BuildErrors {
                                 .tokens()
                                 .texts()
                                 .anyMatch(symbol.group(1)::equals))
-            .forEach(it -> blamed.putIfAbsent(it, message));
+            .forEach(it -> blamed.putIfAbsent(it, line.substring(symbol.start())));
       }
     }
     return blamed;

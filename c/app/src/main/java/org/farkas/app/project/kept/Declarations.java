@@ -92,7 +92,7 @@ final class Declarations {
                     new Signature(
                         it.name(),
                         it.name(),
-                        STUB + Signature.hash(StubNames.forPointerTo(it.type())),
+                        STUB + Signature.hash(StubNames.signature(it.type())),
                         List.of()))
             .toList();
     ApiChanges.matched(

@@ -88,19 +88,20 @@ public final class RecordUpdate {
     addHints(ledger, provers);
     ModuleHeader now = review.code.header();
     return new SuiteRecord(
-        new ModuleHeader(
-                now.root(),
-                now.file(),
-                now.headers(),
-                update.build().stream().toList(),
-                now.program(),
-                now.allCalls(),
-                now.edition(),
-                now.stubbed())
-            .json(),
-        review.declarations.typesIn(text),
-        (update.kept.rewrites ? Ownership.NONE : review.team).generatedIn(text),
-        List.copyOf(sections.values()));
+            new ModuleHeader(
+                    now.root(),
+                    now.file(),
+                    now.headers(),
+                    update.build().stream().toList(),
+                    now.program(),
+                    now.allCalls(),
+                    now.edition(),
+                    now.stubbed())
+                .json(),
+            review.declarations.typesIn(text),
+            (update.kept.rewrites ? Ownership.NONE : review.team).generatedIn(text),
+            List.copyOf(sections.values()))
+        .ordered(review.record, review.code.functions());
   }
 
   private void keepTests(Section old) {
@@ -112,13 +113,7 @@ public final class RecordUpdate {
             Optional.ofNullable(review.runs.clean.get(each.name())).map(Candidate::inputs);
         Entry entry =
             inputs.filter(_ -> each.id().isEmpty()).map(it -> entry(each.name(), it)).orElse(each);
-        section
-            .entries()
-            .add(
-                entry.withStamp(
-                    review.team.tests().contains(each.name())
-                        ? each.stamp()
-                        : text.stampOf(each.name())));
+        section.entries().add(entry.withStamp(stamp(each)));
         inputs
             .filter(_ -> old.all(Fact.ENTRY).isEmpty())
             .filter(_ -> each.id().isEmpty())
@@ -216,5 +211,18 @@ public final class RecordUpdate {
         provers.apply(function).forEach(it -> section(function).add(Fact.PROOF, it));
       }
     }
+  }
+
+  /**
+   * A test with only a comment of the team may have followed a declaration; its code stays ours.
+   */
+  private String stamp(Entry test) {
+    if (!review.team.tests().contains(test.name())) {
+      return text.stampOf(test.name());
+    }
+    String code = text.codeOf(test.name());
+    return review.team.recoded().contains(test.name())
+        ? test.stamp()
+        : code + test.stamp().substring(code.length());
   }
 }

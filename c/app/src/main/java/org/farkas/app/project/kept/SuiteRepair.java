@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SuiteRepair {
   /** Each takes a build. Clang names twenty errors in one. */
-  private static final int MAX_ROUNDS = 12;
+  static final int MAX_ROUNDS = 12;
 
   /** The tests that do not compile, with the reasons. They stay in the text. */
   final Map<String, String> broken;
@@ -112,7 +112,7 @@ final class SuiteRepair {
                       test -> {
                         Piece code = tried.tableOf(piece).orElse(piece);
                         String text = changes.followed(code.text());
-                        if (team.tests().contains(test)
+                        if (team.recoded().contains(test)
                             || followed.containsKey(test)
                             || text.equals(code.text())) {
                           broken.put(test, "does not build: " + message);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
@@ -128,6 +129,8 @@ final class SuiteReview {
               || end == End.RAN
               || (end == End.NOT_BUILT && !checks)) {
             repair(suite);
+          } else if (end == End.NOT_BUILT) {
+            runWhatBuilds(suite, judged.outcome());
           } else if (checks || !judged.isExcused()) {
             ofSuite(judged.outcome().problem());
           }
@@ -227,6 +230,33 @@ final class SuiteReview {
                     test,
                     "it fails with zero for a new parameter: " + change.difference())
                 : change);
+  }
+
+  /** A check repairs nothing, but a test that does not build must not cost the others. */
+  private void runWhatBuilds(Draft suite, CommittedSuite.Outcome failed) {
+    Map<String, String> broken = new TreeMap<>();
+    CommittedSuite.Outcome outcome = failed;
+    Draft rest = suite;
+    for (int round = 0; round < SuiteRepair.MAX_ROUNDS && outcome.end() == End.NOT_BUILT; round++) {
+      int before = broken.size();
+      SuiteText tried = rest.text();
+      BuildErrors.in(tried, outcome.output())
+          .forEach((piece, why) -> tried.testOf(piece).ifPresent(it -> broken.put(it, why)));
+      rest = suite.with(suite.text().without(broken.keySet()));
+      if (broken.size() == before || rest.text().tests().isEmpty()) {
+        break;
+      }
+      outcome = rest.run(code.layout(), time.whole(), _ -> false);
+    }
+    if (outcome.end() != End.RAN) {
+      ofSuite(failed.problem());
+      return;
+    }
+    broken.forEach(
+        (test, why) ->
+            problems.put(
+                test, Change.notCompared(functionOf(test), test, "does not build: " + why)));
+    classify(outcome, SuiteCoverage.of(rest, code, time.whole()));
   }
 
   private void classify(CommittedSuite.Outcome outcome, Optional<SuiteCoverage> coverage) {

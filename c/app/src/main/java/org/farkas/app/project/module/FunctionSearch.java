@@ -272,6 +272,11 @@ final class FunctionSearch implements SearchPasses.Unit {
     explored |= !budget.over();
   }
 
+  @Override
+  public void stalled() {
+    result = PassMerge.stalled(result);
+  }
+
   /** Reviews and simplifies the chosen tests, and returns the time that this took. */
   long shrink(long mostMillis) {
     if (time.isLate()

@@ -46,9 +46,8 @@ record ModuleBuilds(OpenModule module, QueuedFile time) {
           boolean optional = module.ledger(Set.copyOf(module.functions)).mutants().isEmpty();
           if (optional && engine.omitsMutantsBeyond(Math.max(LEAST_MUTANTS_MILLIS, millis / 2))) {
             module.user.note(
-                module.paths.file()
-                    + ": --total-budget is too short to compile mutants, so the tests may be"
-                    + " weaker");
+                "--total-budget is too short to compile the mutants of some files, so their tests"
+                    + " may be weaker");
           } else if (millis > 0) {
             engine.buildMutants(module.progress(module.paths.file().toString()));
           }

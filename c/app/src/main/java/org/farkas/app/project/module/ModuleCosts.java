@@ -8,7 +8,8 @@ import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Estimates of processor time, with which a total budget is planned.
+ * Estimates of processor time, with which a total budget is planned. The queue scales them by the
+ * times that it measures.
  *
  * @param fileMillis to read and build the smallest file
  * @param bytesPerMilli how fast further source is read and built

@@ -22,6 +22,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DebugLog;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.ExitStatus;
@@ -34,8 +35,10 @@ import org.farkas.job.queue.SearchPasses;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
+import org.farkas.report.Remark;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
+import org.farkas.search.StrategyResult;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,6 +48,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ModuleRun {
   private static final long REPLACEMENT_MILLIS = 2_000;
+  private static final int FIRST_TESTS = 40;
 
   /** The parts of the time for polishing. */
   private static final double SEQUENCES_PART = 0.28;
@@ -246,7 +250,51 @@ public final class ModuleRun {
                 Collectors.partitioningBy(
                     each -> module.helpers.isSearchedThroughCallers(each.name())));
     new SearchPasses(time)
-        .run(byHelper.getOrDefault(false, List.of()), byHelper.getOrDefault(true, List.of()));
+        .run(
+            byHelper.getOrDefault(false, List.of()),
+            byHelper.getOrDefault(true, List.of()),
+            this::tryFirstTests);
+  }
+
+  /** Shows a loss while there is time to look for other tests. */
+  private void tryFirstTests() {
+    List<Candidate> first =
+        searches.values().stream()
+            .flatMap(it -> it.result().tests().stream())
+            .filter(Candidate::clean)
+            .limit(FIRST_TESTS)
+            .toList();
+    if (judged.isPresent()
+        || tentative
+        || first.isEmpty()
+        || !module.targets().mutants().isEmpty()) {
+      return;
+    }
+    StrategyResult sample =
+        StrategyResult.NONE.with(FunctionResult.numbered(first), List.of(), List.of());
+    time.tryEarly(
+            ModuleCosts.of(module.engine.source().language())
+                .load(0, 0, ModuleCosts.size(first))
+                .deliveryMillis(),
+            () ->
+                UnitJob.run(
+                    new ModuleSuite(
+                        module, verdicts, sample, Set.of(), _ -> false, () -> false, time.whole()),
+                    UnaryOperator.identity()))
+        .ifPresent(
+            suite -> {
+              Set<InputVector> lost = new HashSet<>();
+              for (SuitePlan.PlannedTest test : suite.plan().tests()) {
+                if (suite.delivered().remarks().get(test.name()) instanceof Remark.LeftOut remark
+                    && remark.lost()) {
+                  if (lost.isEmpty()) {
+                    module.note("warning: one of its first tests is lost: " + remark.reason());
+                  }
+                  lost.add(first.get(test.test()).inputs());
+                }
+              }
+              time.call(Rank.SWEEP, () -> suite.delivered().problem().isEmpty() && replace(lost));
+            });
   }
 
   /** The default budget also counts the C++ functions that only their callers can search. */
@@ -271,6 +319,7 @@ public final class ModuleRun {
                 new ModuleSuite(
                     module,
                     verdicts,
+                    verdicts.found(),
                     Set.of(),
                     this::replace,
                     () -> !time.isLate() && module.suite().isWritten(),

@@ -54,6 +54,7 @@ final class ModuleSuite implements UnitOutcome {
   ModuleSuite(
       OpenModule module,
       ModuleVerdicts verdicts,
+      StrategyResult result,
       Set<InputVector> leftOut,
       Predicate<Set<InputVector>> replace,
       BooleanSupplier mayTryAgain,
@@ -63,7 +64,7 @@ final class ModuleSuite implements UnitOutcome {
     this.leftOut = leftOut;
     this.replace = replace;
     this.mayTryAgain = mayTryAgain;
-    this.result = verdicts.found();
+    this.result = result;
     this.found = SearchResults.of(result);
     Ledger ledger = verdicts.ledger(result.candidates());
     this.unit =
@@ -161,7 +162,9 @@ final class ModuleSuite implements UnitOutcome {
             .map(result.candidates()::get)
             .anyMatch(test -> isWritable(test) && !all.contains(test.inputs()));
     return replace.test(all) || spare
-        ? Optional.of(new ModuleSuite(module, verdicts, all, replace, mayTryAgain, unit.whole()))
+        ? Optional.of(
+            new ModuleSuite(
+                module, verdicts, verdicts.found(), all, replace, mayTryAgain, unit.whole()))
         : Optional.empty();
   }
 

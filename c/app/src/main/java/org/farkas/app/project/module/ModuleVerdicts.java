@@ -193,7 +193,7 @@ final class ModuleVerdicts {
     if (!module.isCallable(function)
         && module.helpers.callers(function).stream()
             .anyMatch(it -> proof(it, target).isPresent())) {
-      return new OpenReason.OutOfBudget(
+      return new OpenReason.OtherBound(
           "a caller cannot reach it, but no proof for all calls was found");
     }
     return module

@@ -172,4 +172,16 @@ final class PassMerge {
     open.forEach(target -> verdicts.put(target, new Verdict.Open(reason, SourceSpan.UNKNOWN)));
     return before.with(before.certificates(), verdicts).withFinished(true);
   }
+
+  /** The result of a function whose search ends with time left. */
+  static FunctionResult stalled(FunctionResult before) {
+    Verdict stalled =
+        new Verdict.Open(
+            new OpenReason.OtherBound(
+                "the search made no more progress; try --samples or a longer --budget"),
+            SourceSpan.UNKNOWN);
+    Map<Target, Verdict> verdicts = new HashMap<>(before.verdicts());
+    verdicts.replaceAll((_, it) -> lacksTime(it) ? stalled : it);
+    return before.with(before.certificates(), verdicts);
+  }
 }

@@ -37,7 +37,9 @@ record CompileCommand(List<String> words, Path directory) {
   /** The flags that say what the source means, with those that the compiler implies. */
   List<String> flags(PrecompiledHeaders headers, Language language) {
     int start = compilerIndex();
-    List<String> given = words.stream().skip(start + 1L).toList();
+    // CMake writes the map of C++ modules only during a build, even for a file that uses none.
+    List<String> given =
+        words.stream().skip(start + 1L).filter(it -> !it.matches("@.*\\.modmap")).toList();
     List<String> flags = new ArrayList<>();
     Iterator<String> all =
         FlagSpellings.shortened(ResponseFiles.expand(given, directory)).iterator();

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.OutputFile;
@@ -26,16 +28,20 @@ public final class GeneratedHeaders {
   }
 
   /**
-   * Copies headers of a build into a folder of the output.
+   * Copies the headers of a build, and its other files that the project includes, into a folder of
+   * the output.
    *
    * @param wanted chooses them by their paths in the build
    */
   public static GeneratedHeaders keep(
-      Path build, Predicate<String> wanted, String folder, OutputFolder out) {
+      Path build, Path home, Predicate<String> wanted, String folder, OutputFolder out) {
+    Set<String> named = includedNames(home, ProjectFiles.real(out.path()));
     try (Stream<Path> all = Files.walk(build)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         String path = build.relativize(file).toString();
-        if (FileKind.isIncluded(path) && !path.contains("CMakeFiles/") && wanted.test(path)) {
+        if ((FileKind.isIncluded(path) || named.contains(String.valueOf(file.getFileName())))
+            && !path.contains("CMakeFiles/")
+            && wanted.test(path)) {
           out.store(new OutputFile(folder + "/" + path, Files.readAllBytes(file), false));
         }
       }
@@ -47,7 +53,7 @@ public final class GeneratedHeaders {
 
   /** The same for a copy of the project in which a build has run. */
   public static GeneratedHeaders ofCopy(Path copy, Path home, OutputFolder out) {
-    return keep(copy, file -> !Files.exists(home.resolve(file)), "generated/build", out);
+    return keep(copy, home, file -> !Files.exists(home.resolve(file)), "generated/build", out);
   }
 
   /** Flags with absolute paths, with the kept folder in place of the build's. */
@@ -81,5 +87,18 @@ public final class GeneratedHeaders {
     String path = at < 0 ? "" : flag.substring(at + build.toString().length() + 1);
     boolean generated = !Files.exists(home.resolve(path)) && Files.exists(kept.resolve(path));
     return flag.replace(build.toString(), (generated ? kept : home).toString());
+  }
+
+  /** The file names in a project's includes. One without a suffix could also be a program. */
+  private static Set<String> includedNames(Path home, Path out) {
+    return ProjectFiles.below(home, "").stream()
+        .filter(
+            it ->
+                !it.startsWith(out)
+                    && (FileKind.SOURCE.has(it) || FileKind.isIncluded(it.toString())))
+        .flatMap(it -> GeneratedSources.includes(it).stream())
+        .map(it -> it.substring(it.lastIndexOf('/') + 1))
+        .filter(it -> it.contains("."))
+        .collect(Collectors.toSet());
   }
 }

@@ -10,13 +10,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossTarget;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the functions that use a type which Arm or RISC-V lays out differently from this machine.
  * Both align 64-bit types to 8 bytes, where 32-bit x86 takes 4; their {@code long double} is not
- * x87's; and their C library is not glibc.
+ * x87's; and their C library is not glibc. With a flag such as {@code -ffast-math}, all floats
+ * count too.
  */
 @NullMarked
 public final class TargetLayouts {
@@ -28,6 +30,7 @@ public final class TargetLayouts {
   private static final Pattern BUILT_IN_OPERAND = Pattern.compile("long\\s+double|(?i:alignof)");
 
   private final Optional<CrossTarget> target;
+  private final Optional<String> inexactFloats;
   private final TranslationUnit unit;
   private final String text;
   private final Map<Long, Optional<String>> known = new HashMap<>();
@@ -36,15 +39,18 @@ public final class TargetLayouts {
   private Optional<String> ofAllFunctions = Optional.empty();
 
   /** Starts with a parsed, preprocessed text. */
-  public TargetLayouts(Optional<CrossTarget> target, TranslationUnit unit, String text) {
-    this.target = target;
+  public TargetLayouts(ClangFlags flags, TranslationUnit unit, String text) {
+    this.target = flags.target();
+    this.inexactFloats =
+        target.flatMap(CrossTarget::inexactFloats).or(flags.replaced()::inexactFloats);
     this.unit = unit;
     this.text = text;
   }
 
   /** Adds a declaration at file scope, with its IR name. */
   public void add(AstNode declaration, String name) {
-    if (target.isEmpty() || declaration.kind() == CXCursor_StaticAssert) {
+    if ((target.isEmpty() && inexactFloats.isEmpty())
+        || declaration.kind() == CXCursor_StaticAssert) {
       return;
     }
     if (declaration.kind() == CXCursor_FunctionDecl) {
@@ -77,6 +83,7 @@ public final class TargetLayouts {
 
   private Optional<String> firstUse(AstNode node) {
     if (node.kind() == CXCursor_UnaryExpr
+        && target.isPresent()
         && BUILT_IN_OPERAND.matcher(text.substring(node.start(), node.end())).find()) {
       return Optional.of(differs(text.substring(node.start(), node.end())));
     }
@@ -112,7 +119,7 @@ public final class TargetLayouts {
     }
     if (kind == CXType_Typedef) {
       CXCursor declaration = clang_getTypeDeclaration(type);
-      return isLibraryTypedef(declaration)
+      return target.isPresent() && isLibraryTypedef(declaration)
           ? Optional.of(differs(spelling(type)))
           : ofValue(clang_getTypedefDeclUnderlyingType(declaration));
     }
@@ -120,11 +127,14 @@ public final class TargetLayouts {
       return ofValue(clang_getElementType(type));
     }
     CXType plain = canonical(type);
-    if (plain.kind() == CXType_Float || plain.kind() == CXType_Double) {
-      return target.flatMap(CrossTarget::inexactFloats).map(flag -> flag + " is not modelled");
+    if (plain.kind() == CXType_Float
+        || plain.kind() == CXType_Double
+        || (plain.kind() == CXType_LongDouble && target.isEmpty())) {
+      return inexactFloats.map(flag -> flag + " is not modelled");
     }
     if (plain.kind() == CXType_LongDouble
         || (plain.kind() == CXType_Record
+            && target.isPresent()
             && (isLibraryRecord(plain) || isPaddedOtherwise(plain)))) {
       return Optional.of(differs(spelling(clang_getUnqualifiedType(plain))));
     }

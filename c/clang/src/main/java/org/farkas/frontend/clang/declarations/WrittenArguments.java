@@ -1,10 +1,12 @@
 package org.farkas.frontend.clang.declarations;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -25,7 +27,10 @@ public final class WrittenArguments {
   private final CTypeReader types;
   private final Map<PointeeTypes.Argument, CType> all = new LinkedHashMap<>();
 
-  public WrittenArguments(CTypeReader types) {
+  private final ToIntFunction<AstNode> lines;
+
+  public WrittenArguments(CTypeReader types, ToIntFunction<AstNode> lines) {
+    this.lines = lines;
     this.types = types;
   }
 
@@ -49,7 +54,7 @@ public final class WrittenArguments {
     for (int i = 0; i < parameters && i + 1 < call.children().size(); i++) {
       CXType parameter =
           clang_getCanonicalType(clang_getCursorType(clang_Cursor_getArgument(callee, i)));
-      if (parameter.kind() == CXType_Pointer) {
+      if (parameter.kind() == CXType_Pointer || parameter.kind() == CXType_IncompleteArray) {
         AstNode argument = Expressions.withoutCasts(call.child(i + 1));
         boolean untyped =
             clang_getCanonicalType(clang_getPointeeType(parameter)).kind() == CXType_Void;
@@ -58,6 +63,12 @@ public final class WrittenArguments {
                 .or(() -> untyped ? addressed(argument) : Optional.empty())
                 .orElseGet(CType.Void::new);
         all.merge(new PointeeTypes.Argument(caller, name, i), type, PointeeTypes::common);
+        if (untyped) {
+          all.merge(
+              new PointeeTypes.Argument(caller, name, i, lines.applyAsInt(call)),
+              type,
+              PointeeTypes::common);
+        }
       }
     }
   }

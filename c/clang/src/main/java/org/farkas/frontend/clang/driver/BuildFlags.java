@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class BuildFlags {
-  /** Optimisation changes the macros of system headers. {@code -Ofast} is refused later. */
+  /** Optimisation changes the macros of system headers. {@code -Ofast} is replaced later. */
   private static final Pattern OPTIMISATION = Pattern.compile("-O(\\d*|[szg])");
 
   private static final Pattern FORTIFY = Pattern.compile("-[DU]_FORTIFY_SOURCE(=.*)?");

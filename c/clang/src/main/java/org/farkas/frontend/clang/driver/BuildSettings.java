@@ -50,7 +50,7 @@ public final class BuildSettings {
         "shift-base,array-bounds,vla-bound,"
             + (language.has(Language.Trait.CLASS_LIBRARY)
                 ? "enum,bool,integer-divide-by-zero,float-cast-overflow,builtin"
-                : "null,pointer-overflow");
+                : "null,pointer-overflow,float-cast-overflow,builtin");
     return List.of(
         "-fsanitize=shift-exponent," + checks,
         "-fsanitize-trap=shift-exponent",

@@ -76,7 +76,12 @@ public record BuildToolchain(
         cross,
         named,
         asked.map(CompilerFacts::macros).orElse(Map.of()),
-        cross || facts.isEmpty() ? List.of() : headerFlags(facts.get(), language, flags));
+        cross || facts.isEmpty()
+            ? List.of()
+            : Stream.concat(
+                    headerFlags(facts.get(), language, flags).stream(),
+                    OpenMpHeader.flags(facts.get(), flags))
+                .toList());
   }
 
   /** For a file without a build: the usual compiler's standard, if it is newer than Farkas's. */

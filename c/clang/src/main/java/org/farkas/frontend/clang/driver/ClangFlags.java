@@ -31,6 +31,7 @@ public record ClangFlags(
     Optional<CrossTarget> target,
     Optional<String> proofObstacle,
     boolean guessed,
+    ReplacedFlags replaced,
     BuildToolchain toolchain) {
   private static final String INPUT_CHARSET = "-finput-charset=";
 
@@ -99,6 +100,7 @@ public record ClangFlags(
    */
   public static ClangFlags of(List<String> given) {
     List<String> flags = CrossFlags.forHost(given);
+    ReplacedFlags replaced = ReplacedFlags.of(flags);
     List<String> original = new ArrayList<>();
     List<String> preprocessed = new ArrayList<>();
     Optional<String> charset = Optional.empty();
@@ -121,9 +123,9 @@ public record ClangFlags(
         }
       } else if (!isDropped(flag)) {
         requireFlag(flag);
-        original.add(flag);
+        original.addAll(replaced.inPlaceOf(flag));
         if (!ABOUT_WARNINGS.matcher(flag).matches()) {
-          preprocessed.add(flag);
+          preprocessed.addAll(replaced.inPlaceOf(flag));
         }
       }
     }
@@ -140,6 +142,7 @@ public record ClangFlags(
         CrossTarget.of(given),
         NotModelled.proofObstacle(given),
         given.contains(NotModelled.GUESSED),
+        replaced,
         BuildToolchain.ofClang(Language.C, Path.of("clang")));
   }
 
@@ -160,7 +163,8 @@ public record ClangFlags(
 
   /** The same with another toolchain and obstacle. */
   public ClangFlags with(BuildToolchain other, Optional<String> obstacle) {
-    return new ClangFlags(original, preprocessed, inputCharset, target, obstacle, guessed, other);
+    return new ClangFlags(
+        original, preprocessed, inputCharset, target, obstacle, guessed, replaced, other);
   }
 
   /** The same for a linked file, which may be in the other language. */
@@ -173,7 +177,14 @@ public record ClangFlags(
   /** The same with other lists. */
   ClangFlags withLists(List<String> forOriginal, List<String> forPreprocessed) {
     return new ClangFlags(
-        forOriginal, forPreprocessed, inputCharset, target, proofObstacle, guessed, toolchain);
+        forOriginal,
+        forPreprocessed,
+        inputCharset,
+        target,
+        proofObstacle,
+        guessed,
+        replaced,
+        toolchain);
   }
 
   /**
@@ -200,7 +211,7 @@ public record ClangFlags(
     String standard = "-std=gnu++17";
     for (int i = 0; i < flags.size(); i++) {
       String flag = flags.get(i);
-      if (flag.matches("-?-std=.*")) {
+      if (flag.matches("-?-std=.*|-ansi")) {
         standard = flag;
       } else if (flag.equals("-x") && value(flags, i).equals("c++")) {
         i++;
@@ -208,7 +219,18 @@ public record ClangFlags(
         others.add(flag);
       }
     }
-    return of(others).with(List.of(standard));
+    ClangFlags sorted = of(others);
+    ReplacedFlags replaced = sorted.replaced.withStandard(standard);
+    return new ClangFlags(
+            sorted.original,
+            sorted.preprocessed,
+            sorted.inputCharset,
+            sorted.target,
+            sorted.proofObstacle,
+            sorted.guessed,
+            replaced,
+            sorted.toolchain)
+        .with(replaced.inPlaceOf(standard));
   }
 
   /** Adds flags to both lists. */

@@ -15,7 +15,7 @@ public final class CommandWords {
   }
 
   /** By gcc's rules: a backslash always escapes, and there are no blank words. */
-  static List<String> ofResponseFile(String text) {
+  public static List<String> ofResponseFile(String text) {
     return split(text, true).stream().filter(word -> !word.isBlank()).toList();
   }
 

@@ -57,7 +57,8 @@ public final class PreprocessedText {
       if (marker.matches()) {
         user = !marker.group(2).startsWith("<");
       }
-      if (user) {
+      if (user || line.endsWith(KEPT_INCLUDE)) { // also a system header of -include
+
         lines.add(line);
       }
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.farkas.base.DiagnosticException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +81,7 @@ class ClangFlagsTest {
   }
 
   @Test
-  void flagsThatMakeFloatsInexactAreRefused() {
+  void flagsThatMakeFloatsInexactAreReplacedOrRefused() {
     for (String flag :
         List.of(
             "-ffast-math",
@@ -93,20 +94,26 @@ class ClangFlagsTest {
             "-ffp-contract=fast",
             "-ffp-contract=on",
             "-fdenormal-fp-math=preserve-sign")) {
-      assertThat(refusal("-O2", flag)).as(flag).isEqualTo("USER inexact-floats");
+      ClangFlags flags = ClangFlags.of(List.of("-O2", flag));
+      assertThat(flags.replaced().inexactFloats()).contains(flag);
+      assertThat(flags.original()).doesNotContain(flag);
     }
     assertThat(refusal("-Xclang", "-menable-no-nans")).isEqualTo("USER inexact-floats");
-    assertThat(refusal("-ffast-math", "-fno-finite-math-only")).isEqualTo("USER inexact-floats");
+    assertThat(inexact("-ffast-math", "-fno-finite-math-only")).contains("-ffast-math");
+  }
+
+  private static Optional<String> inexact(String... flags) {
+    return ClangFlags.of(List.of(flags)).replaced().inexactFloats();
   }
 
   @Test
-  void whatIsTakenBackIsNotRefused() {
-    assertThat(refusal("-ffast-math", "-fno-fast-math")).isEmpty();
-    assertThat(refusal("-Ofast", "-O2")).isEmpty();
-    assertThat(refusal("-ffp-contract=fast", "-ffp-contract=off")).isEmpty();
-    assertThat(refusal("-fno-signed-zeros", "-fsigned-zeros")).isEmpty();
-    assertThat(refusal("-ffinite-math-only", "-fno-finite-math-only")).isEmpty();
-    assertThat(refusal("-O3", "-fno-math-errno", "-ffp-model=strict")).isEmpty();
+  void whatIsTakenBackIsNotReplaced() {
+    assertThat(inexact("-ffast-math", "-fno-fast-math")).isEmpty();
+    assertThat(inexact("-Ofast", "-O2")).isEmpty();
+    assertThat(inexact("-ffp-contract=fast", "-ffp-contract=off")).isEmpty();
+    assertThat(inexact("-fno-signed-zeros", "-fsigned-zeros")).isEmpty();
+    assertThat(inexact("-ffinite-math-only", "-fno-finite-math-only")).isEmpty();
+    assertThat(inexact("-O3", "-fno-math-errno", "-ffp-model=strict")).isEmpty();
   }
 
   @Test

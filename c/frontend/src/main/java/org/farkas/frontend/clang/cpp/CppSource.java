@@ -367,6 +367,12 @@ public final class CppSource {
       } else if (error.contains(ObserverText.TEMPLATES + ":")) {
         DebugLog.log("the observers do not compile: %s", error);
         observers.add(ObserverText.TEMPLATES);
+      } else if (error.contains(" error: ")
+          && !dropped
+          && stubs.isEmpty()
+          && observers.isEmpty()
+          && !error.contains("instantiation")) {
+        return false; // no repair removes this first error
       }
     }
     dropped |= refusedObservers.add(observers);

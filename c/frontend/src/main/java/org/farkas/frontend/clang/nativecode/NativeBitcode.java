@@ -168,8 +168,19 @@ public record NativeBitcode(Purpose purpose, Language language) {
   }
 
   /** Gives a symbol of {@code runtime.cpp} its native meaning. */
-  private static void bindRuntime(LLVMValueRef symbol, Hooks hooks) {
+  private void bindRuntime(LLVMValueRef symbol, Hooks hooks) {
     String name = Llvm.name(symbol);
+    if (records()
+        && name.startsWith(CppRuntime.MODEL + "_Zd")
+        && LLVM.LLVMIsDeclaration(symbol) == 0) {
+      hooks.before(
+          Llvm.instructions(symbol).stream()
+              .filter(it -> LLVM.LLVMGetInstructionOpcode(it) != LLVM.LLVMAlloca)
+              .findFirst()
+              .orElseThrow());
+      hooks.call(
+          "__farkas_observe_new", hooks.integer(Integer.SIZE, name.contains("_Zda") ? 1 : 0));
+    }
     boolean traps = name.startsWith(CppLowering.UNSUPPORTED) || name.startsWith(CppStub.REAL);
     if (name.startsWith(CppRuntime.NATIVE) || ALLOCATION.matcher(name).matches()) {
       Llvm.rename(

@@ -51,6 +51,7 @@ public final class CppObjects {
   private final SourceModel source;
   private final CppValues values;
   private final Set<String> withInitialisers;
+  private final Map<Integer, String> freed;
   private final Map<Integer, ValueSlot> slots = new HashMap<>();
   private final Map<Integer, String> names = new LinkedHashMap<>();
   private final Map<Integer, String> handles = new HashMap<>();
@@ -69,7 +70,9 @@ public final class CppObjects {
       SourceModel source,
       CppValues values,
       Set<String> withInitialisers,
+      Map<Integer, String> freed,
       IntPredicate unused) {
+    this.freed = freed;
     this.values = values;
     this.withInitialisers = withInitialisers;
     this.inputs = inputs;
@@ -213,10 +216,22 @@ public final class CppObjects {
     CppInitialisers initialisers = initialisers(object, withInitialisers);
     List<CppValues.Leaf> leaves = leaves(object);
     Optional<String> whole =
-        global || !object.slots().isEmpty()
+        global || isFreed(object) || !object.slots().isEmpty()
             ? Optional.empty()
             : initialisers.whole(type(object), leaves);
-    if (!global) {
+    if (isFreed(object)) {
+      String allocator = freed.get(object.id());
+      complete &=
+          object.origin() instanceof InputObject.Pointee
+              && (object.count() == 1 || !"new".equals(allocator));
+      declarations.add(
+          new Declaration(
+              new Text("auto &"),
+              name,
+              new Text(
+                  " = farkas_heap<%s>::from_%s()"
+                      .formatted(CppValues.declaration(type(object), ""), allocator))));
+    } else if (!global) {
       String[] around = CppValues.declaration(type(object), "@").split("@", -1);
       declarations.add(
           new Declaration(
@@ -271,6 +286,7 @@ public final class CppObjects {
       byte[] bytes = value(object).bytes();
       if (object.origin() instanceof InputObject.Pointee
           && !buffers.contains(object.id())
+          && !isFreed(object)
           && CppValues.declaration(object.elementType(), "").equals("char")
           && bytes[bytes.length - 1] == 0
           && !CppValues.hasNul(Arrays.copyOf(bytes, bytes.length - 1))) {
@@ -283,6 +299,10 @@ public final class CppObjects {
   /** The objects that have variables. */
   public List<InputObject> declared() {
     return names.keySet().stream().map(inputs::object).toList();
+  }
+
+  boolean isFreed(InputObject object) {
+    return freed.containsKey(object.id());
   }
 
   public boolean isDeclared(int id) {

@@ -59,6 +59,7 @@ public final class CppRecording {
   public CppRecording withoutValues() {
     CppRecording rest = new CppRecording(Map.of(Pass.RELEASING, releasing), false, false);
     rest.first.leaks = leaks();
+    rest.first.freed.putAll(first.freed);
     return rest;
   }
 
@@ -123,5 +124,10 @@ public final class CppRecording {
   /** How many blocks remain allocated and unreachable after these statements. */
   public int leaks() {
     return Math.max(0, releasing.ended() ? releasing.leaks : first.leaks);
+  }
+
+  /** By the id of an input that the code frees, its allocator: malloc, new or new_array. */
+  public Map<Integer, String> freedInputs() {
+    return first.freed;
   }
 }

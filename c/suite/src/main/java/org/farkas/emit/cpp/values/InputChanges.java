@@ -40,7 +40,9 @@ public final class InputChanges {
     Map<Integer, ObservedValue> states = plan.states();
     for (InputObject object : objects.declared()) {
       ObservedValue after = states.get(object.id());
-      if (after != null && effects.writes().stream().noneMatch(it -> it.object() == object.id())) {
+      if (after != null
+          && !objects.isFreed(object)
+          && effects.writes().stream().noneMatch(it -> it.object() == object.id())) {
         for (List<CppValues.Leaf> leaves : CppInitialisers.arrays(objects.leaves(object))) {
           add(
               object.id(),

@@ -56,6 +56,10 @@ public final class RecordedRun {
   final Map<String, Map<Integer, List<RecordedArgument>>> arguments = new HashMap<>();
 
   final Map<Integer, Owned> owned = new HashMap<>();
+
+  /** See {@link CppRecording#freedInputs}. */
+  final Map<Integer, String> freed = new HashMap<>();
+
   final List<Integer> leaked = new ArrayList<>();
   final List<Integer> released = new ArrayList<>();
   Optional<String> undefined = Optional.empty();
@@ -111,6 +115,11 @@ public final class RecordedRun {
       case "calls before" -> callsBefore.put(event.path(), number);
       case "calls after" -> callsAfter.put(event.path(), number);
       case "calls at end" -> callsAtEnd.put(event.path(), number);
+      case "frees" -> {
+        if (freed.put(number, event.path()) != null) {
+          undefined = Optional.of("it frees an input twice");
+        }
+      }
       case "leaked" -> leaked.add(number);
       case "released" -> released.add(number);
       case "undefined" -> undefined = Optional.of(new FailedCheck(number).text());
