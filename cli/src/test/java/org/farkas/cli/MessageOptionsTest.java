@@ -27,8 +27,9 @@ public class MessageOptionsTest {
   /** Texts that run another program, or give advice about one. */
   private static final Pattern OTHER_PROGRAMS =
       Pattern.compile(
-          "pkg-config|git (rm|fetch) |ctest |cmake --build|meson test --|sha256sum|--gtest_|compile"
-              + " it with --release|--driver-mode|--specs=|-- --target=");
+          "pkg-config|git (rm|fetch|submodule) |ctest |cmake --build|meson test"
+              + " --|sha256sum|--gtest_|compile it with"
+              + " --release|--enable-preview|--driver-mode|--specs=|-- --target=");
 
   /** The string constants with several words, and the templates of the report. */
   private static final List<String> TEXTS = new ArrayList<>();

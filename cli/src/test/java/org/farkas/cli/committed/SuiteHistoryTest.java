@@ -93,7 +93,7 @@ int price(unsigned char litres, int member)
 
     file("tank.c", TANK.replace("price", "cost"));
     assertThat(check()).as(said()).isOne();
-    assertThat(changes(false)).containsExactly("test_tank.c");
+    assertThat(changes(false)).hasSize(2).allMatch(it -> it.startsWith("test_price_"));
 
     file("tank.c", TANK);
     file("more.c", "int more(void) { return 1; }\n");

@@ -140,7 +140,7 @@ class VerdictTest extends CommandLineFixture {
 
   /** Clang takes the lowest bit, gcc refuses it. */
   @Test
-  void arithmeticWithOverflowIntoABooleanIsUnsupported() throws IOException {
+  void arithmeticWithOverflowIntoABooleanRunsNatively() throws IOException {
     assertThat(
             notCovered(
                 """
@@ -156,10 +156,8 @@ class VerdictTest extends CommandLineFixture {
                 """,
                 "--criterion",
                 "branch"))
-        .hasSize(6)
-        .allMatch(each -> each.endsWith(" open"));
-    assertThat(said())
-        .contains("arithmetic with overflow, or on an atomic object, whose result is a _Bool");
+        .isEmpty();
+    assertThat(result("octets").findValues("nativeOnly")).isNotEmpty();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -84,6 +85,7 @@ class ReducedSuitesTest extends ProjectFixture {
 
     assertThat(words())
         .contains("`bad` entered", "lost", "a fault of Farkas")
+        .containsSubsequence("Error: Farkas has lost the tests of 1 target", "file functions")
         .doesNotContain("in good");
     assertThat(text("farkas-out/tests/test_unit.c")).contains("good(").doesNotContain("bad(");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
@@ -155,5 +157,15 @@ class ReducedSuitesTest extends ProjectFixture {
     assertThat(notCoveredIn(text)).isEmpty();
     assertThat(suite("f"))
         .contains("#undef EBUSY\n#undef _Spare\n#undef __tight\n#undef st_mtime\n");
+  }
+
+  @Test
+  void underADeadlineALossIsToldAfterTheFirstTests() throws IOException {
+    file("unit.c", BAD_STUB);
+
+    farkasInRealTime(
+        List.of("generate", root().toString(), "--out=" + output(), "--total-budget=10m"));
+
+    assertThat(words()).contains("one of its first tests is lost: it needs the stub for send");
   }
 }

@@ -53,6 +53,13 @@ public final class QueuedFile {
     return budget.nowMillis() - start;
   }
 
+  /** A budget for work that saves finished tests. It ends a little after the total one. */
+  public Budget untilDeadline() {
+    return queue.hasDeadline()
+        ? whole().slice(account.leftMillis() + 2 * queue.toleranceMillis())
+        : whole();
+  }
+
   /** Starts a search of so many functions. The default budget grows with them. */
   public void allow(int functions) {
     account.release(this);

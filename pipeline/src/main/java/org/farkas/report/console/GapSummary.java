@@ -39,13 +39,7 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
                   "Error: Farkas has lost the tests of %s; please report this"
                       .formatted(Phrases.count(lost.size(), "target"))),
           largestFirst(lost, it -> List.of(it.where().file(), it.detail()))
-              .map(
-                  it ->
-                      "%s, %s: %s"
-                          .formatted(
-                              it.getFirst().where().file(),
-                              Phrases.count(it.size(), "target"),
-                              it.getFirst().detail()))
+              .map(this::example)
               .toList());
       out.line("");
     }
@@ -64,13 +58,8 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
         .limit(MAX_CAUSES)
         .forEach(
             all -> {
-              List<Gap> example = largestFirst(all, GapSummary::place).findFirst().orElseThrow();
-              out.out()
-                  .append(
-                      out.item(
-                          "%s, such as %s"
-                              .formatted(Phrases.count(all.size(), "target"), group(example))));
-              out.line("    Next: " + next(example.getFirst()));
+              out.out().append(out.item(example(all)));
+              out.line("    Next: " + next(largestPlace(all).getFirst()));
             });
   }
 
@@ -81,6 +70,15 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
             shown(GapKind.NOT_IN_SUITE).stream()
                 .filter(it -> !it.cause().equals(Gap.LOST))
                 .toList()));
+  }
+
+  private String example(List<Gap> all) {
+    List<Gap> most = largestPlace(all);
+    return (most.size() == all.size() ? "" : all.size() + " targets, such as ") + group(most);
+  }
+
+  private static List<Gap> largestPlace(List<Gap> all) {
+    return largestFirst(all, GapSummary::place).findFirst().orElseThrow();
   }
 
   private String next(Gap gap) {

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -38,6 +39,7 @@ final class CSuiteTrials {
   private final TrialSource source;
   private final Optional<SuiteOutput> output;
   private final Set<String> definitions = new HashSet<>();
+  private final Budget repairs;
   private EmissionRequest whole;
 
   /** Whether the files have numbers in place of the source's constants. */
@@ -53,7 +55,12 @@ final class CSuiteTrials {
    * @param output in which form the tests are written, if not as a plain program
    */
   CSuiteTrials(
-      EmissionRequest whole, TestStates tests, TrialSource source, Optional<SuiteOutput> output) {
+      EmissionRequest whole,
+      TestStates tests,
+      TrialSource source,
+      Optional<SuiteOutput> output,
+      Budget repairs) {
+    this.repairs = repairs;
     this.whole = whole;
     this.tests = tests;
     this.source = source;
@@ -84,7 +91,7 @@ final class CSuiteTrials {
     numbersTried = false;
     DiagnosticException problem;
     try {
-      SuiteReduction.Result result = new SuiteReduction(needs, definitions, trial).run();
+      SuiteReduction.Result result = new SuiteReduction(needs, definitions, trial).run(repairs);
       if (result.problem().isEmpty()) {
         return result;
       }

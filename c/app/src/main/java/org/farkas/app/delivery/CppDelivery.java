@@ -128,7 +128,8 @@ public final class CppDelivery {
   public TriedSuite deliver() {
     Map<String, Set<String>> needs = prepared();
     // No stub is optional: the constructors of static objects may call it before any test.
-    SuiteReduction.Result reduced = new SuiteReduction(needs, Set.of(), this::attempt).run();
+    SuiteReduction.Result reduced =
+        new SuiteReduction(needs, Set.of(), this::attempt).run(order.repairs());
     reduced.leftOut().forEach(tests::lose);
 
     List<OutputFile> files =

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.UnitEngine;
+import org.farkas.base.Budget;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.OracleCheck;
@@ -38,7 +39,12 @@ public record SuiteOrder(
     List<EmissionTest> tests,
     SuitePlan plan,
     List<String> flags,
-    Path flagsFrom) {
+    Path flagsFrom,
+    Budget repairs) {
+  /** The same with a limit for the search for the tests that break it. */
+  public SuiteOrder within(Budget limit) {
+    return new SuiteOrder(function, unit, folder, tests, plan, flags, flagsFrom, limit);
+  }
 
   /** The suite of one function. */
   public static SuiteOrder of(UnitEngine.Delivery delivery, Program program) {
@@ -50,7 +56,8 @@ public record SuiteOrder(
         EmissionTests.of(delivery).stream().map(test -> checking(test, delivery, program)).toList(),
         delivery.plan(),
         program.clangFlags(),
-        Path.of(""));
+        Path.of(""),
+        Budget.ofMillis(Long.MAX_VALUE));
   }
 
   /** The unchanged source does not check its postcondition, so a test that violates it must. */
@@ -93,7 +100,8 @@ public record SuiteOrder(
       Path root) {
     List<String> flags = new ArrayList<>(FlagPaths.within(program.clangFlags(), root));
     flags.removeIf(flag -> flag.startsWith(GeneratedFrom.PREFIX_MAP));
-    return new SuiteOrder("", module, folder, tests, plan, flags, root);
+    return new SuiteOrder(
+        "", module, folder, tests, plan, flags, root, Budget.ofMillis(Long.MAX_VALUE));
   }
 
   /** The functions that the tests call. */

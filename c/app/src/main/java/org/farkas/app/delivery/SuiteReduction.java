@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.request.EmittedFile;
@@ -67,10 +68,12 @@ final class SuiteReduction {
     this.trial = trial;
   }
 
-  Result run() {
+  /** Ends with the budget, but not before some tests have passed. */
+  Result run(Budget budget) {
     Deque<List<String>> groups = new ArrayDeque<>(List.of(List.copyOf(tests.keySet())));
     int attempts = 0;
     while (!groups.isEmpty()
+        && !(budget.over() && !kept.isEmpty())
         && attempts < (passed.isPresent() ? MAX_ATTEMPTS : MAX_FRUITLESS_ATTEMPTS)) {
       List<String> group = new ArrayList<>(groups.removeFirst());
       group.removeIf(leftOut::containsKey);

@@ -134,7 +134,7 @@ public record TestDelivery(
             Workarounds.NONE,
             assertedCalls);
     TestStates tests = new TestStates(suite);
-    CSuiteTrials trials = new CSuiteTrials(whole, tests, tried, output);
+    CSuiteTrials trials = new CSuiteTrials(whole, tests, tried, output, order.repairs());
     SuiteReduction.Result regular = trials.ofTests();
     SuiteReduction.Result findings = trials.ofFindings();
     compilers.set(trials.request().compilers());

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.request.EmittedFile;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ class SuiteReductionTest {
   private static final String STUB = "the stub for read";
   private final DiagnosticException problem = DiagnosticException.internal("code", "lost");
 
+  private final Budget budget = Budget.ofMillis(Long.MAX_VALUE);
   private int attempts;
 
   /** Of the tests {@code t0}, {@code t1} and so on, every tenth needs the stub. */
@@ -37,7 +39,7 @@ class SuiteReductionTest {
                           .map(name -> new EmittedFile(EmittedFile.Kind.TESTS, name, "", List.of()))
                           .toList());
             })
-        .run();
+        .run(budget);
   }
 
   @Test
@@ -102,5 +104,12 @@ class SuiteReductionTest {
     assertThat(result.files()).isEmpty();
     assertThat(result.problem()).contains(problem);
     assertThat(result.leftOut()).hasSize(400);
+  }
+
+  @Test
+  void withoutTimeTheFirstGroupThatPassesIsDelivered() {
+    budget.stop();
+
+    assertThat(reduce(40, Map.of(), (chosen, _) -> chosen.contains("t33")).files()).hasSize(20);
   }
 }

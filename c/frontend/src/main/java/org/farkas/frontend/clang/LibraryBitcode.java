@@ -39,7 +39,8 @@ final class LibraryBitcode {
    * @param functions those without a model are passed over
    */
   static List<Path> files(ClangTools tools, List<String> userFlags, Collection<String> functions) {
-    List<ModelFile> needed = LibraryModels.filesFor(functions);
+    List<ModelFile> needed =
+        LibraryModels.filesFor(functions.stream().filter(LibraryModels::isInLibrary).toList());
     return needed.isEmpty()
         ? List.of()
         : files(tools, userFlags, needed, NativeLibraries.cacheDirectory().resolve("models"));

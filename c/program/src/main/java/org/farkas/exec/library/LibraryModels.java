@@ -225,16 +225,13 @@ public final class LibraryModels {
   }
 
   private static Stream<String> filesOf(Collection<String> functions) {
-    return functions.stream()
-        .filter(LibraryModels::isInLibrary)
-        .map(Content.FILE_OF::get)
-        .filter(Objects::nonNull);
+    return functions.stream().map(Content.FILE_OF::get).filter(Objects::nonNull);
   }
 
   /**
    * Where the C library lacks a function, it is the project's own, and no model may stand for it.
    */
-  private static boolean isInLibrary(String name) {
+  public static boolean isInLibrary(String name) {
     return !"bounded.c".equals(Content.FILE_OF.get(name))
         || Linker.nativeLinker().defaultLookup().find(name).isPresent();
   }

@@ -149,13 +149,34 @@ public final class CatchStyle extends CppStyle {
     static final List<String> LIBRARIES =
         Executables.find("pkg-config").map(Packaged::ask).orElse(List.of());
 
+    /** The libraries may be shared ones. */
+    private static Stream<String> withRunPath(String flag) {
+      return flag.startsWith("-L")
+          ? Stream.of(flag, "-Wl,-rpath," + flag.substring(2))
+          : Stream.of(flag);
+    }
+
     private static List<String> ask(Path program) {
       try {
         Path log = Files.createTempFile("farkas", ".log");
         try {
+          // pkg-config would omit the folders in this variable.
           ToolRun run =
-              ToolRun.run(List.of(program.toString(), "--libs", "catch2-with-main"), log, 60_000);
-          return run.succeeded() ? CommandWords.ofResponseFile(run.output()) : List.of();
+              ToolRun.run(
+                  List.of(
+                      "env",
+                      "-u",
+                      "LIBRARY_PATH",
+                      program.toString(),
+                      "--libs",
+                      "catch2-with-main"),
+                  log,
+                  60_000);
+          return run.succeeded()
+              ? CommandWords.ofResponseFile(run.output()).stream()
+                  .flatMap(Packaged::withRunPath)
+                  .toList()
+              : List.of();
         } finally {
           Files.deleteIfExists(log);
         }

@@ -116,6 +116,11 @@ public final class Addresses {
         : new Place(name, variable.type(), 1, false);
   }
 
+  /** Whether the source has initialisers that leave bytes to the compiler's choice. */
+  boolean initialisesPartly() {
+    return !source.compilerChoices().padding().isEmpty();
+  }
+
   /** The type {@code void *}. */
   CType.Pointer untyped() {
     return new CType.Pointer(new CType.Void(), false, source.pointerBytes());

@@ -307,7 +307,10 @@ public final class Comparisons implements ValueChecks {
   }
 
   private void union(CType.Record type, long offset, Lvalue actual) {
-    Optional<CType.Field> member = UnionMembers.choose(type, value, offset, addresses.members);
+    Optional<CType.Field> member =
+        addresses.initialisesPartly()
+            ? UnionMembers.smallest(type, value, offset, addresses.members)
+            : UnionMembers.choose(type, value, offset, addresses.members);
     boolean whole =
         !skipped.touches(offset, type.sizeBytes())
             || member.filter(it -> addresses.members.contains(it.name())).isPresent();

@@ -38,6 +38,17 @@ final class UnionMembers {
         .min(preference(value, offsetBytes, named));
   }
 
+  /** The smallest member that holds the contents. It has no byte that an initialiser has left. */
+  static Optional<CType.Field> smallest(
+      CType.Record union, ObjectValue value, long offsetBytes, Set<String> named) {
+    return union.fields().stream()
+        .filter(field -> !field.bitField() && holds(field, union, value, offsetBytes))
+        .filter(field -> hasLiterals(field.type(), value, offsetBytes))
+        .min(
+            Comparator.comparingLong((CType.Field field) -> field.type().sizeBytes())
+                .thenComparing(preference(value, offsetBytes, named)));
+  }
+
   /** The member whose parts are what a run has written to a union. */
   static Optional<CType.Field> written(
       CType.Record union,

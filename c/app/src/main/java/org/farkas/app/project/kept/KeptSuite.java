@@ -103,7 +103,7 @@ public final class KeptSuite {
         || (review.code.header().allCalls() != committed.orElseThrow().header().allCalls()
             && !review.team.hasText())
         || (options.force() && review.team.hasEdits())
-        || !build.orElseThrow().framework().equals(new SuitePrinter(review.code, build).wanted());
+        || !build.orElseThrow().framework().equals(review.printer(build).wanted());
   }
 
   private void decide(String test, Change change) {

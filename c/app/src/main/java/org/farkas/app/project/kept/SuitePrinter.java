@@ -8,6 +8,7 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.Budget;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Prints and tries fresh suites of a module, in the framework of the committed one. */
 @NullMarked
-record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed) {
+record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed, Budget repairs) {
   /** The framework that the options ask for. C++ keeps the one it has, unless they name another. */
   String wanted() {
     Optional<String> named = code.options("").format().map(SuiteFormat::name);
@@ -46,12 +47,13 @@ record SuitePrinter(ModuleCode code, Optional<SuiteBuild> committed) {
 
   SuiteOrder order(StrategyResult found, SuitePlan plan) {
     return SuiteOrder.ofModule(
-        code.source().suite(),
-        code.layout().resolve(ProjectLayout.TESTS),
-        found,
-        plan,
-        code.engine().program(),
-        code.layout().root());
+            code.source().suite(),
+            code.layout().resolve(ProjectLayout.TESTS),
+            found,
+            plan,
+            code.engine().program(),
+            code.layout().root())
+        .within(repairs);
   }
 
   /**

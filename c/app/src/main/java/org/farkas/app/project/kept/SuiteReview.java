@@ -147,12 +147,14 @@ final class SuiteReview {
         && build.redirected().isEmpty();
   }
 
+  SuitePrinter printer(Optional<SuiteBuild> build) {
+    return new SuitePrinter(code, build, time.untilDeadline());
+  }
+
   private Optional<Draft> printed() {
     SequencedMap<String, Candidate> tests = cleanRuns();
     tests.keySet().retainAll(text().tests());
-    return new SuitePrinter(code, draft.map(Draft::build))
-        .print(tests)
-        .map(it -> it.numberedLike(text()));
+    return printer(draft.map(Draft::build)).print(tests).map(it -> it.numberedLike(text()));
   }
 
   /**

@@ -65,7 +65,7 @@ public final class SuiteUpdate {
     this.whole = whole;
     this.removed = new HashSet<>(kept.removed);
     this.result = review.draft.filter(_ -> !kept.rewrites);
-    this.printer = new SuitePrinter(review.code, result.map(Draft::build));
+    this.printer = review.printer(result.map(Draft::build));
     plan.tests().stream().filter(PlannedTest::clean).forEach(this::sort);
   }
 

@@ -14,10 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /** Lends clang the {@code omp.h} of the build's compiler, and none of its other own headers. */
 @NullMarked
 final class OpenMpHeader {
-  /** Clang's attribute takes no deallocator. */
-  private static final String TEXT =
-      "#define __malloc__(...) __malloc__\n#include \"%s\"\n#undef __malloc__\n";
-
   private OpenMpHeader() {}
 
   static Stream<String> flags(CompilerFacts facts, List<String> flags) {
@@ -35,9 +31,13 @@ final class OpenMpHeader {
             .resolve("openmp-" + new ContentHash().add(header.toString()));
     try {
       if (!Files.exists(folder.resolve("omp.h"))) {
+        // Clang's attribute takes no deallocator.
+        String text =
+            "#define __malloc__(...) __malloc__\n#include \"%s\"\n#undef __malloc__\n"
+                .formatted(header);
         Path draft = Files.createTempFile(Files.createDirectories(folder), "omp", ".tmp");
         Files.move(
-            Files.writeString(draft, TEXT.formatted(header)),
+            Files.writeString(draft, text),
             folder.resolve("omp.h"),
             StandardCopyOption.ATOMIC_MOVE);
       }

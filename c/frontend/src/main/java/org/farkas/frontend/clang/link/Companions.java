@@ -54,7 +54,7 @@ public final class Companions {
             .map(Function::name)
             .filter(name -> !model.function(name).map(FunctionInfo::defined).orElse(false))
             .collect(Collectors.toSet());
-    functions.removeAll(LibraryModels.names());
+    LibraryModels.names().stream().filter(LibraryModels::isInLibrary).forEach(functions::remove);
     return model
         .withVariables(variables)
         .linkedWith(functions, hidden)

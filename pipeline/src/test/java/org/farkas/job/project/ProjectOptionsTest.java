@@ -1,0 +1,48 @@
+package org.farkas.job.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.farkas.job.options.Settings;
+import org.junit.jupiter.api.Test;
+
+/** What the builds of a project leave of its total budget. */
+class ProjectOptionsTest {
+  private final List<String> notes = new ArrayList<>();
+
+  private long left(long fixedMillis, boolean deterministic) {
+    return new ProjectOptions(
+            Path.of("out"),
+            "mcdc",
+            OptionalLong.of(180_000),
+            180_000,
+            2,
+            deterministic,
+            SuitePolicy.of(Settings.NONE, List.of()),
+            false,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty())
+        .after(fixedMillis, notes::add)
+        .totalMillis()
+        .orElseThrow();
+  }
+
+  @Test
+  void aBuildCountsUnlessWorkIsCounted() {
+    assertThat(left(110_000, false)).isEqualTo(70_000);
+    assertThat(left(110_000, true)).isEqualTo(180_000);
+    assertThat(notes).isEmpty();
+  }
+
+  @Test
+  void aBuildThatUsesUpTheBudgetLeavesAThirdAndAWarning() {
+    assertThat(left(200_000, false)).isEqualTo(60_000);
+    assertThat(notes).singleElement().asString().contains("so the run will take");
+  }
+}
