@@ -17,6 +17,7 @@ public final class BottomUp<V> {
   private final Predicate<Term> asked;
   private final Function<Term, V> found;
   private final Map<Term, V> known = new IdentityHashMap<>();
+  private int needed;
 
   /**
    * @param asked of which terms something is to be known; below others nobody looks
@@ -52,18 +53,21 @@ public final class BottomUp<V> {
     return known.get(root);
   }
 
+  /**
+   * The same, but it first forgets all if it knows too many terms. The limit is at least twice the
+   * size of the first term after that, or a growing term would be walked anew each time.
+   */
+  public V of(Term root, int limit) {
+    if (known.size() > Math.max(limit, 2L * needed)) {
+      known.clear();
+      of(root);
+      needed = known.size();
+    }
+    return of(root);
+  }
+
   /** What was found of a term; null if it was not looked at. */
   public V known(Term term) {
     return known.get(term);
-  }
-
-  /** Of how many terms something is known. */
-  public int size() {
-    return known.size();
-  }
-
-  /** Forgets all. */
-  public void clear() {
-    known.clear();
   }
 }

@@ -36,10 +36,8 @@ final class Definedness {
 
   /** A Boolean term whose value is determined; where it is true, so is the given term's. */
   Term of(Term root) {
-    if (masks.size() > MAX_REMEMBERED) {
-      masks.clear();
-    }
-    return terms.not(any(masks.of(root)));
+
+    return terms.not(any(masks.of(root, MAX_REMEMBERED)));
   }
 
   private Term combine(Term term) {

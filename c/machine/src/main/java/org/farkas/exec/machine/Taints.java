@@ -32,10 +32,8 @@ final class Taints {
     if (!root.tainted()) {
       return new Taint(List.of());
     }
-    if (known.size() > MAX_TERMS) {
-      known.clear();
-    }
-    List<Term> variables = known.of(root);
+
+    List<Term> variables = known.of(root, MAX_TERMS);
     return new Taint(variables == MANY ? all(root) : variables);
   }
 
