@@ -44,7 +44,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CheckedSources {
-  static final String MISREAD = "the build's compiler reads other lines";
+  private static final String MISREAD = "the build's compiler reads other lines";
   private static final String SCANNED = "scanned.c";
 
   /** Up to these, libclang's stack suffices. */
@@ -297,7 +297,7 @@ final class CheckedSources {
       misread.addAll(reading.changedByOptimisation());
       misread.addAll(reading.onlyInOldStandard());
     }
-    if (isMisread()) {
+    if (!misread.isEmpty()) {
       withholdProofs(MISREAD);
     }
     return result instanceof CompilerReading.Adapted;
@@ -315,10 +315,6 @@ final class CheckedSources {
 
   boolean isOptimistic() {
     return optimistic;
-  }
-
-  boolean isMisread() {
-    return !misread.isEmpty();
   }
 
   /** Says that some code of the program is not what the build compiles. */

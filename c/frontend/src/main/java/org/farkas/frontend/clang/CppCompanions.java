@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -41,7 +42,7 @@ final class CppCompanions {
   private final Set<String> words = new HashSet<>();
   private final Set<String> usersFiles = new HashSet<>();
   private Map<Path, Set<String>> functions = Map.of();
-  private boolean misread;
+  private Optional<String> proofObstacle = Optional.empty();
 
   /**
    * Compiles the files.
@@ -144,9 +145,9 @@ final class CppCompanions {
     return all;
   }
 
-  /** Whether clang cannot read one of the files as the build's compiler does. */
-  boolean isMisread() {
-    return misread;
+  /** Why one of the files is not what the build compiles. */
+  Optional<String> proofObstacle() {
+    return proofObstacle;
   }
 
   private List<String> asTheBuildReads(
@@ -157,7 +158,7 @@ final class CppCompanions {
     CheckedSources sources =
         CheckedSources.scanned(file, driver, flags, Files.createTempDirectory(scratch, "other"));
     sources.followCompiler(file, true);
-    misread |= sources.isMisread();
+    proofObstacle = proofObstacle.or(sources.flags()::proofObstacle);
     return sources.flagsFor(file);
   }
 }

@@ -97,9 +97,7 @@ record CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch, Initialis
             tools.clang(),
             sources.flags().with(LIBRARY_FLAGS),
             scratch);
-    if (others.isMisread()) {
-      sources.withholdProofs(CheckedSources.MISREAD);
-    }
+    others.proofObstacle().ifPresent(sources::withholdProofs);
     List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
     CppSource source;
     Optional<Preamble> preamble;

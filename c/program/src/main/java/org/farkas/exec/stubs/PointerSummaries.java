@@ -54,13 +54,18 @@ final class PointerSummaries {
       case CType.Pointer pointer -> add(name, pointer.pointee());
       case CType.Array array -> add(name, array.element());
       case CType.Function function ->
-          byStub
-              .computeIfAbsent(StubNames.forPointerTo(function), _ -> new ArrayList<>())
-              .add(
-                  StubAnalysis.combined(
-                      function,
-                      pointerBytes,
-                      List.of(given.of(name), DeclarationSummaries.ofPointer(name, function))));
+          StubNames.all(function)
+              .forEach(
+                  stub ->
+                      byStub
+                          .computeIfAbsent(stub, _ -> new ArrayList<>())
+                          .add(
+                              StubAnalysis.combined(
+                                  function,
+                                  pointerBytes,
+                                  List.of(
+                                      given.of(name),
+                                      DeclarationSummaries.ofPointer(name, function)))));
       case CType.Record record -> {
         if (seen.add(record)) {
           record.fields().forEach(field -> add(field.name(), field.type()));

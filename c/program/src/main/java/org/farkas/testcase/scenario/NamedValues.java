@@ -49,6 +49,9 @@ final class NamedValues {
   private final Deque<Integer> pending = new ArrayDeque<>();
   private final Map<String, String> pointerStubs = new HashMap<>();
 
+  /** By the names that stored tests have for them. */
+  private final Map<String, String> formerStubs = new HashMap<>();
+
   NamedValues(InputVector inputs, SourceModel source) {
     this.inputs = inputs;
     this.source = source;
@@ -64,6 +67,7 @@ final class NamedValues {
                   .filter(it -> !pointerStubs.containsValue(it))
                   .findFirst()
                   .orElse(stub + "_2"));
+          formerStubs.putIfAbsent(StubNames.signature(type), StubNames.inScenarios(type));
         }
       }
     }
@@ -71,7 +75,7 @@ final class NamedValues {
 
   /** The name of a function or stub in a scenario. */
   String function(String name) {
-    return pointerStubs.getOrDefault(name, name);
+    return pointerStubs.getOrDefault(name, formerStubs.getOrDefault(name, name));
   }
 
   /** A name that no other object or result has. */

@@ -168,14 +168,19 @@ public final class CatchStyle extends CppStyle {
                       "-u",
                       "LIBRARY_PATH",
                       program.toString(),
+                      "--cflags-only-I",
                       "--libs",
                       "catch2-with-main"),
                   log,
                   60_000);
-          return run.succeeded()
-              ? CommandWords.ofResponseFile(run.output()).stream()
+          List<String> flags =
+              CommandWords.ofResponseFile(run.output()).stream()
+                  .filter(it -> !it.equals("-I/usr/local/include"))
                   .flatMap(Packaged::withRunPath)
-                  .toList()
+                  .toList();
+          // Without such a flag, the compiler may find the headers of another version.
+          return run.succeeded() && flags.stream().noneMatch(it -> it.startsWith("-I"))
+              ? flags
               : List.of();
         } finally {
           Files.deleteIfExists(log);

@@ -209,6 +209,8 @@ final class FunctionStore {
           .engine
           .assumptions(function, options.shapes(), options.precondition())
           .forEach(each -> settings.add(each.toString()));
+    } else {
+      module.engine.source().dataModel().proofObstacle().ifPresent(settings::add);
     }
     List<UnitCode> units =
         Stream.concat(Stream.of(function), options.precondition().stream())

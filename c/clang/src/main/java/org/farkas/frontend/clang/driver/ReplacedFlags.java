@@ -16,11 +16,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ReplacedFlags(
     Optional<String> inexactFloats, boolean openMp, Optional<String> oldStandard) {
+  private static final String FINITE = "__FINITE_MATH_ONLY__";
   private static final Pattern OPEN_MP = Pattern.compile("-fopenmp(=.*)?");
   private static final Pattern OLD_STANDARD = Pattern.compile("-?-std=(c|gnu)\\+\\+(98|03)|-ansi");
   private static final Pattern PRAGMA = Pattern.compile("(?m)^\\s*#\\s*pragma\\s+omp\\b");
 
-  static ReplacedFlags of(List<String> flags) {
+  public static ReplacedFlags of(List<String> flags) {
     return new ReplacedFlags(
         FlagMeanings.inexactFloats(flags),
         flags.stream()
@@ -30,7 +31,7 @@ public record ReplacedFlags(
   }
 
   /** The same for a C++ file with this flag for its standard. */
-  ReplacedFlags withStandard(String flag) {
+  public ReplacedFlags withStandard(String flag) {
     return new ReplacedFlags(
         inexactFloats, openMp, Optional.of(flag).filter(OLD_STANDARD.asMatchPredicate()));
   }
@@ -50,7 +51,13 @@ public record ReplacedFlags(
     if (inexactFloats.isPresent()
         && FlagMeanings.inexactFloats(List.of(flag)).isPresent()
         && !flag.equals("-fsingle-precision-constant")) {
-      return flag.matches("-Ofast|-ffast-math") ? List.of("-D__FAST_MATH__") : List.of();
+      return switch (flag) {
+        // -O0 says that the build optimises.
+        case "-Ofast" -> List.of("-O0", "-D__FAST_MATH__", "-U" + FINITE, "-D" + FINITE);
+        case "-ffast-math" -> List.of("-D__FAST_MATH__", "-U" + FINITE, "-D" + FINITE);
+        case "-ffinite-math-only" -> List.of("-U" + FINITE, "-D" + FINITE);
+        default -> List.of();
+      };
     }
     return List.of(flag);
   }

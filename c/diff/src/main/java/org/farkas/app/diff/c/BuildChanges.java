@@ -1,5 +1,6 @@
 package org.farkas.app.diff.c;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,9 +15,12 @@ import org.farkas.app.diff.DiffJob;
 import org.farkas.app.diff.Versions;
 import org.farkas.app.project.buildsystem.BuildDescription;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.NotModelled;
+import org.farkas.frontend.clang.driver.ReplacedFlags;
 import org.farkas.report.DiffReport.Place;
 import org.farkas.source.language.FileKind;
+import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** The changes that Farkas cannot compile: build scripts, assembly, generated sources and data. */
@@ -29,6 +33,9 @@ final class BuildChanges {
   private static final Pattern OF_MAKE =
       Pattern.compile("(GNUm|[Mm])akefile(\\.(am|in))?|configure(\\.(ac|in))?|.*\\.(mk|m4)");
   private static final Pattern OF_ANY = Pattern.compile(OF_CMAKE + "|" + OF_MESON + "|" + OF_MAKE);
+
+  /** A macro may hold the directive. */
+  private static final Pattern OPEN_MP = Pattern.compile("\\bomp\\s");
 
   private final DiffJob job;
   private final Map<Place, String> reasons = new LinkedHashMap<>();
@@ -68,6 +75,20 @@ final class BuildChanges {
     files.unreadable.forEach(it -> add(it, "the build links it, and Farkas cannot compile it"));
     compareTargets(was.products(), now.products(), after);
     compareFlags(was, now, after);
+    files.touched.stream()
+        .filter(
+            file ->
+                Stream.of(before, after)
+                    .flatMap(it -> it.code(List.of(file)).stream())
+                    .anyMatch(BuildChanges::losesDirectives))
+        .forEach(it -> add(it, "it is compared without its OpenMP directives"));
+  }
+
+  private static boolean losesDirectives(FileCode code) {
+    return ReplacedFlags.of(code.input().flags()).openMp()
+        && code.bitcode().files().stream()
+            .map(it -> ProjectFiles.text(it, StandardCharsets.ISO_8859_1))
+            .anyMatch(OPEN_MP.asPredicate());
   }
 
   private void compareTargets(
@@ -98,7 +119,8 @@ final class BuildChanges {
               List<List<String>> old = olds.getOrDefault(file, news);
               if (after.inScope.contains(file) && !old.equals(news)) {
                 if (!NotModelled.unknownFlags(old.getFirst())
-                    .equals(NotModelled.unknownFlags(news.getFirst()))) {
+                        .equals(NotModelled.unknownFlags(news.getFirst()))
+                    || !replaced(file, old.getFirst()).equals(replaced(file, news.getFirst()))) {
                   add(file, "a flag that Farkas does not model has changed");
                 } else if (old.size() > 1
                     && !(differences(old).equals(differences(news))
@@ -107,6 +129,15 @@ final class BuildChanges {
                 }
               }
             });
+  }
+
+  private static ReplacedFlags replaced(Path file, List<String> flags) {
+    return ReplacedFlags.of(flags)
+        .withStandard(
+            flags.reversed().stream()
+                .filter(it -> Language.of(file) == Language.CPP && it.matches("-?-std=.*|-ansi"))
+                .findFirst()
+                .orElse(""));
   }
 
   private static List<List<String>> differences(List<List<String>> all) {
