@@ -45,6 +45,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CheckedSources {
   private static final String MISREAD = "the build's compiler reads other lines";
+  private static final Pattern OPEN_MP_VERSION =
+      Pattern.compile("\\b_OPENMP[ \\t)]*[-+<>=!;,]|[<>=][ \\t(]*_OPENMP\\b");
   private static final String SCANNED = "scanned.c";
 
   /** Up to these, libclang's stack suffices. */
@@ -299,6 +301,13 @@ final class CheckedSources {
     }
     if (!misread.isEmpty()) {
       withholdProofs(MISREAD);
+    }
+    if (flags.replaced().openMp()) {
+      for (Path each : seen) {
+        if (OPEN_MP_VERSION.matcher(overlay.text(each)).find()) {
+          withholdProofs("the code depends on the version of OpenMP");
+        }
+      }
     }
     return result instanceof CompilerReading.Adapted;
   }
