@@ -72,7 +72,9 @@ record RunAccount(Map<String, Long> targets, Map<String, Long> stageMillis, List
         .forEach(
             it ->
                 targets.merge(
-                    hadNoTime(it) ? UNSEARCHED : REFUSED, it.path("targets").asLong(), Long::sum));
+                    it.path("waits").asBoolean() ? UNSEARCHED : REFUSED,
+                    it.path("targets").asLong(),
+                    Long::sum));
     return targets;
   }
 
@@ -81,11 +83,12 @@ record RunAccount(Map<String, Long> targets, Map<String, Long> stageMillis, List
     return switch (gap.path("verdict").asText()) {
       case "infeasible" -> INFEASIBLE;
       case "not in suite" -> cause.equals("fault") ? FAULT : LOST;
-      default -> hadNoTime(gap) || cause.equals("not tried") ? UNSEARCHED : cause;
+      default ->
+          switch (cause) {
+            case "no time", "not tried" -> UNSEARCHED;
+            case "lost", "left out" -> LOST;
+            default -> cause;
+          };
     };
-  }
-
-  private static boolean hadNoTime(JsonNode code) {
-    return code.path("reason").asText().contains("no time was left");
   }
 }

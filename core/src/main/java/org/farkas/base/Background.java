@@ -21,7 +21,13 @@ public final class Background<T> implements AutoCloseable {
   public static <T> Background<T> start(String name, long stackBytes, Supplier<T> work) {
     return new Background<>(
         CompletableFuture.supplyAsync(
-            work, Thread.ofPlatform().daemon().name(name).stackSize(stackBytes)::start));
+            work,
+            task ->
+                Thread.ofPlatform()
+                    .daemon()
+                    .name(name)
+                    .stackSize(stackBytes)
+                    .start(Deadline.inherited(task))));
   }
 
   /** Waits for the result; throws what the work has thrown. */

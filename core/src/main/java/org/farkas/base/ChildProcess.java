@@ -26,13 +26,16 @@ public final class ChildProcess {
    * is killed with its descendants.
    *
    * @return the process, which has ended; empty after a timeout
+   * @throws Deadline.Passed if the budget of the calling work ends first
    */
   public static Optional<Process> run(ProcessBuilder builder, long timeoutMillis)
       throws IOException, InterruptedException {
+    Deadline.check();
+    long millis = Math.min(timeoutMillis, Deadline.remainingMillis());
     long startNanos = System.nanoTime();
     Process process = started(builder, commandLine(builder));
     try {
-      if (process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
+      if (process.waitFor(millis, TimeUnit.MILLISECONDS)) {
         logEnd(process, startNanos);
         return Optional.of(process);
       }
@@ -40,8 +43,11 @@ public final class ChildProcess {
       kill(process, "an interrupt");
       throw e;
     }
-    kill(process, timeoutMillis + " ms");
+    kill(process, millis + " ms");
     process.waitFor(); // it must not write to files that the caller uses again
+    if (millis < timeoutMillis) {
+      throw new Deadline.Passed();
+    }
     return Optional.empty();
   }
 

@@ -15,7 +15,7 @@ public sealed interface OpenReason {
   /** The category that results and summaries show. */
   default Kind kind() {
     return switch (this) {
-      case OutOfBudget _ -> Kind.BUDGET;
+      case OutOfBudget _, NoTime _ -> Kind.BUDGET;
       case InputBound _, LoopBound _, RecursionBound _, EndlessRun _, OtherBound _ -> Kind.BOUND;
       case SolverUnknown _ -> Kind.SOLVER_UNKNOWN;
       case Unsupported _ -> Kind.UNSUPPORTED;
@@ -24,7 +24,7 @@ public sealed interface OpenReason {
       case Approximation _ -> Kind.APPROXIMATION;
       case Conditional _ -> Kind.ASSUMPTION;
       case Unconfirmed _ -> Kind.UNCONFIRMED;
-      case NotTried _ -> Kind.NOT_TRIED;
+      case NotTried _, Uncounted _ -> Kind.NOT_TRIED;
       case Survived _ -> Kind.SURVIVED;
       case NotReached _ -> Kind.NOT_REACHED;
       case Reworded reworded -> reworded.cause().kind();
@@ -75,6 +75,14 @@ public sealed interface OpenReason {
 
   /** The budget ended while there was something left to try. */
   record OutOfBudget(String text) implements OpenReason {}
+
+  /** The budget ended before its first search. */
+  record NoTime() implements OpenReason {
+    @Override
+    public String text() {
+      return "no time was left for its function";
+    }
+  }
 
   /** An assumption about the inputs blocks it: a capacity, a depth, no aliasing. */
   record InputBound(Assumption assumption) implements OpenReason {
@@ -160,6 +168,13 @@ public sealed interface OpenReason {
 
   /** No strategy searched for it. */
   record NotTried(String text) implements OpenReason {}
+
+  /**
+   * Its test earns no coverage.
+   *
+   * @param lost whether the test is new and has failed
+   */
+  record Uncounted(String text, boolean lost) implements OpenReason {}
 
   /** The reason of every open target of {@code farkas measure}. */
   static OpenReason onlyMeasured() {

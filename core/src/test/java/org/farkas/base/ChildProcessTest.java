@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,27 @@ class ChildProcessTest {
   void aToolHasNoInputAndGivesItsExitCodeWithBothStreams() {
     assertThat(shell("cat; echo $LC_ALL; echo bad >&2; exit 3", LONG_MILLIS))
         .isEqualTo(new ToolRun(3, "C\nbad\n"));
+  }
+
+  @Test
+  void aDeadlineEndsAToolAlsoInAnotherThread() {
+    assertThatThrownBy(
+            () ->
+                Deadline.within(
+                    Optional.of(Budget.ofMillis(100)),
+                    () ->
+                        Background.start("tool", () -> shell("exec sleep 600", LONG_MILLIS))
+                            .result()))
+        .isInstanceOf(Deadline.Passed.class);
+  }
+
+  @Test
+  void workWithoutALimitGoesOnAfterTheDeadlineOfItsCaller() {
+    ToolRun run =
+        Deadline.within(
+            Optional.of(Budget.ofMillis(0)),
+            () -> Deadline.within(Optional.empty(), () -> shell("exit 3", LONG_MILLIS)));
+    assertThat(run.exitCode()).isEqualTo(3);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
+import org.farkas.model.OpenReason;
 import org.farkas.model.RunFault;
 import org.jspecify.annotations.NullMarked;
 
@@ -117,12 +118,20 @@ public final class Gaps {
   }
 
   private static String cause(Report.Item item, Report report) {
-    if (!(item.verdict() instanceof Verdict.Covered)) {
-      return item.verdict() instanceof Verdict.Open open ? open.kind().label() : "";
+    if (item.verdict() instanceof Verdict.Open open) {
+      return switch (open.reason()) {
+        case OpenReason.NoTime _ -> ModuleReport.Gap.NO_TIME;
+        case OpenReason.Uncounted test ->
+            test.lost() ? ModuleReport.Gap.LOST : ModuleReport.Gap.LEFT_OUT;
+        default -> open.kind().label();
+      };
+    }
+    if (item.verdict() instanceof Verdict.Infeasible) {
+      return "";
     }
     List<Report.TestEntry> sound =
         report.tests().stream()
-            .filter(it -> item.tests().contains(it.id()) && it.fault().isEmpty())
+            .filter(it -> item.tests().contains(it.id()) && !faults(it))
             .toList();
     boolean lost =
         sound.stream()
@@ -132,5 +141,10 @@ public final class Gaps {
         : sound.isEmpty() && !item.tests().isEmpty()
             ? ModuleReport.Gap.FAULT
             : ModuleReport.Gap.LEFT_OUT;
+  }
+
+  /** A run that meets a limit of Farkas shows no fault of the program. */
+  private static boolean faults(Report.TestEntry test) {
+    return test.fault().filter(it -> it.kind() != RunFault.Kind.UNSUPPORTED).isPresent();
   }
 }

@@ -87,6 +87,9 @@ public record ModuleReport(
 
     /** No suite can or may hold its test. */
     public static final String LEFT_OUT = "left out";
+
+    /** The budget ended before its first search. */
+    public static final String NO_TIME = "no time";
   }
 
   /** What a finding needs besides a call. The first is the most likely to be a real fault. */

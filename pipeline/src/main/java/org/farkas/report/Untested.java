@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param targets how many open targets it adds to those of the modules
  * @param byCriterion the same for each criterion
  * @param estimated whether its targets are unknown; it then counts as one target of each criterion
+ * @param waits whether it only lacks time
  */
 @NullMarked
 public record Untested(
@@ -21,7 +22,22 @@ public record Untested(
     String reason,
     long targets,
     Map<String, Long> byCriterion,
-    boolean estimated) {
+    boolean estimated,
+    boolean waits) {
+
+  /** A file that the total budget leaves to the next run. */
+  public static Untested waiting(String file) {
+    return new Untested(
+        file,
+        0,
+        "",
+        "no time was left to compile it; run the command again",
+        1,
+        Map.of(),
+        true,
+        true);
+  }
+
   /** A whole file, whose targets are unknown. */
   public static Untested ofFile(String file, String reason) {
     return estimated(file, 0, "", reason);
@@ -29,12 +45,12 @@ public record Untested(
 
   /** Code whose targets are unknown. */
   public static Untested estimated(String file, int line, String function, String reason) {
-    return new Untested(file, line, function, reason, 1, Map.of(), true);
+    return new Untested(file, line, function, reason, 1, Map.of(), true, false);
   }
 
   /** A function whose targets its module counts already. */
   public static Untested inModule(String file, int line, String function, String reason) {
-    return new Untested(file, line, function, reason, 0, Map.of(), false);
+    return new Untested(file, line, function, reason, 0, Map.of(), false, false);
   }
 
   public long targetsOf(String criterion) {

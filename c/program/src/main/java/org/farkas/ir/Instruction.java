@@ -2,6 +2,7 @@ package org.farkas.ir;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.farkas.base.SourceSpan;
 
 /**
@@ -266,5 +267,11 @@ public sealed interface Instruction {
 
   /** Something without meaning here yet: a path that reaches it ends as unsupported. */
   record Unsupported(Optional<Value.Register> result, String reason, SourceSpan where)
-      implements Instruction {}
+      implements Instruction {
+    public static final String ASSEMBLER = "assembler code (asm)";
+    public static final String ASSEMBLER_JUMPS = "an assembler statement with jumps (asm goto)";
+
+    /** The reasons of code whose effects no sanitizer sees. */
+    public static final Set<String> UNSANITIZED = Set.of(ASSEMBLER, ASSEMBLER_JUMPS);
+  }
 }

@@ -41,7 +41,8 @@ record Deductions(
     for (Suite.Test test : suite.tests()) {
       String why = test.showsFault() ? null : uncounted.get(test.method());
       if (why != null) {
-        test.covered().stream().forEach(goal -> explain(goal, why));
+        test.covered().stream()
+            .forEach(goal -> explain(goal, why, dropped.contains(test.method())));
       } else {
         BitSet covered = (BitSet) test.covered().clone();
         covered.andNot(unconfirmed);
@@ -50,11 +51,12 @@ record Deductions(
                 test.className(), test.method(), test.result(), covered, test.onProjectJdk()));
       }
     }
-    unconfirmed.stream().forEach(goal -> explain(goal, "misses it when all suites run together"));
+    unconfirmed.stream()
+        .forEach(goal -> explain(goal, "misses it when all suites run together", false));
     return new Suite(suite.sources(), suite.problems(), tests);
   }
 
-  private void explain(int goal, String why) {
-    reasons.putIfAbsent(goal, new OpenReason.NotTried("its test " + why));
+  private void explain(int goal, String why, boolean lost) {
+    reasons.putIfAbsent(goal, new OpenReason.Uncounted("its test " + why, lost));
   }
 }

@@ -21,6 +21,7 @@ import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.SuitePolicy;
 import org.farkas.jvm.classes.ClassPath;
@@ -44,6 +45,9 @@ final class Installation {
   private final Map<TestFolder.Effect, Integer> counts = new EnumMap<>(TestFolder.Effect.class);
   private final Set<Path> folders = new LinkedHashSet<>();
   private final List<String> remarks = new ArrayList<>();
+
+  /** By reason, the classes whose suites are not installed. */
+  private final Map<String, List<String>> refused = new LinkedHashMap<>();
 
   private final boolean acceptsSome;
   private final List<DiagnosticException> errors = new ArrayList<>();
@@ -78,6 +82,11 @@ final class Installation {
     chosen.stream()
         .filter(it -> seen.add(it.classPath()))
         .forEach(it -> checkJunit(code.moduleOf(it).orElseThrow(), it));
+  }
+
+  /** How often it runs the build if all suites pass. */
+  int builds() {
+    return build.format().fixes().isEmpty() ? 1 : 2;
   }
 
   private void checkJunit(BuiltModule module, JavaCode.Entry any) {
@@ -173,7 +182,7 @@ final class Installation {
   }
 
   private void refuse(StagedSuite suite, String remark) {
-    remarks.add(suite.className + ": " + remark);
+    refused.computeIfAbsent(remark, _ -> new ArrayList<>()).add(suite.className);
     incomplete |= suite.owner.changes().isEmpty();
   }
 
@@ -252,6 +261,7 @@ final class Installation {
                     added,
                     replaced,
                     counts.getOrDefault(TestFolder.Effect.UNCHANGED, 0)));
+    refused.forEach((why, classes) -> lines.add("  " + Suggestions.listing(classes) + ": " + why));
     remarks.forEach(each -> lines.add("  " + each));
     if (findings) {
       lines.add(

@@ -92,9 +92,11 @@ final class JavaProject implements Project {
     if (project.writesSuites()) {
       new OrphanedSuites(code, options).follow(chosen, user::note);
     }
-    // The installation runs the build once more.
+
     ProjectOptions left =
-        project.after(whole.elapsedMillis() * (installation.isPresent() ? 2 : 1), user::note);
+        project.after(
+            whole.elapsedMillis() * (1 + installation.map(Installation::builds).orElse(0)),
+            user::note);
     tests = project.existing().map(_ -> measure(whole));
 
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();

@@ -224,9 +224,12 @@ public final class Launcher {
       if (usesMockito(tests)) {
         options.addAll(List.of("-javaagent:" + agentJar(), NEWER_CLASS_FILES));
       }
-      return WarmTools.start(
-          command(options, libraries(tests), ChildMain.class, List.of(), folder)
-              .redirectError(ProcessBuilder.Redirect.DISCARD));
+      ProcessBuilder builder =
+          command(options, libraries(tests), ChildMain.class, List.of(), folder);
+      if (environment == Environment.REHASHED) {
+        builder.environment().put("LANGUAGE", "de"); // no test may expect a fixed set of variables
+      }
+      return WarmTools.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD));
     } catch (IOException e) {
       throw DiagnosticException.resources(
           "tool-not-started",

@@ -123,7 +123,7 @@ final class FakeSource {
     return (counter.isEmpty() ? "" : "private int " + counter + ";\n\n")
         + "%s%s %s(%s) %s%s"
             .formatted(
-                proxy ? "" : "@Override\npublic ",
+                proxy && !overridesObject(method) ? "" : "@Override\npublic ",
                 types.of(
                     anyResult
                         ? JavaType.Plain.OBJECT
@@ -134,6 +134,14 @@ final class FakeSource {
                     .collect(Collectors.joining(", ")),
                 thrown.isEmpty() ? "" : "throws " + thrown + " ",
                 block(statements(fake, method, names, counter)));
+  }
+
+  private static boolean overridesObject(Method method) {
+    return Stream.of(Object.class.getDeclaredMethods())
+        .anyMatch(
+            it ->
+                it.getName().equals(method.getName())
+                    && Arrays.equals(it.getParameterTypes(), method.getParameterTypes()));
   }
 
   private List<String> statements(Step fake, Method method, List<String> names, String counter) {

@@ -80,7 +80,8 @@ final class ProjectChecks {
             entry.path("reason").asText(),
             entry.path("targets").asLong(),
             byCriterion,
-            entry.path("estimated").asBoolean()),
+            entry.path("estimated").asBoolean(),
+            entry.path("waits").asBoolean()),
         criteria,
         reason(entry));
   }

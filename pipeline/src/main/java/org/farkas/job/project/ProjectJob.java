@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -61,7 +62,7 @@ public final class ProjectJob {
   private final AtomicReference<@Nullable DiagnosticException> fullDisk = new AtomicReference<>();
 
   /** The files that the total budget has left no time to compile. */
-  private final List<String> waiting = new ArrayList<>();
+  private final List<String> waiting = Collections.synchronizedList(new ArrayList<>());
 
   private final Set<Diagnostic> clusterProblems = ConcurrentHashMap.newKeySet();
 
@@ -199,7 +200,11 @@ public final class ProjectJob {
             user.status(source.file(), queue.status("reading " + source.file()));
           }
           ahead.reach(running.size());
-          boolean waits = compiledAny && source.mayWait() && file.isTooLateToOpen();
+          boolean mayWait = compiledAny && source.mayWait();
+          if (mayWait) {
+            file.allowWaiting();
+          }
+          boolean waits = mayWait && file.isTooLateToOpen();
           compiledAny |= source.mayWait();
           Project.Opened opened = waits ? leftToLaterRun(source) : open(source, time, file);
           running.add(
@@ -301,6 +306,8 @@ public final class ProjectJob {
               : time.onCore(source::open);
       DebugLog.log("opened %s", source.file());
       return opened;
+    } catch (Deadline.Passed _) {
+      return leftToLaterRun(source);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       Project.Done failed = failed(source, e);
       return (_, _) -> failed;
@@ -311,6 +318,8 @@ public final class ProjectJob {
       Project.Source source, Project.Opened opened, SearchTime time, QueuedFile file) {
     try {
       return opened.run(time, file);
+    } catch (Deadline.Passed _) {
+      return leftToLaterRun(source).run(time, file);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       return failed(source, e);
     } finally {
@@ -359,10 +368,7 @@ public final class ProjectJob {
   private List<Untested> untested(List<Project.Done> done) {
     List<Untested> all = new ArrayList<>(project.untested());
     failures.forEach(each -> all.add(each.untested()));
-    waiting.forEach(
-        each ->
-            all.add(
-                Untested.ofFile(each, "no time was left to compile it; run the command again")));
+    waiting.stream().sorted().map(Untested::waiting).forEach(all::add);
     List<Project.Source> sources = project.modules();
     for (int i = 0; i < sources.size(); i++) {
       if (done.get(i).report().isEmpty() && done.get(i).status() == ExitStatus.INTERRUPTED) {

@@ -33,6 +33,7 @@ public final class ProjectQueue {
   private static final double TRIAL_SHARE = 0.04;
 
   private static final double LEAST_SHARE = 0.6;
+  private static final long LEAST_GRACE_MILLIS = 30_000;
 
   /** So long a run without a total budget does not give up a function that makes no progress. */
   private static final long PATIENCE_MILLIS = 10_000;
@@ -41,6 +42,9 @@ public final class ProjectQueue {
   final boolean deterministic;
   final Processors processors;
   final Overbooking overbooking = new Overbooking();
+
+  /** Turns the estimate for compiling a file into its {@link QueuedFile#costMillis}. */
+  final Pace fileCosts = new Pace();
 
   private final OptionalLong totalMillis;
   private final long totalWeight;
@@ -129,6 +133,9 @@ public final class ProjectQueue {
 
   synchronized void swept(QueuedFile file) {
     if (unswept.remove(file)) {
+      if (open.contains(file)) {
+        fileCosts.add(file.compileMillis, file.costMillis());
+      }
       ahead.release();
       processors.expectEarlyWork(-1);
     }
@@ -147,6 +154,20 @@ public final class ProjectQueue {
   public synchronized long unopenedMillis() {
     return shared.pace.expectedMillis(unopened.stream().mapToLong(each -> each.compileMillis).sum())
         / shared.processors();
+  }
+
+  /** About how much the files that are being opened will add to the run, beyond their reserves. */
+  synchronized long unsweptMillis() {
+    return unswept.stream()
+            .mapToLong(
+                it -> Math.max(0, fileCosts.expectedMillis(it.compileMillis) - it.costMillis()))
+            .sum()
+        / shared.processors();
+  }
+
+  /** The time until even the trials of finished tests are left to the next run. */
+  long untilLastMillis() {
+    return leftMillis() + Math.max(LEAST_GRACE_MILLIS, totalMillis.orElse(0) / 2);
   }
 
   /** Files done, targets decided and the time left, followed by a text. */

@@ -10,6 +10,8 @@ import java.util.function.ToLongFunction;
 import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
+import org.farkas.base.Deadline;
+import org.farkas.base.DebugLog;
 import org.jspecify.annotations.NullMarked;
 
 /** The access of one file to the processors and the time of a {@link ProjectQueue}. */
@@ -27,6 +29,12 @@ public final class QueuedFile {
 
   /** The part of its polishing that is still to come. */
   private volatile double unpolished = 1;
+
+  /** The processor time of its compilations, and that of its sweeps. */
+  private final AtomicLong compiledMillis = new AtomicLong();
+
+  private final AtomicLong sweptMillis = new AtomicLong();
+  private volatile boolean mayWait;
 
   QueuedFile(ProjectQueue queue, TimeAccount account, long weight, long compileMillis) {
     this.queue = queue;
@@ -111,12 +119,55 @@ public final class QueuedFile {
     return spareMillis() < -queue.toleranceMillis();
   }
 
-  /**
-   * The reserve is only an estimate, so a file's first tests are worth the risk of a small overrun.
-   */
+  /** Whether it could not be compiled, swept and delivered beside the open files. */
   public boolean isTooLateToOpen() {
-    return spareMillis()
-        < Math.min(0, account.pace.expectedMillis(compileMillis) - 3 * queue.toleranceMillis());
+    return queue.hasDeadline()
+        && Math.min(
+                spareMillis() - queue.unsweptMillis(),
+                account.leftMillis() - queue.fileCosts.expectedMillis(compileMillis))
+            < -queue.toleranceMillis();
+  }
+
+  /** Its processor time up to the end of its sweeps, and the reserve for their tests. */
+  long costMillis() {
+    return compiledMillis.get()
+        + sweptMillis.get()
+        + account.pace.expectedMillis(load.deliveryMillis());
+  }
+
+  /** From now on, work that would overrun a total budget ends with {@link Deadline.Passed}. */
+  public void allowWaiting() {
+    mayWait = true;
+  }
+
+  boolean mayWait() {
+    return mayWait;
+  }
+
+  /** The budget of a compilation that no finished test depends on; empty without a deadline. */
+  public Optional<Budget> untilDeliveries() {
+    return queue.hasDeadline()
+        ? Optional.of(whole().slice(spareMillis() + queue.toleranceMillis()))
+        : Optional.empty();
+  }
+
+  private Optional<Budget> limit(Rank rank) {
+    if (!mayWait || !queue.hasDeadline()) {
+      return Optional.empty();
+    }
+    return rank == Rank.COMPILING
+        ? untilDeliveries()
+        : Optional.of(whole().slice(queue.untilLastMillis()));
+  }
+
+  private <T> T limited(Rank rank, Supplier<T> work) {
+    long start = whole().nowMillis();
+    T result = Deadline.within(limit(rank), work);
+    if (rank.isEarly()) {
+      (rank == Rank.COMPILING ? compiledMillis : sweptMillis)
+          .addAndGet(whole().nowMillis() - start);
+    }
+    return result;
   }
 
   /** The processor time that is left for a part of its polishing; very long without a limit. */
@@ -154,7 +205,7 @@ public final class QueuedFile {
 
   /** Does work that needs one processor, when it is its turn. */
   public <T> T call(Rank rank, Supplier<T> work) {
-    return queue.processors.call(queue.effective(rank), priority(rank), work);
+    return queue.processors.call(queue.effective(rank), priority(rank), () -> limited(rank, work));
   }
 
   /** Does some work for each item, each on a free processor. */
@@ -162,7 +213,20 @@ public final class QueuedFile {
     double priority = priority(rank);
     runAll(
         rank,
-        items.stream().map(item -> new Once(() -> work.accept(item), priority, whole())).toList());
+        items.stream()
+            .map(
+                item ->
+                    new Once(
+                        () ->
+                            limited(
+                                rank,
+                                () -> {
+                                  work.accept(item);
+                                  return true;
+                                }),
+                        priority,
+                        whole()))
+            .toList());
   }
 
   /** Does some work while other work uses the processors that it leaves. Both may wait here. */
@@ -223,6 +287,9 @@ public final class QueuedFile {
     try (var _ = Activity.DELIVERY.start()) {
       result = work.get();
     }
+    DebugLog.log(
+        "a delivery takes %d ms, estimated at %d, after %d ms of compiling",
+        whole().nowMillis() - start, estimatedMillis, compiledMillis.get());
     account.pace.add(estimatedMillis, whole().nowMillis() - start);
     return result;
   }

@@ -103,7 +103,10 @@ public final class SearchPasses {
     search(Stream.concat(entryPoints.stream(), helpers.stream()).toList(), false);
   }
 
-  /** An entry point gets its sweep even if the time is over. That searches its helpers too. */
+  /**
+   * An entry point gets its sweep even if the time is over, unless another file is sure to have
+   * tests. That searches its helpers too.
+   */
   private void sweep(List<? extends Unit> units, boolean optional) {
     Map<Unit, Integer> sizes = new LinkedHashMap<>();
     units.stream().filter(Unit::untried).forEach(each -> sizes.put(each, each.wanted().size()));
@@ -116,7 +119,7 @@ public final class SearchPasses {
         each -> {
           long waiting = Math.max(1, targets.getAndAdd(-each.getValue()));
           Unit unit = each.getKey();
-          if (unit.untried() && !(optional && file.isLate())) {
+          if (unit.untried() && !((optional || file.mayWait()) && file.isLate())) {
             int wanted = unit.wanted().size();
             long fair = Math.min(left.get(), 2 * left.get() * wanted / waiting);
             long most =

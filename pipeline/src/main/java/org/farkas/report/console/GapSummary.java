@@ -54,7 +54,7 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
       return;
     }
     out.title("Open (the main causes; the report and --verbose have all)");
-    largestFirst(gaps, Gap::cause)
+    largestFirst(gaps, GapSummary::cause)
         .limit(MAX_CAUSES)
         .forEach(
             all -> {
@@ -64,12 +64,7 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
   }
 
   void notInSuite() {
-    out.list(
-        "Covered, but not in the suite",
-        lines(
-            shown(GapKind.NOT_IN_SUITE).stream()
-                .filter(it -> !it.cause().equals(Gap.LOST))
-                .toList()));
+    out.list("Covered, but not in the suite", lines(shown(GapKind.NOT_IN_SUITE)));
   }
 
   private String example(List<Gap> all) {
@@ -81,8 +76,12 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
     return largestFirst(all, GapSummary::place).findFirst().orElseThrow();
   }
 
+  private static String cause(Gap gap) {
+    return gap.cause().equals(Gap.NO_TIME) ? OpenReason.Kind.BUDGET.label() : gap.cause();
+  }
+
   private String next(Gap gap) {
-    return gap.cause().equals(OpenReason.Kind.BUDGET.label())
+    return cause(gap).equals(OpenReason.Kind.BUDGET.label())
         ? "the same command with --total-budget %dm".formatted(Math.ceilDiv(3 * millis + 1, 60_000))
         : Printable.line(
             "farkas explain %s %s"
@@ -91,7 +90,7 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
                     Shell.word(gap.where().file() + ":" + gap.where().line())));
   }
 
-  /** Refused functions have a list of their own. */
+  /** Losses and refused functions have lists of their own. */
   private List<Gap> shown(GapKind kind) {
     Set<List<String>> refused =
         report.untested().stream()
@@ -101,7 +100,11 @@ record GapSummary(ProjectReport report, Path folder, long millis, SummaryLists o
     return report
         .gaps()
         .filter(
-            gap -> gap.kind() == kind && !report.isJustified(gap) && !refused.contains(place(gap)))
+            gap ->
+                gap.kind() == kind
+                    && !gap.cause().equals(Gap.LOST)
+                    && !report.isJustified(gap)
+                    && !refused.contains(place(gap)))
         .toList();
   }
 

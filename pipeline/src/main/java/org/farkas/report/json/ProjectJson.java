@@ -142,6 +142,9 @@ public final class ProjectJson {
     json.writeStringField("reason", code.reason());
     json.writeNumberField("targets", code.targets());
     json.writeBooleanField("estimated", code.estimated());
+    if (code.waits()) {
+      json.writeBooleanField("waits", true);
+    }
     RecordJson.write(json, "byCriterion", code.byCriterion());
     justifiedBy(report.excused().get(code));
   }

@@ -1,20 +1,66 @@
 package org.farkas.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.OptionalLong;
 import org.farkas.base.Budget;
+import org.farkas.base.Deadline;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 
 class QueuedFileTest {
+  private final Budget whole = CountedWork.budget(10_000_000);
   private final ProjectQueue queue =
-      new ProjectQueue(OptionalLong.of(1_000_000), 1, false, Budget.ofMillis(Long.MAX_VALUE), 3);
+      new ProjectQueue(OptionalLong.of(1_000_000), 1, false, whole, 3);
 
   @Test
   void whenTheReserveIsFullOnlyACheapFileIsStillOpened() {
     queue.add(1, 0).report(new FileLoad(1, 1, 0, 1_000_000));
 
-    assertThat(queue.add(1, 10_000).isTooLateToOpen()).isFalse();
-    assertThat(queue.add(1, 200_000).isTooLateToOpen()).isTrue();
+    assertThat(isTooLate(5_000)).isFalse();
+    assertThat(isTooLate(200_000)).isTrue();
+  }
+
+  @Test
+  void aSlowFileRaisesWhatTheNextOneIsExpectedToCost() {
+    QueuedFile slow = queue.add(1, 100_000);
+    queue.open(slow);
+    work(slow, Rank.COMPILING, 600_000);
+    slow.swept();
+
+    assertThat(isTooLate(100_000)).isTrue();
+    assertThat(isTooLate(50_000)).isFalse();
+  }
+
+  @Test
+  void aFileThatMayWaitStopsCompilingBeforeItStopsDelivering() {
+    QueuedFile file = queue.add(1, 0);
+    file.allowWaiting();
+
+    assertThatThrownBy(() -> work(file, Rank.COMPILING, 1_100_000))
+        .isInstanceOf(Deadline.Passed.class);
+    assertThat(work(file, Rank.DELIVERY, 300_000)).isTrue();
+    assertThatThrownBy(() -> work(file, Rank.DELIVERY, 100_000))
+        .isInstanceOf(Deadline.Passed.class);
+    assertThat(work(queue.add(1, 0), Rank.COMPILING, 100_000)).isTrue();
+  }
+
+  private boolean work(QueuedFile file, Rank rank, long millis) {
+    return file.call(
+        rank,
+        () -> {
+          whole.spend(millis * 1_000_000);
+          Deadline.check();
+          return true;
+        });
+  }
+
+  private boolean isTooLate(long compileMillis) {
+    QueuedFile file = queue.add(1, compileMillis);
+    queue.open(file);
+    boolean late = file.isTooLateToOpen();
+    queue.close(file);
+    return late;
   }
 }

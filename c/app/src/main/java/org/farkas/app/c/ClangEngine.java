@@ -509,9 +509,12 @@ public final class ClangEngine implements UnitEngine {
     return List.of(this::built, this::buildForSearches);
   }
 
-  /** Builds the mutants, which the first function to be strengthened would otherwise wait for. */
-  public void buildMutants(Progress progress) {
-    mutated.get(progress);
+  /**
+   * Builds the mutants, which the first function to be strengthened would otherwise wait for.
+   * Returns whether the budget was enough.
+   */
+  public boolean buildMutants(Optional<Budget> budget, Progress progress) {
+    return mutated.buildWithin(budget, progress);
   }
 
   /** Does without mutants if their build would take longer. Returns whether it does. */

@@ -1,7 +1,9 @@
 package org.farkas.app.c;
 
 import java.util.Optional;
+import org.farkas.base.Budget;
 import org.farkas.base.Category;
+import org.farkas.base.Deadline;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Module;
@@ -29,6 +31,17 @@ final class MutatedModule {
         !omitted && program.bitcode().own().getFirst().toFile().length() / BYTES_PER_MILLI > millis;
     omitted |= slow;
     return slow;
+  }
+
+  /** Builds it, or gives it up at the end of the budget. Returns whether the time was enough. */
+  synchronized boolean buildWithin(Optional<Budget> budget, Progress progress) {
+    try {
+      var _ = Deadline.within(budget, () -> get(progress));
+      return true;
+    } catch (Deadline.Passed _) {
+      omitted = true;
+      return false;
+    }
   }
 
   /** Without mutants it is the plain program, so that tests still get distinct values. */

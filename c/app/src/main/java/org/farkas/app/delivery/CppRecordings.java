@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.emit.cpp.CppTestBody;
 import org.farkas.emit.cpp.TestRecorder;
@@ -48,6 +49,7 @@ public final class CppRecordings {
 
   /** A getter may write anywhere, also into the log. */
   private static CppRecording record(CppTestBody test, TestRecorder recorder) {
+    Deadline.check();
     try {
       return recorder.record(test);
     } catch (RuntimeException e) {

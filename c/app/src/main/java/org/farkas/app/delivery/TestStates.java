@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
@@ -42,6 +43,7 @@ final class TestStates {
     if (test.obstacle().isPresent()) {
       return test;
     }
+    Deadline.check();
     try {
       return test.observing(observer.apply(test.inputs()));
     } catch (RuntimeException e) {

@@ -33,6 +33,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Activity;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
+import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.frameworks.SuiteFormat;
@@ -321,7 +322,7 @@ final class CModule implements Project.Source {
             linked.program(),
             claim);
       };
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Deadline.Passed e) {
       linked.close();
       throw e;
     }

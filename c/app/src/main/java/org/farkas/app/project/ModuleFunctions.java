@@ -237,6 +237,7 @@ final class ModuleFunctions {
         obstacle(function),
         function.targets(),
         function.byCriterion(),
+        false,
         false);
   }
 

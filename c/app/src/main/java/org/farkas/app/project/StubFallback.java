@@ -14,6 +14,7 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.search.StaticHelpers;
+import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
@@ -98,7 +99,7 @@ record StubFallback(
 
         better = search(second, first, time);
       }
-    } catch (DiagnosticException e) {
+    } catch (DiagnosticException | Deadline.Passed e) {
       DebugLog.failure("searching with more stubs", e); // the first result stands
     } finally {
       if (better.isEmpty()) {

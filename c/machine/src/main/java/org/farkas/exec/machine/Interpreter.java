@@ -15,6 +15,7 @@ import org.farkas.exec.semantics.ConversionSemantics;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Instruction.Conversion;
 import org.farkas.ir.Type;
 
@@ -271,9 +272,9 @@ final class Interpreter {
           uninitialised(op);
           at++;
         }
-        // No sanitizer sees what assembler code does.
+
         case Op.Unsupported op ->
-            throw op.reason().contains("assembler")
+            throw Instruction.Unsupported.UNSANITIZED.contains(op.reason())
                 ? x.unsupported(op.reason())
                 : x.uninterpreted(op.reason());
         case Op.Undefined op -> throw x.undefined(op.kind());

@@ -22,13 +22,13 @@ public record TestCommand(Path root, List<String> words, Map<String, String> env
   /** Runs it, and keeps its output in a file. */
   public ToolRun run(Path log) {
     // In the C locale, a JDK before 18 reads sources and file names as ASCII. The optimising
-    // compiler only delays a short build.
+    // compiler only delays a short build, but javac needs more stack without it.
     List<String> line =
         new ArrayList<>(
             List.of(
                 "env",
                 "LC_ALL=C.UTF-8",
-                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 "
+                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -Xss64m "
                     + System.getenv().getOrDefault("MAVEN_OPTS", "")));
     environment.forEach((name, value) -> line.add(name + "=" + value));
     line.addAll(words);

@@ -1,6 +1,7 @@
 package org.farkas.app.project.callees;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.farkas.app.GeneratedFrom;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.project.scope.ProjectUsage;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.frontend.clang.PlainBitcode;
 import org.jspecify.annotations.NullMarked;
@@ -94,6 +96,7 @@ public final class ProjectCode implements AutoCloseable {
 
   /** Compiles files in parallel, so that {@link #compiled} need not wait. */
   void compile(Collection<ModuleSource> some) {
+    Deadline.check();
     List<ModuleSource> missing = some.stream().filter(each -> !compiled.containsKey(each)).toList();
     if (missing.size() > 1 && cores > 1) {
       try (ExecutorService pool = Executors.newFixedThreadPool(cores)) {
@@ -102,9 +105,13 @@ public final class ProjectCode implements AutoCloseable {
     }
   }
 
+  /** All modules share the result, so one whose budget ends does not stop a compilation. */
   Optional<CalleeFile> compiled(ModuleSource file) {
+    Deadline.check();
     FutureTask<Optional<CalleeFile>> task =
-        compiled.computeIfAbsent(file, _ -> new FutureTask<>(() -> compile(file)));
+        compiled.computeIfAbsent(
+            file,
+            _ -> new FutureTask<>(() -> Deadline.within(Optional.empty(), () -> compile(file))));
     task.run();
     try {
       return task.get();
@@ -119,11 +126,15 @@ public final class ProjectCode implements AutoCloseable {
     return Optional.empty();
   }
 
-  private Optional<CalleeFile> compile(ModuleSource file) throws IOException {
+  private Optional<CalleeFile> compile(ModuleSource file) {
     DebugLog.log("compiling the callees in %s", file.file());
     List<String> flags = new GeneratedFrom(root, true).flags(file.flags(), file.file());
-    return Optional.of(
-        new CalleeFile(file, PlainBitcode.of(root.resolve(file.file()), flags, scratch())));
+    try {
+      return Optional.of(
+          new CalleeFile(file, PlainBitcode.of(root.resolve(file.file()), flags, scratch())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Whether a file has not compiled because it includes one that is not there. */

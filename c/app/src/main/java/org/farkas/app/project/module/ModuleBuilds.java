@@ -5,6 +5,7 @@ import java.util.Set;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.Rank;
+import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
 /** Builds the programs of a module when they are needed, outside the budgets of its functions. */
@@ -44,12 +45,15 @@ record ModuleBuilds(OpenModule module, QueuedFile time) {
           long millis = time.polishingMillis(part);
 
           boolean optional = module.ledger(Set.copyOf(module.functions)).mutants().isEmpty();
-          if (optional && engine.omitsMutantsBeyond(Math.max(LEAST_MUTANTS_MILLIS, millis / 2))) {
+          long most = Math.max(LEAST_MUTANTS_MILLIS, millis / 2);
+          Progress progress = module.progress(module.paths.file().toString());
+          if ((optional && engine.omitsMutantsBeyond(most))
+              || (millis > 0
+                  && !engine.buildMutants(
+                      time.untilDeliveries().filter(_ -> optional), progress))) {
             module.user.note(
                 "--total-budget is too short to compile the mutants of some files, so their tests"
                     + " may be weaker");
-          } else if (millis > 0) {
-            engine.buildMutants(module.progress(module.paths.file().toString()));
           }
         });
   }

@@ -212,7 +212,7 @@ final class ModuleVerdicts {
                     each.helper()
                         ? "no unit of this file reaches it, and " + each.obstacle()
                         : each.obstacle()))
-        .orElse(new OpenReason.OutOfBudget("no time was left for its function"));
+        .orElse(new OpenReason.NoTime());
   }
 
   /**

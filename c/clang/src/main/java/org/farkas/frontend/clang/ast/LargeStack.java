@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.ast;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.farkas.base.Deadline;
 import org.farkas.base.DiagnosticException;
 
 /** Runs recursive walks over syntax trees, which may be some ten thousand nodes deep. */
@@ -18,7 +19,7 @@ public final class LargeStack {
 
   public static <T> T call(Action<T> action) throws IOException {
     FutureTask<T> task = new FutureTask<>(action::run);
-    Thread thread = new Thread(null, task, "source reader", STACK_BYTES);
+    Thread thread = new Thread(null, Deadline.inherited(task), "source reader", STACK_BYTES);
     thread.setDaemon(true);
     thread.start();
     try {

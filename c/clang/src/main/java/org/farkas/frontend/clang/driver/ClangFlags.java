@@ -208,19 +208,17 @@ public record ClangFlags(
   /** Sorts the flags of a C++ file. Compilers differ in their default standard, so one is named. */
   private static ClangFlags ofCpp(List<String> flags) {
     List<String> others = new ArrayList<>();
-    String standard = "-std=gnu++17";
+
     for (int i = 0; i < flags.size(); i++) {
       String flag = flags.get(i);
-      if (flag.matches("-?-std=.*|-ansi")) {
-        standard = flag;
-      } else if (flag.equals("-x") && value(flags, i).equals("c++")) {
+      if (flag.equals("-x") && value(flags, i).equals("c++")) {
         i++;
-      } else if (!flag.equals("-xc++")) {
+      } else if (!flag.equals("-xc++") && !isStandard(flag)) {
         others.add(flag);
       }
     }
     ClangFlags sorted = of(others);
-    ReplacedFlags replaced = sorted.replaced.withStandard(standard);
+    ReplacedFlags replaced = sorted.replaced.forCpp(flags);
     return new ClangFlags(
             sorted.original,
             sorted.preprocessed,
@@ -230,7 +228,18 @@ public record ClangFlags(
             sorted.guessed,
             replaced,
             sorted.toolchain)
-        .with(replaced.inPlaceOf(standard));
+        .with(replaced.inPlaceOf(cppStandard(flags)));
+  }
+
+  static String cppStandard(List<String> flags) {
+    return flags.reversed().stream()
+        .filter(ClangFlags::isStandard)
+        .findFirst()
+        .orElse("-std=gnu++17");
+  }
+
+  private static boolean isStandard(String flag) {
+    return flag.matches("-?-std=.*|-ansi");
   }
 
   /** Adds flags to both lists. */

@@ -30,10 +30,12 @@ public record ReplacedFlags(
         Optional.empty());
   }
 
-  /** The same for a C++ file with this flag for its standard. */
-  public ReplacedFlags withStandard(String flag) {
+  /** The same for a C++ file with these flags. */
+  public ReplacedFlags forCpp(List<String> flags) {
     return new ReplacedFlags(
-        inexactFloats, openMp, Optional.of(flag).filter(OLD_STANDARD.asMatchPredicate()));
+        inexactFloats,
+        openMp,
+        Optional.of(ClangFlags.cppStandard(flags)).filter(OLD_STANDARD.asMatchPredicate()));
   }
 
   /** What takes the place of a flag. Its macro stays, so that the same lines are compiled. */

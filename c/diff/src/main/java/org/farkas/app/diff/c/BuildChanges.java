@@ -132,12 +132,8 @@ final class BuildChanges {
   }
 
   private static ReplacedFlags replaced(Path file, List<String> flags) {
-    return ReplacedFlags.of(flags)
-        .withStandard(
-            flags.reversed().stream()
-                .filter(it -> Language.of(file) == Language.CPP && it.matches("-?-std=.*|-ansi"))
-                .findFirst()
-                .orElse(""));
+    ReplacedFlags common = ReplacedFlags.of(flags);
+    return Language.of(file) == Language.CPP ? common.forCpp(flags) : common;
   }
 
   private static List<List<String>> differences(List<List<String>> all) {

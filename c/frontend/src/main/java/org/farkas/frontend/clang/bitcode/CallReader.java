@@ -70,7 +70,7 @@ final class CallReader {
   private void assembler(LLVMValueRef call, LLVMValueRef text, List<Instruction> out) {
     boolean operands = LLVM.LLVMGetNumArgOperands(call) > 0 || function.result(call).isPresent();
     if (operands || !text(text).isBlank()) {
-      out.add(function.unsupported(call, "assembler code (asm)"));
+      out.add(function.unsupported(call, Instruction.Unsupported.ASSEMBLER));
     } else {
       out.add(Barrier.at(function.where(call)));
     }

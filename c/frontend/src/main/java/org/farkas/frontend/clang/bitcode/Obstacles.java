@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Type;
 
 /** Why an instruction has no meaning here, if its types or its opcode forbid one. */
@@ -95,7 +96,7 @@ final class Obstacles {
       case LLVM.LLVMShuffleVector -> "a vector shuffle";
       case LLVM.LLVMAddrSpaceCast -> "a conversion between address spaces";
       case LLVM.LLVMInvoke -> "a call that may throw an exception";
-      case LLVM.LLVMCallBr -> "an assembler statement with jumps (asm goto)";
+      case LLVM.LLVMCallBr -> Instruction.Unsupported.ASSEMBLER_JUMPS;
       case LLVM.LLVMResume,
           LLVM.LLVMLandingPad,
           LLVM.LLVMCleanupPad,
