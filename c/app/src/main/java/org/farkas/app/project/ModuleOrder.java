@@ -27,8 +27,8 @@ record ModuleOrder(List<String> files) {
   private static final Pattern TARGET =
       Pattern.compile("\\b(if|for|while|case|return)\\b|&&|\\|\\||\\?");
 
-  /** Compiling may take this part of the processor time before files are at risk. */
-  private static final double SAFE_SHARE = 0.25;
+  /** Beyond this part of the processor time, files are at risk: estimates leave out headers. */
+  private static final double SAFE_SHARE = 0.125;
 
   static Comparator<Project.Source> of(
       List<CModule> modules, ProjectLayout layout, ProjectOptions options) {
