@@ -20,12 +20,13 @@ import org.jspecify.annotations.NullMarked;
  * @param out the output folder of {@code farkas generate}
  */
 @NullMarked
-record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
+public record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
   private static final Duration STEP_LIMIT = Duration.ofSeconds(20);
   private static final int MUTANTS_PER_CLASS = 50;
 
   /** Returns the score of one file, without findings and seconds. PIT stops at the deadline. */
-  Score score(Path source, ClassFiles classes, Path scratch, Instant deadline) throws IOException {
+  public Score score(Path source, ClassFiles classes, Path scratch, Instant deadline)
+      throws IOException {
     List<String> remarks = new ArrayList<>();
     List<Path> suites = new ArrayList<>();
     long claimed = 0;

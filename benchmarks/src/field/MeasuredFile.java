@@ -23,7 +23,7 @@ public record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
    */
   public record Target(int line, boolean decided, boolean byExistingTests, boolean unsupported) {}
 
-  static MeasuredFile of(Path path, LlvmCoverage coverage) throws IOException {
+  public static MeasuredFile of(Path path, LlvmCoverage coverage) throws IOException {
     SourceText source = SourceText.read(path);
     return new MeasuredFile(path, source, coverage.bodies(path, source));
   }
@@ -44,7 +44,7 @@ public record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
     return innermost(offset).anyMatch(Region::code);
   }
 
-  boolean isExecuted(int offset) {
+  public boolean isExecuted(int offset) {
     return innermost(offset).anyMatch(Region::executed);
   }
 
@@ -57,7 +57,7 @@ public record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
   }
 
   /** Adds the counts of a run. Functions that its program lacks stay, uncovered. */
-  MeasuredFile with(LlvmCoverage run) {
+  public MeasuredFile with(LlvmCoverage run) {
     List<Body> all = new ArrayList<>(bodies);
     all.addAll(run.bodies(path, source));
     return new MeasuredFile(path, source, all);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * and some do not change behaviour.
  */
 @NullMarked
-record Mutant(int start, int end, String replacement) {
+public record Mutant(int start, int end, String replacement) {
   private static final Map<String, String> REPLACEMENTS =
       Map.ofEntries(
           entry("<", "<="),

@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
  * The sample depends only on the file, so every version of Farkas meets the same mutants.
  */
 @NullMarked
-final class MutantSchema {
+public final class MutantSchema {
   static final String VARIABLE = "FIELD_MUTANT";
 
   /** Reads the number of the mutant from the environment; 0 is the original. */
@@ -48,7 +48,8 @@ final class MutantSchema {
   private List<Mutant> mutants;
 
   /** Samples at most {@code count} mutants that compile. */
-  MutantSchema(MeasuredFile file, CompileEntry entry, int count, Path scratch) throws IOException {
+  public MutantSchema(MeasuredFile file, CompileEntry entry, int count, Path scratch)
+      throws IOException {
     this.file = file;
     this.entry = entry;
     this.tokens = file.source().tokens();
@@ -70,7 +71,7 @@ final class MutantSchema {
   }
 
   /** Returns the mutants; the first has the number 1. */
-  List<Mutant> mutants() {
+  public List<Mutant> mutants() {
     return mutants;
   }
 
@@ -143,8 +144,14 @@ final class MutantSchema {
     }
     Path schema = folder.resolve("schema");
     Files.writeString(schema, copy.append(text, done, text.length()), ISO_8859_1);
+    standFor(file.path());
+  }
+
+  /** Lets the copy replace the same file in another working copy. */
+  public void standFor(Path original) throws IOException {
+    Path schema = folder.resolve("schema");
     Map<String, String> root =
-        Map.of("type", "file", "name", file.path().toString(), "external-contents", "" + schema);
+        Map.of("type", "file", "name", original.toString(), "external-contents", "" + schema);
     new ObjectMapper()
         .writeValue(
             folder.resolve("overlay.json").toFile(),

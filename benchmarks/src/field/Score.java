@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param remarks what failed, and where the run differed from the default
  */
 @NullMarked
-record Score(
+public record Score(
     Share decided,
     Share refused,
     Share branches,

@@ -70,14 +70,14 @@ public record Suite(Path file) {
   }
 
   /** Returns the program that holds the mutants; nothing if it fails without a mutant. */
-  Optional<Path> programWith(MutantSchema schema) throws IOException {
+  public Optional<Path> programWith(MutantSchema schema) throws IOException {
     List<String> settings = clang(schema.compileFlags());
     settings.add("LDFLAGS=" + quoted(schema.switchObject().toString()));
     return buildAndRun("mutants", settings, ORIGINAL).ifPassed();
   }
 
   /** Returns the mutants with which a program of {@link #programWith} still passes. */
-  static List<Mutant> survivors(Path program, MutantSchema schema, List<Mutant> mutants)
+  public static List<Mutant> survivors(Path program, MutantSchema schema, List<Mutant> mutants)
       throws IOException {
     double seconds = run(program, LIMIT, ORIGINAL).seconds();
     Duration limit = Duration.ofMillis((long) (1500 + 5000 * seconds));

@@ -1,15 +1,23 @@
 package field.whole;
 
+import field.ClassFiles;
+import field.JavaFileCheck;
 import field.JavaSuite;
 import field.JavaTools;
+import field.Score;
 import field.Share;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jacoco.core.tools.ExecFileLoader;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,6 +62,30 @@ final class JavaSuites {
         sources.classes().branches(run.probes.getExecutionDataStore()),
         new Share(suites.size() - run.remarks.size(), suites.size()),
         run.remarks);
+  }
+
+  /** PIT's mutants of the sampled files that their own suites kill. */
+  static Share killed(
+      JavaSources sources, List<String> roots, JavaTools tools, Path out, Path scratch)
+      throws IOException {
+    Map<String, ClassFiles> compiled = sources.project().compiledSources(roots);
+    SortedMap<String, Long> branches = new TreeMap<>();
+    for (Map.Entry<String, ClassFiles> each : compiled.entrySet()) {
+      branches.put(each.getKey(), each.getValue().branchCount());
+    }
+    JavaFileCheck check = new JavaFileCheck(tools, sources.project().testClassPath(), out);
+    Share killed = Share.NONE;
+    for (String file : MutantSample.files(branches)) {
+      Score score =
+          check.score(
+              sources.project().root().resolve(file),
+              Objects.requireNonNull(compiled.get(file)),
+              Files.createTempDirectory(scratch, "mutants"),
+              Instant.now().plus(STEP_LIMIT));
+      score.remarks().forEach(System.err::println);
+      killed = killed.plus(score.mutants());
+    }
+    return killed;
   }
 
   /** Keeps only the probes of runs that pass. */

@@ -69,7 +69,7 @@ record NativeSources(String origin, Set<String> files, Set<String> outcomes)
   }
 
   /** Includes unused inline functions if it can: clang cannot emit all those of immintrin.h. */
-  private static LlvmCoverage compile(CompileEntry entry, Path scratch) throws IOException {
+  static LlvmCoverage compile(CompileEntry entry, Path scratch) throws IOException {
     try {
       return LlvmCoverage.ofSource(entry, true, scratch);
     } catch (IOException _) {

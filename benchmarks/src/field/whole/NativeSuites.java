@@ -31,8 +31,10 @@ final class NativeSuites {
 
   private NativeSuites() {}
 
-  static SuiteCoverage check(NativeSources sources, Path clone, Path out) throws IOException {
-    List<String> programs = programs(clone, out);
+  static SuiteCoverage check(
+      NativeSources sources, Path clone, Path out, List<NativeMutants> mutants) throws IOException {
+    List<Suite> suites = suites(clone, out);
+    List<String> programs = suites.stream().map(Suite::programName).toList();
     List<String> remarks = new ArrayList<>();
     List<String> passing = passing(out, programs, remarks);
     Path measured = build(out, "coverage", passing, Suite.coverageSettings());
@@ -43,6 +45,9 @@ final class NativeSuites {
         coverage.files().stream()
             .filter(file -> file.startsWith(clone))
             .forEach(file -> outcomes.add(coverage, clone, file));
+        for (NativeMutants each : mutants) {
+          each.test(suites.get(programs.indexOf(name)), coverage);
+        }
       } else {
         remarks.add(name + " fails only in the build for llvm-cov");
       }
@@ -57,7 +62,7 @@ final class NativeSuites {
 
   /** Runs them only as their Makefile builds them. */
   static SuiteCoverage checkPlain(Path clone, Path out) throws IOException {
-    List<String> programs = programs(clone, out);
+    List<String> programs = suites(clone, out).stream().map(Suite::programName).toList();
     List<String> remarks = new ArrayList<>();
     return new SuiteCoverage(
         Share.NONE, new Share(passing(out, programs, remarks).size(), programs.size()), remarks);
@@ -77,9 +82,9 @@ final class NativeSuites {
     return passing;
   }
 
-  private static List<String> programs(Path clone, Path out) throws IOException {
+  private static List<Suite> suites(Path clone, Path out) throws IOException {
     try {
-      return NativeResults.read(clone, out).suites().stream().map(Suite::programName).toList();
+      return List.copyOf(NativeResults.read(clone, out).suites());
     } catch (JacksonException _) {
       return List.of(); // a crash has left the summary incomplete
     }

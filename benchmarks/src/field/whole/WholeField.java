@@ -60,6 +60,9 @@ public final class WholeField implements Callable<Integer> {
   @Option(names = "--quick", description = "one minute for each code base, and no reference build")
   boolean quick;
 
+  @Option(names = "--mutants", description = "also run the suites on the mutants of three files")
+  boolean mutants;
+
   @Option(names = "--seconds", description = "the --total-budget; default: 180, or 60 with --quick")
   @Nullable Integer seconds;
 
@@ -83,6 +86,9 @@ public final class WholeField implements Callable<Integer> {
     int budgetSeconds = seconds != null ? seconds : quick ? 60 : 180;
     if (budgetSeconds < 1 || cut < 1) {
       throw new IOException("--seconds and --cut must be at least 1");
+    }
+    if (quick && mutants) {
+      throw new IOException("--mutants needs the reference build; leave out --quick");
     }
     List<CodeBase> bases = selected();
     if (count) {
@@ -129,7 +135,7 @@ public final class WholeField implements Callable<Integer> {
     WholeRun run = WholeRun.prepare(CHECKOUT, launcher, store);
     for (CodeBase base : missing) {
       System.err.println("Measuring " + base.repository());
-      run.measure(base, base.workingCopy(folder));
+      run.measure(base, base.workingCopy(folder), mutants);
       if (Instant.now().isAfter(lastStart)) {
         return;
       }

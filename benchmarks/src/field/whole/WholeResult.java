@@ -1,6 +1,7 @@
 package field.whole;
 
 import field.Command;
+import field.Share;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources its main sources, as in the manifest
  * @param status the exit code of Farkas, or {@link Command#TIMED_OUT}
  * @param seconds the wall time of Farkas
+ * @param mutants the killed ones of a {@link MutantSample}
  */
 @NullMarked
 record WholeResult(
@@ -21,7 +23,8 @@ record WholeResult(
     double seconds,
     SuiteCoverage coverage,
     @Nullable JavaEffort java,
-    @Nullable RunAccount account) {
+    @Nullable RunAccount account,
+    @Nullable Share mutants) {
 
   String exitCode() {
     return status == Command.TIMED_OUT ? "cut" : Integer.toString(status);

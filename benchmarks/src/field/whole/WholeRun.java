@@ -4,6 +4,7 @@ import field.CodeBase;
 import field.Command;
 import field.Generator;
 import field.JavaTools;
+import field.Share;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
   }
 
   /** Throws only if the working copy is not prepared. A failure of Farkas is a low score. */
-  void measure(CodeBase base, Path project) throws IOException {
+  void measure(CodeBase base, Path project, boolean mutates) throws IOException {
     MainSources sources = store.quick() ? null : MainSources.of(base, project);
     Path folder = store.emptyFolder(base);
     Path clone = folder.resolve(project.getFileName());
@@ -45,12 +46,21 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
             arguments,
             folder.resolve("generate.txt"),
             Map.of("FARKAS_JAVA_OPTS", "-Dfarkas.costs=" + costs));
+    List<NativeMutants> mutants =
+        mutates && sources instanceof NativeSources own
+            ? NativeMutants.sample(own, project, clone, folder)
+            : List.of();
     SuiteCoverage coverage =
         sources != null
-            ? check(sources, clone, folder)
+            ? check(sources, clone, folder, mutants)
             : base.language().equals("java")
                 ? JavaEffort.inBuild(clone)
                 : NativeSuites.checkPlain(clone, clone.resolve("farkas-out"));
+    Share killed =
+        mutates && sources instanceof JavaSources own
+            ? JavaSuites.killed(
+                own, base.sources(), JavaTools.fetch(checkout), clone.resolve("farkas-out"), folder)
+            : mutants.stream().map(NativeMutants::killed).reduce(Share::plus).orElse(null);
     store.write(
         base,
         new WholeResult(
@@ -62,13 +72,16 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
             sources instanceof JavaSources java
                 ? JavaEffort.of(java, clone, costs, run.seconds())
                 : null,
-            RunAccount.of(clone.resolve("farkas-out"), run, costs, coverage.remarks())));
+            RunAccount.of(clone.resolve("farkas-out"), run, costs, coverage.remarks()),
+            killed));
   }
 
-  private SuiteCoverage check(MainSources sources, Path clone, Path folder) throws IOException {
+  private SuiteCoverage check(
+      MainSources sources, Path clone, Path folder, List<NativeMutants> mutants)
+      throws IOException {
     Path out = clone.resolve("farkas-out");
     return switch (sources) {
-      case NativeSources each -> NativeSuites.check(each, clone, out);
+      case NativeSources each -> NativeSuites.check(each, clone, out, mutants);
       case JavaSources each -> JavaSuites.check(each, JavaTools.fetch(checkout), out, folder);
     };
   }

@@ -83,6 +83,13 @@ record WholeTable(RunStore store, PrintStream out) {
         result
             .map(WholeResult::java)
             .ifPresent(it -> notes.add("* " + base.repository() + ": " + it.text()));
+        result
+            .map(WholeResult::mutants)
+            .ifPresent(
+                it ->
+                    notes.add(
+                        "* %s: %d of %d mutants killed"
+                            .formatted(base.repository(), it.part(), it.whole())));
         result.get().coverage().remarks().stream()
             .map(each -> "* " + base.repository() + ": " + each)
             .forEach(notes::add);

@@ -47,7 +47,9 @@ class WholeBenchmarkTest {
 
   @Test
   void aFileThatFarkasSkipsCountsAsNotCovered() throws Exception {
-    assertThat(whole("exec '%s/farkas' \"$@\" --exclude two.c".formatted(CHECKOUT), 30))
+    assertThat(
+            whole("exec '%s/farkas' \"$@\" --exclude two.c".formatted(CHECKOUT), 30, "--mutants"))
+        .contains("2 of 4 mutants killed")
         .containsPattern("acme/pair . 50.0 % \\(2 of 4\\) . 1 of 1 . [\\d.]+ . 0 ")
         .contains("| acme/pair | yes | 3 |");
   }

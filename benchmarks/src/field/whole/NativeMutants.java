@@ -1,0 +1,85 @@
+package field.whole;
+
+import field.CompileEntry;
+import field.LlvmCoverage;
+import field.MeasuredFile;
+import field.Mutant;
+import field.MutantSchema;
+import field.Share;
+import field.Suite;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** The mutants of one sampled C or C++ file. Each suite is run on the survivors that it reaches. */
+@NullMarked
+final class NativeMutants {
+  private static final int PER_FILE = 30;
+
+  private final MeasuredFile cloned;
+  private final MutantSchema schema;
+  private final List<Mutant> alive;
+
+  private NativeMutants(MeasuredFile file, CompileEntry entry, Path inClone, Path scratch)
+      throws IOException {
+    cloned = new MeasuredFile(inClone, file.source(), file.bodies());
+    schema = new MutantSchema(file, entry, PER_FILE, scratch);
+    schema.standFor(inClone);
+    alive = new ArrayList<>(schema.mutants());
+  }
+
+  static List<NativeMutants> sample(NativeSources sources, Path project, Path clone, Path scratch)
+      throws IOException {
+    SortedMap<String, Long> branches = new TreeMap<>();
+    for (String file : sources.files()) {
+      branches.put(
+          file, sources.outcomes().stream().filter(it -> it.startsWith(file + " ")).count());
+    }
+    List<NativeMutants> all = new ArrayList<>();
+    for (String name : MutantSample.files(branches)) {
+      all.add(of(project, name, clone, scratch));
+    }
+    return all;
+  }
+
+  /** A header is compiled as a part of the first source that has its functions. */
+  private static NativeMutants of(Path project, String name, Path clone, Path scratch)
+      throws IOException {
+    Path file = project.resolve(name);
+    List<CompileEntry> entries = new ArrayList<>(CompileEntry.read(project.resolve("field-whole")));
+    entries.sort(Comparator.comparing(it -> !it.file().equals(file)));
+    for (CompileEntry entry : entries) {
+      LlvmCoverage code = NativeSources.compile(entry, scratch);
+      if (code.files().contains(file)) {
+        return new NativeMutants(MeasuredFile.of(file, code), entry, clone.resolve(name), scratch);
+      }
+    }
+    throw new IOException("no compile command has the functions of " + file);
+  }
+
+  /** A suite that fails in the build with mutants kills none. */
+  void test(Suite suite, LlvmCoverage coverage) throws IOException {
+    MeasuredFile run = cloned.with(coverage);
+    List<Mutant> reached = alive.stream().filter(it -> run.isExecuted(it.start())).toList();
+    if (reached.isEmpty()) {
+      return;
+    }
+    Optional<Path> program = suite.programWith(schema);
+    if (program.isEmpty()) {
+      System.err.println(suite.programName() + " fails in the build for mutants");
+      return;
+    }
+    alive.removeAll(reached);
+    alive.addAll(Suite.survivors(program.get(), schema, reached));
+  }
+
+  Share killed() {
+    return new Share(schema.mutants().size() - alive.size(), schema.mutants().size());
+  }
+}
