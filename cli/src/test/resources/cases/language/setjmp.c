@@ -6,7 +6,6 @@
 static jmp_buf env;
 // infeasible in inner: x > 3 false
 int inner(int x) { if (x == 7) longjmp(env, x > 3 ? 2 : 1); return x; }
-// open in protect: r == 2 true
 // open in protect: r == 1 true
 int protect(int x) {
   int r = setjmp(env);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
@@ -69,6 +71,7 @@ class ProjectCasesTest extends ProjectFixture {
       String words = said().replace(root() + "/", "").replaceAll("\\s+", " ");
       switch (step[0]) {
         case "needs" -> Tools.require(step[1].split(" ", -1));
+        case "jdk" -> runMavenOn(step[1]);
         case "says" -> assertThat(words).contains(step[1]);
         case "omits" -> assertThat(words).doesNotContain(step[1]);
         case "shell" ->
@@ -92,5 +95,19 @@ class ProjectCasesTest extends ProjectFixture {
       words.add(1, "--out=" + output());
     }
     return words;
+  }
+
+  /** Maven would otherwise run on the JDK of this test. */
+  private void runMavenOn(String release) throws IOException {
+    Optional<Path> jdk =
+        ProjectFiles.subfolders(Path.of("/usr/lib/jvm")).stream()
+            .filter(
+                it ->
+                    it.toString().contains("-" + release + "-")
+                        && Files.exists(it.resolve("bin/javac")))
+            .findFirst();
+    Tools.require(jdk.isPresent(), "JDK " + release);
+
+    file("mvnw", "#!/bin/sh\nJAVA_HOME=%s exec mvn \"$@\"\n".formatted(jdk.orElseThrow()));
   }
 }

@@ -166,6 +166,20 @@ class JavaExistingTestsTest extends JavaMeasureFixture {
         @Test public void all() { for (int i = 0; i < 5; i++) { Done.of(i); } }
         """);
     compile();
+    edit(
+        "gradlew",
+        "list() {",
+        """
+        case "$*" in *--tests*)
+          mkdir -p build/surefire-reports
+          %sc -cp build/main:%s -d build/test src/test/java/t/* &&
+            %s org.junit.runner.JUnitCore t.GradeFarkasTest &&
+            echo '<testcase name="all"/>' > build/surefire-reports/TEST-t.GradeFarkasTest.xml
+          exit ;;
+        esac
+        list() {
+        """
+            .formatted(JAVA, JUNIT, LAUNCH));
     String[] options = {"--existing", "--install", "--budget=1s", "--require=branch=100"};
     assertThat(run(options)).as(said()).isZero();
     assertThat(said()).contains("Existing tests 80.0 %, generated tests 20.0 %");

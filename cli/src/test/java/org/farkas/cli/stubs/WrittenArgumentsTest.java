@@ -101,17 +101,14 @@ class WrittenArgumentsTest extends CommandLineFixture {
                 "branch"))
         .as(said())
         .containsExactlyInAnyOrder(
-            "behind: m.packet true open",
-            "behind: m.kind > 3 && m.kind < 2 true infeasible",
-            "both: n == 4 true open",
-            "both: n[0] == 5 true open");
+            "behind: m.packet true open", "behind: m.kind > 3 && m.kind < 2 true infeasible");
     assertThat(farkas("certify", results().resolve("behind").toString())).as(said()).isZero();
   }
 
-  /** Who calls through a pointer, or from another file, may pass anything. */
+  /** A call from another file may pass anything. */
   @Test
   @InTier(Tier.ALL)
-  void callsThatAreNotSeenSayNothing() throws IOException {
+  void onlyALinkedFileHidesTheTypesOfCalls() throws IOException {
     String unit =
         QUEUE
             + """
@@ -123,9 +120,7 @@ class WrittenArgumentsTest extends CommandLineFixture {
               return 0;
             }
             """;
-    assertThat(notCoveredIn(unit, "--criterion", "branch"))
-        .as(said())
-        .containsExactly("pointed: n == 4 true open");
+    assertThat(notCoveredIn(unit, "--criterion", "branch")).as(said()).isEmpty();
     Path other = folder.resolve("other.c");
     Files.writeString(other, "int other(void) { return 1; }\n");
     String seen = unit.replace("= receive", "");
