@@ -30,6 +30,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.summaries.SourceSummaries;
 import org.farkas.base.ContentHash;
+import org.farkas.base.Deadline;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.JoinedSource;
@@ -173,15 +174,20 @@ final class LinkedFiles implements AutoCloseable {
     LinkWrappers.write(program.link().texts(), code.root());
     SourceRequest request = program.request(code.root(), options);
     ClangEngine engine = ClangEngine.open(request);
-    StubbedCallees stubbed = new StubbedCallees(code, Path.of(program.file()), engine.program());
-    return new Opened(
-        program,
-        summarised(engine, request, stubbed),
-        stubbed,
-        new ModuleCallees(
-            stubbed.defined(),
-            wanted -> openWith(wanted, program, engine.program(), options),
-            code.usage));
+    try {
+      StubbedCallees stubbed = new StubbedCallees(code, Path.of(program.file()), engine.program());
+      return new Opened(
+          program,
+          summarised(engine, request, stubbed),
+          stubbed,
+          new ModuleCallees(
+              stubbed.defined(),
+              wanted -> openWith(wanted, program, engine.program(), options),
+              code.usage));
+    } catch (Deadline.Passed e) {
+      engine.close();
+      throw e;
+    }
   }
 
   /** Opens a module once more, with some of its callees. No result refers to their wrappers. */
