@@ -128,8 +128,8 @@ class JavaMeasureBuildsTest extends JavaMeasureFixture {
             "t.FourTest.two: java.lang.AssertionError: wrong",
             "t.HaltTest.b: its JVM crashed",
             "t.FiveTest.two: ",
+            "t.NgTest.odd[2]: ",
             "6 existing tests passed");
-    assertThat(text("farkas-out/project.json")).contains("t.NgTest.odd[2]");
   }
 
   @Test

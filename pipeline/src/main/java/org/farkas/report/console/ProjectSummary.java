@@ -215,7 +215,11 @@ public final class ProjectSummary {
   private void lists(GapSummary gaps) {
     if (report.existing().isPresent()) {
       ExistingTestRun run = report.existing().get();
-      lists.list(style.bad("Failing tests") + " (they earn no coverage)", problems(run.failed()));
+      lists.list(
+          style.bad("Failing tests") + " (they earn no coverage)",
+          problems(run.failed()),
+          MAX_LISTED,
+          lists::item);
       lists.list(style.attention("Not measured"), problems(run.unmeasured()));
     }
     lists.list(
