@@ -47,6 +47,9 @@ public record SuiteRecord(
 
   /** The kinds of lines about a function, besides its tests. */
   public enum Fact {
+    /** A constant that its conditions name, as {@code NAME=VALUE}. */
+    CONSTANT,
+
     /** The name of a prepared entry that its tests run. */
     ENTRY,
     /** The targets that no search has decided, so that a check need not try them. */

@@ -93,6 +93,18 @@ public final class NamedConstants {
         .distinct();
   }
 
+  /** The values of all constants, by name. */
+  public Map<String, BigInteger> values() {
+    return uses.values().stream()
+        .flatMap(Set::stream)
+        .filter(use -> names.contains(use.name()))
+        .collect(
+            Collectors.toMap(
+                ConstantUse::name,
+                use -> use.negated() ? use.value().negate() : use.value(),
+                BigInteger::max));
+  }
+
   /** The names for the values of a slot. */
   public SlotNames of(ValueSlot slot) {
     return known.computeIfAbsent(slot, this::collect);

@@ -86,6 +86,7 @@ public final class RecordUpdate {
         });
     addOtherInputs();
     addHints(ledger, provers);
+    addConstants();
     ModuleHeader now = review.code.header();
     return new SuiteRecord(
             new ModuleHeader(
@@ -178,6 +179,18 @@ public final class RecordUpdate {
             update.found.findings().stream().map(Finding::inputs))
         .filter(it -> changed.contains(it.kind().unit()) && !update.kept.isDeleted(it))
         .forEach(it -> add("", it));
+  }
+
+  /** The record of an earlier release gets them only together with new tests. */
+  private void addConstants() {
+    DecisionConstants constants = new DecisionConstants(review.code);
+    sections.forEach(
+        (function, section) -> {
+          if (changed.contains(function)
+              || update.kept.section(function).anyMatch(it -> !it.all(Fact.CONSTANT).isEmpty())) {
+            constants.addTo(section);
+          }
+        });
   }
 
   private void addHints(Ledger ledger, Function<String, List<String>> provers) {

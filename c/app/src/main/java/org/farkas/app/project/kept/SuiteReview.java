@@ -79,6 +79,7 @@ final class SuiteReview {
                 section
                     .entries()
                     .forEach(it -> functions.put(it.name(), section.function().name())));
+    new DecisionConstants(code).noteChanges(record);
     judged.ifPresent(it -> review(it, checks));
   }
 
