@@ -49,15 +49,11 @@ record JavaEffort(Share searched, Share searchMillis, Share passed) {
   }
 
   /**
-   * The installed suites by the reports of Surefire and Gradle. One that was taken back has a
-   * report too; {@link RunAccount} counts its targets as lost.
+   * The installed suites by the reports of Surefire and Gradle. One that has failed has a report,
+   * but is installed no longer.
    */
   static SuiteCoverage inBuild(Path clone) throws IOException {
-    List<Path> suites = files(clone, "FarkasTest.java");
-    List<Path> reports =
-        files(clone, "FarkasTest.xml").stream()
-            .filter(it -> suites.stream().anyMatch(suite -> suite.endsWith(sourceOf(it))))
-            .toList();
+    List<Path> reports = files(clone, "FarkasTest.xml");
     List<String> failed = new ArrayList<>();
     for (Path report : reports) {
       if (Pattern.compile("<(failure|error)[ >]")
@@ -66,14 +62,9 @@ record JavaEffort(Share searched, Share searchMillis, Share passed) {
         failed.add(report.getFileName() + " has a failure");
       }
     }
-
+    long installed = Math.max(files(clone, "FarkasTest.java").size(), reports.size());
     return new SuiteCoverage(
-        Share.NONE, new Share(reports.size() - failed.size(), suites.size()), failed);
-  }
-
-  private static String sourceOf(Path report) {
-    return String.valueOf(report.getFileName()).replaceAll("^TEST-|\\.xml$", "").replace('.', '/')
-        + ".java";
+        Share.NONE, new Share(reports.size() - failed.size(), installed), failed);
   }
 
   private static Share one(boolean counts) {

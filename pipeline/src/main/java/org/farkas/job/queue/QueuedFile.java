@@ -11,7 +11,6 @@ import org.farkas.base.Activity;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.Deadline;
-import org.farkas.base.DebugLog;
 import org.jspecify.annotations.NullMarked;
 
 /** The access of one file to the processors and the time of a {@link ProjectQueue}. */
@@ -30,10 +29,9 @@ public final class QueuedFile {
   /** The part of its polishing that is still to come. */
   private volatile double unpolished = 1;
 
-  /** The processor time of its compilations, and that of its sweeps. */
-  private final AtomicLong compiledMillis = new AtomicLong();
+  /** The processor time of its compilations and sweeps. */
+  private final AtomicLong earlyMillis = new AtomicLong();
 
-  private final AtomicLong sweptMillis = new AtomicLong();
   private volatile boolean mayWait;
 
   QueuedFile(ProjectQueue queue, TimeAccount account, long weight, long compileMillis) {
@@ -130,9 +128,7 @@ public final class QueuedFile {
 
   /** Its processor time up to the end of its sweeps, and the reserve for their tests. */
   long costMillis() {
-    return compiledMillis.get()
-        + sweptMillis.get()
-        + account.pace.expectedMillis(load.deliveryMillis());
+    return earlyMillis.get() + account.pace.expectedMillis(load.deliveryMillis());
   }
 
   /** From now on, work that would overrun a total budget ends with {@link Deadline.Passed}. */
@@ -164,8 +160,7 @@ public final class QueuedFile {
     long start = whole().nowMillis();
     T result = Deadline.within(limit(rank), work);
     if (rank.isEarly()) {
-      (rank == Rank.COMPILING ? compiledMillis : sweptMillis)
-          .addAndGet(whole().nowMillis() - start);
+      earlyMillis.addAndGet(whole().nowMillis() - start);
     }
     return result;
   }
@@ -287,9 +282,6 @@ public final class QueuedFile {
     try (var _ = Activity.DELIVERY.start()) {
       result = work.get();
     }
-    DebugLog.log(
-        "a delivery takes %d ms, estimated at %d, after %d ms of compiling",
-        whole().nowMillis() - start, estimatedMillis, compiledMillis.get());
     account.pace.add(estimatedMillis, whole().nowMillis() - start);
     return result;
   }

@@ -104,8 +104,8 @@ public final class SearchPasses {
   }
 
   /**
-   * An entry point gets its sweep even if the time is over, unless another file is sure to have
-   * tests. That searches its helpers too.
+   * An entry point gets its sweep even if the time is over, unless its file may wait for the next
+   * run. That searches its helpers too.
    */
   private void sweep(List<? extends Unit> units, boolean optional) {
     Map<Unit, Integer> sizes = new LinkedHashMap<>();

@@ -18,7 +18,7 @@ class QueuedFileTest {
   void whenTheReserveIsFullOnlyACheapFileIsStillOpened() {
     queue.add(1, 0).report(new FileLoad(1, 1, 0, 1_000_000));
 
-    assertThat(isTooLate(5_000)).isFalse();
+    assertThat(isTooLate(10_000)).isFalse();
     assertThat(isTooLate(200_000)).isTrue();
   }
 
