@@ -95,7 +95,9 @@ final class NativeSuites {
       throws IOException {
     Path folder = out.resolve("tests-" + purpose);
     if (!programs.isEmpty() && Files.isDirectory(out.resolve("tests"))) {
-      Command.run(out, RUN_LIMIT, List.of("cp", "-R", "tests", folder.toString())).require("cp");
+      if (!Files.exists(folder)) {
+        Command.run(out, RUN_LIMIT, List.of("cp", "-R", "tests", folder.toString())).require("cp");
+      }
       String jobs = "-j" + Runtime.getRuntime().availableProcessors();
       List<String> make = new ArrayList<>(List.of("make", "-k", jobs, "CLANG=clang-19"));
       make.addAll(settings);

@@ -123,7 +123,7 @@ public final class WholeField implements Callable<Integer> {
         Instant.now().plus(Duration.ofMinutes(minutes).minus(store.limit()).minus(CHECK_TIME));
     List<CodeBase> missing = new ArrayList<>();
     for (CodeBase base : bases) {
-      if (store.read(base).isEmpty()) {
+      if (store.read(base).filter(it -> !mutants || it.mutants() != null).isEmpty()) {
         base.workingCopy(folder);
         missing.add(base);
       }
@@ -135,7 +135,12 @@ public final class WholeField implements Callable<Integer> {
     WholeRun run = WholeRun.prepare(CHECKOUT, launcher, store);
     for (CodeBase base : missing) {
       System.err.println("Measuring " + base.repository());
-      run.measure(base, base.workingCopy(folder), mutants);
+      if (store.read(base).isEmpty()) {
+        run.measure(base, base.workingCopy(folder));
+      }
+      if (mutants) {
+        run.addMutants(base, base.workingCopy(folder));
+      }
       if (Instant.now().isAfter(lastStart)) {
         return;
       }

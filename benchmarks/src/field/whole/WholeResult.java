@@ -29,4 +29,8 @@ record WholeResult(
   String exitCode() {
     return status == Command.TIMED_OUT ? "cut" : Integer.toString(status);
   }
+
+  WholeResult withMutants(Share killed) {
+    return new WholeResult(commit, sources, status, seconds, coverage, java, account, killed);
+  }
 }

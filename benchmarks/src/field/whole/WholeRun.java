@@ -26,7 +26,7 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
   }
 
   /** Throws only if the working copy is not prepared. A failure of Farkas is a low score. */
-  void measure(CodeBase base, Path project, boolean mutates) throws IOException {
+  void measure(CodeBase base, Path project) throws IOException {
     MainSources sources = store.quick() ? null : MainSources.of(base, project);
     Path folder = store.emptyFolder(base);
     Path clone = folder.resolve(project.getFileName());
@@ -46,21 +46,14 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
             arguments,
             folder.resolve("generate.txt"),
             Map.of("FARKAS_JAVA_OPTS", "-Dfarkas.costs=" + costs));
-    List<NativeMutants> mutants =
-        mutates && sources instanceof NativeSources own
-            ? NativeMutants.sample(own, project, clone, folder)
-            : List.of();
+
     SuiteCoverage coverage =
         sources != null
-            ? check(sources, clone, folder, mutants)
+            ? check(sources, clone, folder)
             : base.language().equals("java")
                 ? JavaEffort.inBuild(clone)
                 : NativeSuites.checkPlain(clone, clone.resolve("farkas-out"));
-    Share killed =
-        mutates && sources instanceof JavaSources own
-            ? JavaSuites.killed(
-                own, base.sources(), JavaTools.fetch(checkout), clone.resolve("farkas-out"), folder)
-            : mutants.stream().map(NativeMutants::killed).reduce(Share::plus).orElse(null);
+
     store.write(
         base,
         new WholeResult(
@@ -73,15 +66,31 @@ record WholeRun(Path checkout, Generator generator, RunStore store) {
                 ? JavaEffort.of(java, clone, costs, run.seconds())
                 : null,
             RunAccount.of(clone.resolve("farkas-out"), run, costs, coverage.remarks()),
-            killed));
+            null));
   }
 
-  private SuiteCoverage check(
-      MainSources sources, Path clone, Path folder, List<NativeMutants> mutants)
-      throws IOException {
+  /** Runs the suites of a stored run on a sample of mutants, and adds the figure to its result. */
+  void addMutants(CodeBase base, Path project) throws IOException {
+    Path folder = store.folder().resolve(base.repository());
+    Path clone = folder.resolve(project.getFileName());
+    Path out = clone.resolve("farkas-out");
+    Share killed =
+        switch (MainSources.of(base, project)) {
+          case JavaSources each ->
+              JavaSuites.killed(each, base.sources(), JavaTools.fetch(checkout), out, folder);
+          case NativeSources each -> {
+            List<NativeMutants> mutants = NativeMutants.sample(each, project, clone, folder);
+            NativeSuites.check(each, clone, out, mutants);
+            yield mutants.stream().map(NativeMutants::killed).reduce(Share.NONE, Share::plus);
+          }
+        };
+    store.write(base, store.read(base).orElseThrow().withMutants(killed));
+  }
+
+  private SuiteCoverage check(MainSources sources, Path clone, Path folder) throws IOException {
     Path out = clone.resolve("farkas-out");
     return switch (sources) {
-      case NativeSources each -> NativeSuites.check(each, clone, out, mutants);
+      case NativeSources each -> NativeSuites.check(each, clone, out, List.of());
       case JavaSources each -> JavaSuites.check(each, JavaTools.fetch(checkout), out, folder);
     };
   }
