@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.base.Category;
 import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Diagnostic;
@@ -319,13 +320,24 @@ public final class ProjectJob {
     try {
       return opened.run(time, file);
     } catch (Deadline.Passed _) {
-      return leftToLaterRun(source).run(time, file);
+      return file.hasResults()
+          ? failed(source, undelivered())
+          : leftToLaterRun(source).run(time, file);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       return failed(source, e);
     } finally {
       DebugLog.log("finished %s", source.file());
       user.finished(source.file());
     }
+  }
+
+  private static DiagnosticException undelivered() {
+    return new DiagnosticException(
+        Diagnostic.of(
+            Category.RESOURCES,
+            "tool-killed",
+            "its tests are lost, because building them took far longer than --total-budget allows",
+            "run the command again with a larger --total-budget"));
   }
 
   private Project.Done failed(Project.Source source, Throwable failure) {

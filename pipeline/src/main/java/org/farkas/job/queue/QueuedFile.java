@@ -92,6 +92,11 @@ public final class QueuedFile {
     }
   }
 
+  /** Whether its searches have decided a target. */
+  public boolean hasResults() {
+    return load.decided() > 0;
+  }
+
   FileLoad load() {
     return load;
   }
