@@ -47,4 +47,16 @@ public final class Repetitions {
   private static Optional<InputObject> array(InputVector inputs) {
     return inputs.layout().objects().stream().filter(Repetitions::holdsTimes).findFirst();
   }
+
+  /** Whether an object is an argument of a call that the test makes zero times. */
+  public static boolean isUnusedArgument(InputVector inputs, InputObject object) {
+    if (!(object.origin() instanceof InputObject.Parameter(int index)) || array(inputs).isEmpty()) {
+      return false;
+    }
+    long all =
+        inputs.layout().objects().stream()
+            .filter(it -> it.origin() instanceof InputObject.Parameter)
+            .count();
+    return times(inputs, (int) (index / (all / inputs.kind().calls()))) == 0;
+  }
 }

@@ -84,10 +84,9 @@ final class TestObjects {
     for (int id = 0; id < inputs.objectCount(); id++) {
       boolean root =
           switch (inputs.object(id).origin()) {
-            case InputObject.Parameter _,
-                InputObject.Global _,
-                InputObject.Fixed _,
-                InputObject.EnvironmentVariable _ ->
+            case InputObject.Parameter _ ->
+                !Repetitions.isUnusedArgument(inputs, inputs.object(id));
+            case InputObject.Global _, InputObject.Fixed _, InputObject.EnvironmentVariable _ ->
                 true;
             case InputObject.Pointee _,
                 InputObject.InitialVariable _,

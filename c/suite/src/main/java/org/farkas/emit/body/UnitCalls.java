@@ -56,7 +56,9 @@ final class UnitCalls {
       String name = count == 1 ? "result" : CallSequence.resultOf(i + 1);
       int times = Repetitions.times(inputs, i);
       all.calls.add(
-          new Call(all.arguments(i), nothing || times == 0 ? "" : names.fresh(name), times));
+          times == 0
+              ? new Call(List.of(), "", 0)
+              : new Call(all.arguments(i), nothing ? "" : names.fresh(name), times));
     }
     all.counter = all.calls.stream().anyMatch(call -> call.times() > 1) ? names.fresh("i") : "";
     return all;
