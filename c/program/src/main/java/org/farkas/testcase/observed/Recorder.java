@@ -16,7 +16,9 @@ public interface Recorder {
     /** Ends before the last call. */
     BEFORE,
     /** Frees what the first has leaked. */
-    RELEASING
+    RELEASING,
+    /** Like the first, but each floating-point number in fresh memory is NaN. */
+    NAN
   }
 
   /** A pointer in an input object, whose target is observed after the test. */

@@ -35,7 +35,7 @@ public final class TestRecorder {
     this.recorder = recorder;
   }
 
-  /** Runs a test without an {@linkplain CppTestBody#obstacle obstacle} up to four times. */
+  /** Runs a test without an {@linkplain CppTestBody#obstacle obstacle} up to five times. */
   public CppRecording record(CppTestBody body) {
     CppScenario test = body.scenario();
     Recorder.Request request =
@@ -50,7 +50,11 @@ public final class TestRecorder {
     RecordedRun first = run.apply(Pass.FIRST, 0L);
     Map<Pass, RecordedRun> runs = new HashMap<>(Map.of(Pass.FIRST, first));
     if (first.ended()) {
-      runs.put(Pass.SECOND, run.apply(Pass.SECOND, 0L));
+      RecordedRun second = run.apply(Pass.SECOND, 0L);
+      runs.put(Pass.SECOND, second);
+      if (first.hasReals()) {
+        second.keepSameAs(run.apply(Pass.NAN, 0L));
+      }
       if (!test.state.roots().isEmpty()) {
         runs.put(Pass.BEFORE, run.apply(Pass.BEFORE, 0L));
       }

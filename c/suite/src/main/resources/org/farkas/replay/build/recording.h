@@ -11,7 +11,7 @@
 #include <signal.h>
 
 /* As org.farkas.testcase.observed.Recorder.Pass. */
-enum { farkas_pass_first, farkas_pass_second, farkas_pass_before, farkas_pass_releasing };
+enum { farkas_pass_first, farkas_pass_second, farkas_pass_before, farkas_pass_releasing, farkas_pass_nan };
 
 static struct farkas_recording {
   uint64_t pass, last_step, skips_idle, released, output_count, outputs[];
@@ -98,10 +98,11 @@ void __farkas_check_offset(uintptr_t base, uintptr_t result) {
 
 static int farkas_is_second(void) { return farkas_recording->pass == farkas_pass_second; }
 
-enum { farkas_local_pattern = 0xaa, farkas_second_pattern = 0x5b };
+enum { farkas_local_pattern = 0xaa, farkas_second_pattern = 0x5b, farkas_nan_pattern = 0xff };
 
 static void farkas_paint_over(void *start, size_t size, unsigned char first) {
-  farkas_fill(start, farkas_is_second() ? farkas_second_pattern : first, size < farkas_most_painted ? size : farkas_most_painted);
+  unsigned char pattern = farkas_recording->pass == farkas_pass_nan ? farkas_nan_pattern : farkas_is_second() ? farkas_second_pattern : first;
+  farkas_fill(start, pattern, size < farkas_most_painted ? size : farkas_most_painted);
 }
 
 void __farkas_paint_local(void *start, uint64_t size) {

@@ -197,6 +197,22 @@ public final class RecordedRun {
         .sum();
   }
 
+  public boolean hasReals() {
+    return values.values().stream()
+        .flatMap(it -> it.values().stream())
+        .anyMatch(it -> it.kind().equals("real"));
+  }
+
+  /** Drops the parts that differ in another run. */
+  public void keepSameAs(RecordedRun other) {
+    values.replaceAll(
+        (name, own) -> {
+          Map<Expression, Value> same = new LinkedHashMap<>(own);
+          same.entrySet().retainAll(other.of(name).entrySet());
+          return same;
+        });
+  }
+
   /** Drops the parts of a value. */
   public void forget(String name) {
     values.remove(name);
