@@ -218,14 +218,19 @@ public final class CppDeclarations {
   }
 
   private boolean hasRivals(CXCursor function) {
+    AstNode node = new AstNode(unit, function, null, -1);
+    // The name of a template's constructor has the parameters; that of its instance does not.
+    CXCursor named =
+        instances.isPresent() && function.kind() == CXCursor_Constructor
+            ? node.written().cursor()
+            : function;
     Collection<AstNode> namesakes =
-        overloads.getOrDefault(CppNames.qualified(function), Map.of()).values();
+        overloads.getOrDefault(CppNames.qualified(named), Map.of()).values();
     if (instances.isEmpty()) {
       return namesakes.size() > 1;
     }
     return TemplateArguments.areTakenBy(function)
-        || (namesakes.size() > 1
-            && Overloads.compete(new AstNode(unit, function, null, -1), namesakes));
+        || (namesakes.size() > 1 && Overloads.compete(node, namesakes));
   }
 
   /**
