@@ -99,6 +99,7 @@ public record ModuleReport(
     HELPER(2, "a direct call of a static function"),
     ORDER(2, "calls in an order that the API may forbid"),
     INTERNAL(2, "a direct call of code that is not public"),
+    UNKNOWN(2, "more time to be ranked"),
     INPUT(3, "an input that may be invalid"),
     STUB(3, "a stub that misbehaves"),
     ASSERTION(3, "inputs that an assertion rules out"),

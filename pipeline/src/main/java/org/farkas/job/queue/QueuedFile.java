@@ -19,6 +19,8 @@ public final class QueuedFile {
   /** The sweeps plan with this part of the time for searches. */
   private static final double SWEEP_SHARE = 0.6;
 
+  private static final long LEAST_DETAIL_MILLIS = 500;
+
   final ProjectQueue queue;
   final TimeAccount account;
   final long weight;
@@ -149,6 +151,13 @@ public final class QueuedFile {
   public Optional<Budget> untilDeliveries() {
     return queue.hasDeadline()
         ? Optional.of(whole().slice(spareMillis() + queue.toleranceMillis()))
+        : Optional.empty();
+  }
+
+  /** The budget of one of many small steps that no test depends on; empty without a deadline. */
+  public Optional<Budget> forDetail() {
+    return queue.hasDeadline()
+        ? Optional.of(whole().slice(Math.max(LEAST_DETAIL_MILLIS, spareMillis() / 50)))
         : Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.farkas.base.Deadline;
 import org.farkas.base.SourceSpan;
 import org.farkas.cfg.LoopEffects;
 import org.farkas.exec.memory.Addresses;
@@ -433,6 +434,7 @@ public final class Machine {
   }
 
   private Ended end(InputVector inputs, long maxInstructions, Optional<CallObserver> observed) {
+    Deadline.check();
     State state = entry(inputs.layout(), Optional.of(inputs));
     InputState inputState = state.inputState();
     observed.ifPresent(inputState::observe);

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.generate.InputListing;
 import org.farkas.app.project.scope.ProjectUsage;
+import org.farkas.base.Budget;
+import org.farkas.base.Deadline;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.semantics.UndefinedKind;
@@ -75,6 +77,16 @@ public final class FindingRanks {
 
   public Rank of(Finding finding) {
     return ranks.computeIfAbsent(finding, this::rank);
+  }
+
+  /** The same within a budget of real time, because the machine may run its test many times. */
+  public Rank of(Finding finding, Optional<Budget> budget) {
+    try {
+      return Deadline.within(budget, () -> of(finding));
+    } catch (Deadline.Passed _) {
+      ranks.put(finding, Rank.UNKNOWN);
+      return Rank.UNKNOWN;
+    }
   }
 
   private Rank rank(Finding finding) {

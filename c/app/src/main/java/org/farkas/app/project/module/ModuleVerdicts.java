@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.findings.Causes;
 import org.farkas.app.project.findings.FindingRanks;
+import org.farkas.base.Deadline;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
@@ -35,6 +36,7 @@ final class ModuleVerdicts {
   private final SequencedMap<String, FunctionSearch> searches;
 
   private final FindingRanks ranks;
+  private final QueuedFile time;
   private final ProjectOptions options;
 
   ModuleVerdicts(
@@ -45,10 +47,12 @@ final class ModuleVerdicts {
     this.options = options;
     this.module = module;
     this.searches = searches;
+    this.time = time;
+    RealCalleeCheck realCallees = new RealCalleeCheck(module, time);
     this.ranks =
         new FindingRanks(
             module.engine,
-            new RealCalleeCheck(module, time)::confirms,
+            finding -> Deadline.within(time.untilDeliveries(), () -> realCallees.confirms(finding)),
             module.callees.usage::isPublic);
   }
 
@@ -268,6 +272,6 @@ final class ModuleVerdicts {
   }
 
   ModuleReport.Rank rank(Finding finding) {
-    return ranks.of(finding);
+    return ranks.of(finding, time.forDetail());
   }
 }
