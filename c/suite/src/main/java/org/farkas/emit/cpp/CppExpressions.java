@@ -199,7 +199,7 @@ final class CppExpressions {
     boolean same = object.same() >= 0 && objects.selector(object.selector()) == Instance.SAME;
     Name name = variables.get(same ? object.same() : object.id());
     if (name == null && !passing.owner().isEmpty()) {
-      name = new Name(objects.fresh(object.name()));
+      name = new Name(objects.fresh(object.name(), object.type()));
       variables.put(object.id(), name);
       lines.add(new Declaration(new Text(passing.owner()), name.name(), new Text("")));
     }
@@ -221,7 +221,7 @@ final class CppExpressions {
     if (object.type().equals(CppCall.NO_OBJECT)) {
       return;
     }
-    Name name = new Name(objects.fresh(object.name()));
+    Name name = new Name(objects.fresh(object.name(), object.type()));
     String owner = object.passing().owner();
     Text type = new Text(recipe.type());
     List<Expression> values = values(call);

@@ -211,7 +211,9 @@ public final class CppObjects {
     String name =
         object.origin() instanceof InputObject.Global it
             ? "::" + global(it)
-            : fresh(suggested.getOrDefault(object.id(), nameOf(object)));
+            : fresh(
+                suggested.getOrDefault(object.id(), nameOf(object)),
+                CppValues.declaration(object.elementType(), ""));
     names.put(object.id(), name);
     CppInitialisers initialisers = initialisers(object, withInitialisers);
     List<CppValues.Leaf> leaves = leaves(object);
@@ -339,6 +341,12 @@ public final class CppObjects {
         .findFirst()
         .orElseThrow()
         .name();
+  }
+
+  /** A new name for a variable of a type. After {@code tm tm;}, a cast could not name that type. */
+  public String fresh(String wanted, String type) {
+    String name = fresh(wanted);
+    return name.equals(type) ? fresh(wanted) : name;
   }
 
   /** A name for a variable that no other one of the test has. */
