@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.StopReasons;
@@ -66,9 +67,11 @@ public final class ModuleTrial {
       known = failures.size();
       List<Messages.RunTest> left = tests.stream().filter(it -> !failures.containsKey(it)).toList();
       try (ChildJvm one = start();
-          ChildJvm other = start()) {
-        probes = run(left, one);
-        probes.and(run(left.reversed(), other));
+          ChildJvm other = start();
+          Background<List<Messages.Result>> reversed =
+              Background.start("reversed trial", () -> run(left.reversed(), other))) {
+        probes = credit(left, run(left, one));
+        probes.and(credit(left.reversed(), reversed.result()));
       }
     }
   }
@@ -115,10 +118,16 @@ public final class ModuleTrial {
     return new ChildJvm(launcher, Environment.EAST, setup);
   }
 
-  private BitSet run(List<Messages.RunTest> order, ChildJvm jvm) {
+  private static List<Messages.Result> run(List<Messages.RunTest> order, ChildJvm jvm) {
+    return order.stream().map(it -> jvm.run(it)).toList();
+  }
+
+  private BitSet credit(List<Messages.RunTest> order, List<Messages.Result> results) {
     BitSet hit = new BitSet();
-    for (Messages.RunTest test : order) {
-      Messages.Result result = run(test, jvm);
+    for (int i = 0; i < order.size(); i++) {
+      Messages.RunTest test = order.get(i);
+      Messages.Result result = results.get(i);
+      noteEffects(test, result);
       if (result.end() == Messages.End.RETURNED) {
         hit.or(result.probes());
       } else if (result.end() != Messages.End.INVALID) {
@@ -131,15 +140,13 @@ public final class ModuleTrial {
     return hit;
   }
 
-  private Messages.Result run(Messages.RunTest test, ChildJvm jvm) {
-    Messages.Result result = jvm.run(test);
+  private void noteEffects(Messages.RunTest test, Messages.Result result) {
     Stream.concat(
             result.toleratedEffects().stream(),
             Stream.of(result.detail())
                 .filter(GUARDED::contains)
                 .map(it -> test.method() + " " + it))
         .forEach(it -> effects.computeIfAbsent(owner(test), _ -> new TreeSet<>()).add(it));
-    return result;
   }
 
   private static String owner(Messages.RunTest test) {
@@ -174,7 +181,7 @@ public final class ModuleTrial {
         for (List<Messages.RunTest> suite :
             tests.stream().collect(Collectors.groupingBy(ModuleTrial::owner)).values()) {
           jvm.reload();
-          suite.forEach(it -> run(it, jvm));
+          suite.forEach(it -> noteEffects(it, jvm.run(it)));
         }
       }
     }
