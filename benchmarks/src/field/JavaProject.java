@@ -104,7 +104,9 @@ public record JavaProject(Path root, List<Path> classFolders, List<Path> librari
   public List<Path> testClassPath() throws IOException {
     List<Path> classPath = new ArrayList<>(classFolders);
     for (Path each : libraries) {
-      if (Files.isDirectory(each) || !belongsToJunit(each)) {
+      if (Files.isDirectory(each)) {
+        classPath.addFirst(each); // as in a build, test resources hide the main ones
+      } else if (!belongsToJunit(each)) {
         classPath.add(each);
       }
     }

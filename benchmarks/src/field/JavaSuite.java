@@ -17,11 +17,17 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param libraries the class path, with the subject and without JUnit
  * @param folder the working folder of all processes, which also gets their results and logs
+ * @param java the program that runs the tests
  */
 @NullMarked
-public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> libraries, Path folder) {
+public record JavaSuite(
+    JavaTools tools, ClassFiles subject, List<Path> libraries, Path folder, Path java) {
   private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
+
+  public JavaSuite(JavaTools tools, ClassFiles subject, List<Path> libraries, Path folder) {
+    this(tools, subject, libraries, folder, BIN.resolve("java"));
+  }
 
   /**
    * The result of a test run.
@@ -182,7 +188,11 @@ public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> librarie
       String tool, Duration limit, List<String> first, List<String> second, List<String> third)
       throws IOException {
     List<String> words =
-        Stream.of(List.of(BIN.resolve(tool).toString()), first, second, third)
+        Stream.of(
+                List.of((tool.equals("java") ? java : BIN.resolve(tool)).toString()),
+                first,
+                second,
+                third)
             .flatMap(List::stream)
             .toList();
     List<Path> readable =

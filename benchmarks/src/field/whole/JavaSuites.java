@@ -29,6 +29,12 @@ import org.jspecify.annotations.NullMarked;
 final class JavaSuites {
   private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
 
+  /** As Maven chooses it. A suite may expect the values of that JDK. */
+  private static final Path BUILD_JAVA =
+      Optional.ofNullable(System.getenv("JAVA_HOME"))
+          .map(it -> Path.of(it, "bin", "java"))
+          .orElse(Path.of("java"));
+
   private record Delivered(String className, List<Path> files) {}
 
   private final JavaSources sources;
@@ -91,7 +97,7 @@ final class JavaSuites {
   /** Keeps only the probes of runs that pass. */
   private void test(List<Delivered> group) throws IOException {
     Path folder = Files.createTempDirectory(scratch, "check");
-    JavaSuite suite = new JavaSuite(tools, sources.classes(), classPath, folder);
+    JavaSuite suite = new JavaSuite(tools, sources.classes(), classPath, folder, BUILD_JAVA);
     List<Path> files = group.stream().flatMap(each -> each.files().stream()).toList();
     Optional<String> failure = suite.test(files, STEP_LIMIT).failure();
     if (failure.isEmpty()) {
