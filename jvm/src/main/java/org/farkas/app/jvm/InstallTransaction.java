@@ -3,6 +3,7 @@ package org.farkas.app.jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class InstallTransaction {
   /** Each failure takes a run of the build, and a compiler error hides all later ones. */
-  private static final int MAX_BUILDS = 5;
+  private static final int MAX_BUILDS = 10;
+
+  /** A suite that fails once more is taken back, so that the builds are left for the others. */
+  private static final int MAX_REPAIRS = 3;
 
   private static final String FAILS = "fails in your build";
 
@@ -39,6 +43,7 @@ final class InstallTransaction {
   int passed;
   boolean formatted;
 
+  private final Map<StagedSuite, Integer> repairs = new HashMap<>();
   private final JavaBuild build;
   private final Path out;
   private final UserInterface user;
@@ -128,7 +133,9 @@ final class InstallTransaction {
 
   /** A new test goes alone. Any new test of its module may be why an older one fails. */
   private void withdraw(StagedSuite suite, Set<String> tests, List<StagedSuite> all) {
-    if (!rejected.containsKey(suite) && suite.drop(tests, FAILS)) {
+    if (!rejected.containsKey(suite)
+        && repairs.merge(suite, 1, Integer::sum) <= MAX_REPAIRS
+        && suite.drop(tests, FAILS)) {
       suite.write(out);
       return;
     }
