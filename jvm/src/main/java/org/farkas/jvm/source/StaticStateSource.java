@@ -51,17 +51,17 @@ public final class StaticStateSource {
         <java.util.Map><Object, Boolean> seen = new <java.util.IdentityHashMap><>();
         reached.add(null); // the owner of the static fields
         for (int next = 0; next < reached.size(); next++) {
-          Object owner = reached.get(next);
+          <final>Object owner = reached.get(next);
           if (seen.put(owner, true) != null) {
             continue;
           }
-          for (<java.lang.reflect.Field> field : fields) {
+          for (<final><java.lang.reflect.Field> field : fields) {
             boolean isStatic = <java.lang.reflect.Modifier>.isStatic(field.getModifiers());
             if (isStatic ? owner == null : field.getDeclaringClass().isInstance(owner)) {
-              Object value = field.get(owner);
+              <final>Object value = field.get(owner);
               reached.add(value);
               if (!<java.lang.reflect.Modifier>.isFinal(field.getModifiers())) {
-                undo.push(() -> field.set(owner, value));
+                undo.push(<do>field.set(owner, value)<done>);
               }
             }
           }
@@ -76,7 +76,7 @@ public final class StaticStateSource {
    *
    * @param changes fields as {@code class#field}, and names of {@link ContainerKind}s
    */
-  public static String of(Collection<String> changes, TypeNames types) {
+  public static String of(Collection<String> changes, SourceContext context) {
     String fields =
         changes.stream()
             .filter(each -> each.contains("#"))
@@ -92,13 +92,24 @@ public final class StaticStateSource {
             .filter(each -> changes.contains(each.name()))
             .map(each -> saving(each).indent(4))
             .collect(Collectors.joining());
-    return named(MEMBERS, types).formatted(fields, named(containers, types));
+    return filled(MEMBERS, context).formatted(fields, filled(containers, context));
   }
 
-  private static String named(String text, TypeNames types) {
-    return Pattern.compile("<(\\w+\\.[\\w.]+)>")
-        .matcher(text)
-        .replaceAll(name -> types.of(name.group(1)));
+  private static String filled(String template, SourceContext context) {
+    boolean lambdas = context.lambdas();
+    String anonymous = "new AutoCloseable() { public void close() throws Exception {";
+    return Pattern.compile("<([a-z][\\w.]+)>")
+        .matcher(template)
+        .replaceAll(
+            it ->
+                switch (it.group(1)) {
+                  case "final" -> lambdas ? "" : "final ";
+                  case "begin" -> lambdas ? "() -> {" : anonymous;
+                  case "end" -> lambdas ? "}" : "} }";
+                  case "do" -> lambdas ? "() -> " : anonymous + " ";
+                  case "done" -> lambdas ? "" : "; } }";
+                  default -> context.types().of(it.group(1));
+                });
   }
 
   /** The statement that saves {@code owner} if it is of this kind. */
@@ -108,10 +119,10 @@ public final class StaticStateSource {
           """
           if (owner != null && owner.getClass().isArray()) {
             for (int i = 0; i < <java.lang.reflect.Array>.getLength(owner); i++) {
-              int index = i;
-              Object value = <java.lang.reflect.Array>.get(owner, i);
+              <final>int index = i;
+              <final>Object value = <java.lang.reflect.Array>.get(owner, i);
               reached.add(value);
-              undo.push(() -> <java.lang.reflect.Array>.set(owner, index, value));
+              undo.push(<do><java.lang.reflect.Array>.set(owner, index, value)<done>);
             }
           }
           """;
@@ -119,10 +130,10 @@ public final class StaticStateSource {
           """
           if (owner instanceof <java.util.ArrayList>
               || (owner instanceof <java.util.Collection> && owner.getClass().getClassLoader() == null)) {
-            <java.util.Collection><Object> all = (<java.util.Collection><Object>) owner;
-            <java.util.List><Object> copy = new <java.util.ArrayList><>(all);
+            <final><java.util.Collection><Object> all = (<java.util.Collection><Object>) owner;
+            <final><java.util.List><Object> copy = new <java.util.ArrayList><>(all);
             reached.addAll(copy);
-            undo.push(() -> {
+            undo.push(<begin>
               if (copy.equals(new <java.util.ArrayList><>(all))) {
                 return;
               }
@@ -132,19 +143,19 @@ public final class StaticStateSource {
                 all.clear();
                 all.addAll(copy);
               }
-            });
+            <end>);
           }
           """;
       case MAP ->
           """
           if (owner instanceof <java.util.HashMap>
               || (owner instanceof <java.util.Map> && owner.getClass().getClassLoader() == null)) {
-            <java.util.Map><Object, Object> map = (<java.util.Map><Object, Object>) owner;
-            <java.util.List><Object> keys = new <java.util.ArrayList><>(map.keySet());
-            <java.util.List><Object> values = new <java.util.ArrayList><>(map.values());
+            <final><java.util.Map><Object, Object> map = (<java.util.Map><Object, Object>) owner;
+            <final><java.util.List><Object> keys = new <java.util.ArrayList><>(map.keySet());
+            <final><java.util.List><Object> values = new <java.util.ArrayList><>(map.values());
             reached.addAll(keys);
             reached.addAll(values);
-            undo.push(() -> {
+            undo.push(<begin>
               if (!keys.equals(new <java.util.ArrayList><>(map.keySet()))
                   || !values.equals(new <java.util.ArrayList><>(map.values()))) {
                 map.clear();
@@ -152,7 +163,7 @@ public final class StaticStateSource {
                   map.put(keys.get(i), values.get(i));
                 }
               }
-            });
+            <end>);
           }
           """;
       case ATOMIC_BOOLEAN -> atomic("AtomicBoolean", "boolean");
@@ -161,27 +172,27 @@ public final class StaticStateSource {
       case ATOMIC_REFERENCE ->
           """
           if (owner instanceof <java.util.concurrent.atomic.AtomicReference>) {
-            Object value = ((<java.util.concurrent.atomic.AtomicReference><Object>) owner).get();
+            <final>Object value = ((<java.util.concurrent.atomic.AtomicReference><Object>) owner).get();
             reached.add(value);
-            undo.push(() -> ((<java.util.concurrent.atomic.AtomicReference><Object>) owner).set(value));
+            undo.push(<do>((<java.util.concurrent.atomic.AtomicReference><Object>) owner).set(value)<done>);
           }
           """;
       case BIT_SET ->
           """
           if (owner instanceof <java.util.BitSet>) {
-            <java.util.BitSet> bits = (<java.util.BitSet>) owner;
-            long[] words = bits.toLongArray();
-            undo.push(() -> {
+            <final><java.util.BitSet> bits = (<java.util.BitSet>) owner;
+            <final>long[] words = bits.toLongArray();
+            undo.push(<begin>
               bits.clear();
               bits.or(<java.util.BitSet>.valueOf(words));
-            });
+            <end>);
           }
           """;
       case STRING_BUILDER ->
           """
           if (owner instanceof StringBuilder) {
-            String text = owner.toString();
-            undo.push(() -> ((StringBuilder) owner).replace(0, Integer.MAX_VALUE, text));
+            <final>String text = owner.toString();
+            undo.push(<do>((StringBuilder) owner).replace(0, Integer.MAX_VALUE, text)<done>);
           }
           """;
     };
@@ -190,8 +201,8 @@ public final class StaticStateSource {
   private static String atomic(String type, String primitive) {
     return """
     if (owner instanceof %1$s) {
-      %2$s value = ((%1$s) owner).get();
-      undo.push(() -> ((%1$s) owner).set(value));
+      <final>%2$s value = ((%1$s) owner).get();
+      undo.push(<do>((%1$s) owner).set(value)<done>);
     }
     """
         .formatted("<java.util.concurrent.atomic." + type + ">", primitive);

@@ -7,7 +7,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.source.TypeNames;
 import org.jspecify.annotations.NullMarked;
@@ -56,34 +55,39 @@ final class HelperSource {
     return """
     /** Implements an interface with the methods of an object. Other methods return null or zero. */
     @SuppressWarnings("unchecked")
-    private static <T> T fake(Class<? super T> type, Object methods) {
-      %1$s handler = (proxy, called, arguments) -> {
-        if (called.getDeclaringClass() == Object.class) {
-          return arguments == null ? called.invoke(methods) : proxy == arguments[0];
-        }
-        for (%2$s own : methods.getClass().getDeclaredMethods()) {
-          if (overrides(own, called)) {
-            own.setAccessible(true);
-            try {
-              Object result = own.invoke(methods, arguments);
-              return result == methods ? proxy : result;
-            } catch (%3$s e) {
-              throw e.getCause();
+    private static <T> T fake(Class<? super T> type, final Object methods) {
+      %1$s handler = new %1$s() {
+        @Override
+        public Object invoke(Object proxy, %2$s called, Object[] arguments) throws Throwable {
+          if (called.getDeclaringClass() == Object.class) {
+            return arguments == null ? called.invoke(methods) : proxy == arguments[0];
+          }
+          for (%2$s own : methods.getClass().getDeclaredMethods()) {
+            if (overrides(own, called)) {
+              own.setAccessible(true);
+              try {
+                Object result = own.invoke(methods, arguments);
+                return result == methods ? proxy : result;
+              } catch (%3$s e) {
+                throw e.getCause();
+              }
             }
           }
+          Class<?> result = called.getReturnType();
+          return result == void.class ? null : %4$s.get(%4$s.newInstance(result, 1), 0);
         }
-        Class<?> result = called.getReturnType();
-        return result == void.class ? null : %4$s.get(%4$s.newInstance(result, 1), 0);
       };
       return (T) %5$s.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
     private static boolean overrides(%2$s own, %2$s called) {
       Class<?>[] parameters = called.getParameterTypes();
-      return own.getName().equals(called.getName())
-          && own.getParameterCount() == parameters.length
-          && %6$s.range(0, parameters.length)
-              .allMatch(i -> parameters[i].isAssignableFrom(own.getParameterTypes()[i]));
+      Class<?>[] given = own.getParameterTypes();
+      boolean fits = own.getName().equals(called.getName()) && given.length == parameters.length;
+      for (int i = 0; fits && i < parameters.length; i++) {
+        fits = parameters[i].isAssignableFrom(given[i]);
+      }
+      return fits;
     }\
     """
         .formatted(
@@ -91,7 +95,6 @@ final class HelperSource {
             types.of(Method.class),
             types.of(InvocationTargetException.class),
             types.of(Array.class),
-            types.of(Proxy.class),
-            types.of(IntStream.class));
+            types.of(Proxy.class));
   }
 }

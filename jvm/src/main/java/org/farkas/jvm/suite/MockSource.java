@@ -162,7 +162,7 @@ final class MockSource {
     String call = variables.nested().fresh("call");
     return switch (part.kind()) {
       case THROW -> "Throw(" + value + ")";
-      case ECHO -> "Answer(%1$s -> %1$s.getArgument(%2$d))".formatted(call, part.parameter());
+      case ECHO -> computed(call, "", call + ".getArgument(" + part.parameter() + ")");
       case SELF -> "Return(" + name + ")";
       case CALL_BACK -> {
         JavaType function =
@@ -175,12 +175,26 @@ final class MockSource {
                     part.parameter(),
                     part.function().getName(),
                     value);
-        yield !part.returnsResultOfCallback()
-            ? "Answer(%s -> {\n  %s;\n  return null;\n})".formatted(call, back)
-            : "Answer(%s -> %s)".formatted(call, back);
+        yield part.returnsResultOfCallback()
+            ? computed(call, "", back)
+            : computed(call, back, "null");
       }
       case RETURN, FIELD, SETTER, CHAINED -> "Return(" + value + ")";
     };
+  }
+
+  /** An answer that first evaluates an expression, unless that is empty. */
+  private String computed(String call, String first, String result) {
+    String block =
+        "{\n%s  return %s;\n}".formatted(first.isEmpty() ? "" : "  " + first + ";\n", result);
+    if (context.lambdas()) {
+      return "Answer(%s -> %s)".formatted(call, first.isEmpty() ? result : block);
+    }
+    String method =
+        "public Object answer(%s %s) throws Throwable %s"
+            .formatted(types.of("org.mockito.invocation.InvocationOnMock"), call, block);
+    return "Answer(new %s<Object>() {\n%s})"
+        .formatted(types.of("org.mockito.stubbing.Answer"), method.indent(2));
   }
 
   /** An input of the test that the code passes on in every call is spelled out. */
@@ -247,7 +261,7 @@ final class MockSource {
             .isEmpty()) {
       text =
           "any(" + types.of(type) + ".class)"; // from Mockito 5 on, any() matches one element only
-    } else if (isOverloaded(mock, method)) {
+    } else if (isOverloaded(mock, method) || (!context.lambdas() && type != Object.class)) {
       text = rest ? "(" + types.of(type) + ") any()" : "nullable(" + types.of(type) + ".class)";
     } else {
       text = "any()";
@@ -426,7 +440,15 @@ final class MockSource {
         !(value instanceof Expected.Parts parts)
             || parts.shape() == Snapshots.Shape.RECORD
             || (parts.shape() != Snapshots.Shape.BAG && GENERAL.contains(argument.type().raw()));
-    return values.of(value).filter(_ -> fits).map(each -> new Argument(each, true));
+    return values
+        .of(value)
+        .filter(_ -> fits)
+        .map(
+            each ->
+                !context.lambdas() && value instanceof Expected.Parts
+                    ? "(%s) %s".formatted(types.of(argument.type().raw()), each)
+                    : each)
+        .map(each -> new Argument(each, true));
   }
 
   private Stream<Step> usersOf(Step step) {

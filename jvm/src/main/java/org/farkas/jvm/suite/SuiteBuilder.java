@@ -316,6 +316,10 @@ public final class SuiteBuilder {
   /** Each round splits a table, or weakens or drops a test, so the rounds end. */
   Suite tried(List<TestCase> tests, Collection<String> staticWrites) {
     tests.sort(Comparator.comparingInt(this::line));
+    if (!launcher.platform().settings().allowsLambdas()) {
+      // Java 7 infers fewer type arguments than the compiler of this trial.
+      tests.replaceAll(it -> it.fault() ? it : it.withRawTypes());
+    }
     JunitTrial trial = new JunitTrial(catalog.unit(), goals, launcher);
     boolean tables =
         launcher.platform().junit() != JUnit.JUNIT4

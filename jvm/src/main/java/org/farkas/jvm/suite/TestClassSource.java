@@ -149,7 +149,7 @@ final class TestClassSource {
                     .or(() -> new InputSource(context).definition(each))
                     .ifPresent(this::member));
     if (!staticWrites.isEmpty()) {
-      member(StaticStateSource.of(staticWrites, types));
+      member(StaticStateSource.of(staticWrites, context));
     }
     Set<String> defined = new HashSet<>();
     for (String each : unqualifiedCalls()) {
