@@ -216,7 +216,10 @@ final class GuardInstrumenter extends MethodVisitor {
       String name, String descriptor, Handle bootstrap, Object... arguments) {
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i] instanceof Handle method) {
-        refuse(method.getOwner(), method.getName(), method.getDesc(), List.of());
+        // A library may keep a way to ask for the address of this machine, as Commons Text does.
+        if (own || !method.getName().equals("getLocalHost")) {
+          refuse(method.getOwner(), method.getName(), method.getDesc(), List.of());
+        }
         if (isClock(method.getOwner(), method.getName())) {
           arguments[i] = new Handle(method.getTag(), AMBIENT_READS, method.getName(), "()J", false);
         }
