@@ -22,6 +22,11 @@ public final class Guards {
 
   private static final int ELEMENTS_PER_TICK = 8;
 
+  /** The first request for a logger configures its library, also outside a static initialiser. */
+  private static final Pattern LOGGER_FACTORY =
+      Pattern.compile(
+          "org\\.(slf4j\\.LoggerFactory|apache\\.[\\w.]+\\.Log(Manager|Factory))\\.getLog(ger)?");
+
   /** Where Logback and Log4j write a message, and may roll their files over. */
   private static final Pattern APPENDER =
       Pattern.compile(
@@ -132,18 +137,19 @@ public final class Guards {
    */
   public static void forbidden(String reason) {
     boolean files = reason.equals(StopReasons.FILE) || reason.equals(StopReasons.FILE_SYSTEM);
-    if (reason.equals(StopReasons.EXIT) || !(inStaticInitialiser() || (files && inLogAppender()))) {
+    if (reason.equals(StopReasons.EXIT)
+        || !(inStaticInitialiser() || isIn(LOGGER_FACTORY) || (files && isIn(APPENDER)))) {
       throw stop(reason);
     }
     ToleratedEffects.add(reason);
   }
 
-  private static boolean inLogAppender() {
+  private static boolean isIn(Pattern method) {
     return STACK.walk(
         frames ->
             frames.anyMatch(
                 each ->
-                    APPENDER.matcher(each.getClassName() + "." + each.getMethodName()).matches()));
+                    method.matcher(each.getClassName() + "." + each.getMethodName()).matches()));
   }
 
   public static void open(@Nullable URL url) {

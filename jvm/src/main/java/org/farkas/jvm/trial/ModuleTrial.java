@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.classes.ClassUnit;
@@ -131,6 +132,8 @@ public final class ModuleTrial {
       if (result.end() == Messages.End.RETURNED) {
         hit.or(result.probes());
       } else if (result.end() != Messages.End.INVALID) {
+        DebugLog.log(
+            "%s fails in the final trial: %s %s", test.method(), result.end(), result.detail());
         failures.put(
             test,
             new Suite.Test(test.className(), test.method(), result, new BitSet(), Optional.empty())
