@@ -1,6 +1,7 @@
 package org.farkas.testcase.cpp;
 
 import java.util.Optional;
+import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.jspecify.annotations.NullMarked;
@@ -12,7 +13,7 @@ public final class CppObstacles {
 
   /** Why no C++ test can be written for a run, if that is so. */
   public static Optional<String> of(InputVector inputs, NativeRun run) {
-    if (run.returned().isEmpty()) {
+    if (run.returned().isEmpty() && exitCode(run).isEmpty()) {
       return Optional.of("the function does not return");
     }
     if (run.undefinedOperations() > 0) {
@@ -22,5 +23,12 @@ public final class CppObstacles {
     return inputs.failingAllocations().isEmpty()
         ? Optional.empty()
         : Optional.of("it needs an allocation to fail");
+  }
+
+  /** The status with which a run has ended its process, as the parent sees it. */
+  public static Optional<Integer> exitCode(NativeRun run) {
+    return Optional.of(run.end())
+        .filter(it -> it.kind() == RunEnd.Kind.EXITED)
+        .map(it -> it.code() & 0xff);
   }
 }

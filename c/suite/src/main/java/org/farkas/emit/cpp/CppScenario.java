@@ -33,9 +33,11 @@ import org.farkas.source.tree.Expression.Name;
 import org.farkas.source.tree.Expression.Text;
 import org.farkas.source.tree.Statement;
 import org.farkas.source.tree.Statement.Evaluation;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.cpp.CppObstacles;
 
 /**
- * The parts of a test whose unit returns or throws: set-up, call and checks. {@link
+ * The parts of a test whose unit returns, throws or exits: set-up, call and checks. {@link
  * SuiteStatements} puts them in order.
  */
 final class CppScenario {
@@ -63,6 +65,9 @@ final class CppScenario {
   final boolean constructs;
   final boolean destroys;
 
+  /** If the run exits, its entry has no result, and any of its calls may be the last. */
+  final Optional<Integer> exitCode;
+
   CppScenario(
       EmissionTest test,
       FunctionInfo function,
@@ -71,6 +76,7 @@ final class CppScenario {
       CppRecording recording) {
     CppFunction unit = function.cpp().orElseThrow();
     this.emitted = test;
+    this.exitCode = CppObstacles.exitCode(test.run());
     this.context = context;
     this.entry = unit.entry().orElseThrow();
     this.objects = objects;
@@ -82,7 +88,9 @@ final class CppScenario {
     views =
         new ViewChecks(
             (CType.Record) function.type().result(),
-            test.run().returned().orElseThrow(),
+            test.run()
+                .returned()
+                .orElseGet(() -> ObjectValue.zero(function.type().result().sizeBytes())),
             test.skipped().ofReturned(),
             objects,
             recorded::slot);
@@ -96,7 +104,7 @@ final class CppScenario {
     calls.buildArguments(entry.unit());
     boolean built = !calls.ended();
     call = built ? calls.expressions.expression(entry.unit()) : new Text("");
-    boolean returns = built && !calls.throwsIn(entry.unit(), call);
+    boolean returns = built && exitCode.isEmpty() && !calls.throwsIn(entry.unit(), call);
     destroys = returns && unit.qualifiedName().contains("~");
     constructs = returns && !destroys && entry.unit().form() == CppCall.Form.VALUE;
     resultViews = returns ? views.of(entry.result(), new Name(CppObjects.RESULT)) : List.of();
@@ -119,7 +127,8 @@ final class CppScenario {
 
   private Statement preparing(CppCall preparation, Expression value) {
     CppEntry.View result = entry.earlier().get(preparation.id());
-    List<CppCheck> checks = views.of(result == null ? List.of() : List.of(result), value);
+    List<CppCheck> checks =
+        views.of(result == null || exitCode.isPresent() ? List.of() : List.of(result), value);
     boolean unused =
         preparation.form() == CppCall.Form.METHOD && !entry.procedures().contains(preparation.id());
     return CheckStatements.of(checks.stream().filter(CppCheck::isKnown).toList()).stream()

@@ -64,6 +64,8 @@ public record CppSuite(
           "message.cpp",
           "FARKAS_FILL",
           "fill.cpp",
+          "FARKAS_UNTIL_EXIT",
+          "exit.cpp",
           "farkas_near",
           "near.cpp",
           "farkas_heap",

@@ -63,7 +63,8 @@ public final class CppTestBody {
 
     this.openEnd = source.compilerChoices().openEnds().contains(function.name());
     this.scenario =
-        test.run().returned().isPresent() && test.finding().isEmpty()
+        (test.run().returned().isPresent() || CppObstacles.exitCode(test.run()).isPresent())
+                && test.finding().isEmpty()
             ? Optional.of(new CppScenario(test, function, context, objects, recording))
             : Optional.empty();
   }

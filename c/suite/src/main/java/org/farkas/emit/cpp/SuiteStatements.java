@@ -61,6 +61,9 @@ record SuiteStatements(CppScenario test) {
    * @param available the mocks that may replace fakes
    */
   Text text(Set<String> watched, boolean early, Map<String, CppMock> available) {
+    if (test.exitCode.isPresent()) {
+      return exiting(test.exitCode.get());
+    }
     List<CppCheck> result = resultChecks();
     List<CppCheck> state =
         test.plan.parts(test.state, watched, early).stream()
@@ -94,10 +97,7 @@ record SuiteStatements(CppScenario test) {
         compares = after.addAll(CheckStatements.of(test.changes.unchanged()));
       }
     }
-    List<String> comments = new ArrayList<>(test.emitted.comments());
-    if (PrivateInputs.usedBy(test.emitted.inputs(), test.context.source())) {
-      comments.add("Private access: public calls may never lead to this state.");
-    }
+    List<String> comments = comments();
     if (!compares && state.isEmpty()) {
       comments.add(excuse(!stubs.isEmpty()));
     }
@@ -160,6 +160,33 @@ record SuiteStatements(CppScenario test) {
     lines.addAll(0, test.inputs());
     return new Text(
         InlinedStrings.of(lines, test.objects.constantStrings()), comments, mocks.types.keySet());
+  }
+
+  private List<String> comments() {
+    List<String> comments = new ArrayList<>(test.emitted.comments());
+    if (PrivateInputs.usedBy(test.emitted.inputs(), test.context.source())) {
+      comments.add("Private access: public calls may never lead to this state.");
+    }
+    return comments;
+  }
+
+  /** Makes all calls in a child process, and checks only its exit code. */
+  private Text exiting(int code) {
+    List<Statement> calls = test.setUp(List.of(), (_, _) -> Optional.empty());
+    calls.addAll(call(List.of(), false, false));
+    List<Statement> lines = new ArrayList<>();
+    test.context.stubs().forEach(it -> lines.addAll(test.plan(it, false)));
+    if (!lines.isEmpty() || test.doubles().anyMatch(CppDoubles.CALLBACKS::equals)) {
+      lines.addFirst(CppScenario.STUBS);
+    }
+    lines.addAll(test.played.reads());
+    lines.add(Statement.line("FARKAS_UNTIL_EXIT"));
+    lines.add(new Block(calls));
+    lines.add(
+        new Check(
+            "EXPECT_EQ", Expression.texts(List.of("farkas_exit_code", Integer.toString(code)))));
+    lines.addAll(0, test.inputs());
+    return new Text(InlinedStrings.of(lines, test.objects.constantStrings()), comments(), Set.of());
   }
 
   private Optional<Statement> checked(String name, Expression call) {
