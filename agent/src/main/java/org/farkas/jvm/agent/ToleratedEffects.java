@@ -51,7 +51,10 @@ final class ToleratedEffects {
         };
     if (counts) {
       SEEN.add(
-          initialiser.map(it -> "the static initialiser of " + it.getClassName()).orElse("a logger")
+          initialiser
+                  .filter(_ -> ofLogger.isEmpty())
+                  .map(it -> "the static initialiser of " + it.getClassName())
+                  .orElse("a logger")
               + " "
               + reason);
     }
