@@ -46,6 +46,14 @@ class QueuedFileTest {
     assertThat(work(queue.add(1, 0), Rank.COMPILING, 100_000)).isTrue();
   }
 
+  @Test
+  void aDetailGetsLittleTimeButSomeEvenWhenTheRunIsLate() {
+    QueuedFile file = queue.add(1, 0);
+    assertThat(file.forDetail().orElseThrow().remainingMillis()).isBetween(10_000L, 20_000L);
+    work(file, Rank.SWEEP, 2_000_000);
+    assertThat(file.forDetail().orElseThrow().remainingMillis()).isEqualTo(500);
+  }
+
   private boolean work(QueuedFile file, Rank rank, long millis) {
     return file.call(
         rank,
