@@ -170,6 +170,8 @@ public record JavaSuite(
     return Stream.concat(
             Stream.of(
                 "-ea",
+                // JDK 17 fails to read the control groups of the sandbox.
+                "-XX:-UseContainerSupport",
                 QUICK_START,
                 "-Djava.awt.headless=true",
                 "-Duser.home=" + folder,
