@@ -55,19 +55,20 @@ final class HelperSource {
     return """
     /** Implements an interface with the methods of an object. Other methods return null or zero. */
     @SuppressWarnings("unchecked")
-    private static <T> T fake(Class<? super T> type, final Object methods) {
+    private static <T> T fake(Class<? super T> type, Object methods) {
+      final Object target = methods;
       %1$s handler = new %1$s() {
         @Override
         public Object invoke(Object proxy, %2$s called, Object[] arguments) throws Throwable {
           if (called.getDeclaringClass() == Object.class) {
-            return arguments == null ? called.invoke(methods) : proxy == arguments[0];
+            return arguments == null ? called.invoke(target) : proxy == arguments[0];
           }
-          for (%2$s own : methods.getClass().getDeclaredMethods()) {
+          for (%2$s own : target.getClass().getDeclaredMethods()) {
             if (overrides(own, called)) {
               own.setAccessible(true);
               try {
-                Object result = own.invoke(methods, arguments);
-                return result == methods ? proxy : result;
+                Object result = own.invoke(target, arguments);
+                return result == target ? proxy : result;
               } catch (%3$s e) {
                 throw e.getCause();
               }
