@@ -18,9 +18,10 @@ import org.jspecify.annotations.NullMarked;
  * Scores what Farkas delivered for the source files of a Java project.
  *
  * @param out the output folder of {@code farkas generate}
+ * @param java runs the suites
  */
 @NullMarked
-public record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
+public record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out, Path java) {
   private static final Duration STEP_LIMIT = Duration.ofSeconds(20);
   private static final int MUTANTS_PER_CLASS = 50;
 
@@ -45,7 +46,7 @@ public record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
       suites.addAll(JavaSuite.sources(out, name));
     }
 
-    JavaSuite suite = new JavaSuite(tools, classes, classPath, scratch.resolve("suite"));
+    JavaSuite suite = new JavaSuite(tools, classes, classPath, scratch.resolve("suite"), java);
     JavaSuite.Outcome outcome = suite.test(suites, STEP_LIMIT);
     outcome.failure().ifPresent(remarks::add);
     boolean passes = outcome.failure().isEmpty();

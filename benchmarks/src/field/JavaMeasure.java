@@ -52,7 +52,10 @@ final class JavaMeasure implements Measure {
     Path folder = scratch.toAbsolutePath();
     JavaFileCheck check =
         new JavaFileCheck(
-            JavaTools.fetch(checkout), prepared.testClassPath(), folder.resolve("out"));
+            JavaTools.fetch(checkout),
+            prepared.testClassPath(),
+            folder.resolve("out"),
+            JavaSuite.OWN_JAVA);
     Command run =
         generator.generate(
             folder, GENERATE_LIMIT, arguments(prepared, chosen.values(), folder), check.out());

@@ -23,10 +23,11 @@ import org.jspecify.annotations.NullMarked;
 public record JavaSuite(
     JavaTools tools, ClassFiles subject, List<Path> libraries, Path folder, Path java) {
   private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
+  static final Path OWN_JAVA = BIN.resolve("java");
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
   public JavaSuite(JavaTools tools, ClassFiles subject, List<Path> libraries, Path folder) {
-    this(tools, subject, libraries, folder, BIN.resolve("java"));
+    this(tools, subject, libraries, folder, OWN_JAVA);
   }
 
   /**

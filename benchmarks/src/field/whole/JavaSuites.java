@@ -79,7 +79,8 @@ final class JavaSuites {
     for (Map.Entry<String, ClassFiles> each : compiled.entrySet()) {
       branches.put(each.getKey(), each.getValue().branchCount());
     }
-    JavaFileCheck check = new JavaFileCheck(tools, sources.project().testClassPath(), out);
+    JavaFileCheck check =
+        new JavaFileCheck(tools, sources.project().testClassPath(), out, BUILD_JAVA);
     Share killed = Share.NONE;
     for (String file : MutantSample.files(branches)) {
       Score score =
