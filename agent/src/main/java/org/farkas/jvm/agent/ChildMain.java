@@ -114,7 +114,7 @@ public final class ChildMain {
           Runtime.getRuntime().halt(THREADS_EXIT_CODE);
         }
         if (request instanceof Variation variation) {
-          Wire.send(out, varied.of(variation.request()));
+          Wire.send(out, varied.of(variation.request(), variation.millis()));
           continue;
         }
         watchdog.toggle();

@@ -193,7 +193,7 @@ public final class Messages {
       List<String> staticWrites,
       List<FakeCalls> fakeCalls,
       String printed,
-      List<String> toleratedEffects,
+      List<SideEffect> toleratedEffects,
       long ticks) {
 
     /** A run of which nothing is known but its end. */

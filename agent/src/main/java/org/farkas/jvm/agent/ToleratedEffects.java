@@ -1,9 +1,9 @@
 package org.farkas.jvm.agent;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ final class ToleratedEffects {
           "(ch\\.qos\\.logback|org\\.(slf4j|apache\\.(log4j|(commons\\.)?logging)))\\..*");
   private static final StackWalker STACK =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-  private static final Set<String> SEEN = new TreeSet<>();
+  private static final Set<SideEffect> SEEN = new LinkedHashSet<>();
 
   private ToleratedEffects() {}
 
@@ -51,18 +51,18 @@ final class ToleratedEffects {
         };
     if (counts) {
       SEEN.add(
-          initialiser
+          new SideEffect(
+              initialiser
                   .filter(_ -> ofLogger.isEmpty())
                   .map(it -> "the static initialiser of " + it.getClassName())
-                  .orElse("a logger")
-              + " "
-              + reason);
+                  .orElse("a logger"),
+              reason));
     }
   }
 
-  /** Those since the last call, each as a clause. */
-  static synchronized List<String> take() {
-    List<String> all = List.copyOf(SEEN);
+  /** Those since the last call. */
+  static synchronized List<SideEffect> take() {
+    List<SideEffect> all = List.copyOf(SEEN);
     SEEN.clear();
     return all;
   }

@@ -8,9 +8,11 @@ import org.jspecify.annotations.NullMarked;
  * Asks a child with a patched JDK for a {@link Messages.Run} or {@link Messages.RunTest}. If that
  * reads the clock, the default locale, the default time zone or a random source, it is repeated
  * with many values of them.
+ *
+ * @param millis how long the repetitions may take, beyond the few with extreme values
  */
 @NullMarked
-public record Variation(Record request) {
+public record Variation(Record request, long millis) {
   /**
    * The answer. The parts of a run are numbered: 0 for its regular calls, then its observers.
    *

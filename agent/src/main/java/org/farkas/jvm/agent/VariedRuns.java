@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class VariedRuns {
-  /** A longer run is not swept; its decisions are taken to be unsteady. */
+  /** A longer run is not swept. Without a whole sweep, its decisions are taken to be unsteady. */
   private static final long MAX_TICKS_TO_SWEEP = 100_000;
 
   private final SubjectLoader loader;
@@ -53,7 +53,7 @@ final class VariedRuns {
     this.runs = runs;
   }
 
-  Variation.Outcome of(Record request) throws IOException {
+  Variation.Outcome of(Record request, long millis) throws IOException {
     Run plain = run(request, null, loader);
     Set<Source> statics = AmbientReads.readByInitialisers();
     boolean jdkStatics = statics.remove(Source.JDK_DATA);
@@ -72,10 +72,10 @@ final class VariedRuns {
       varied.forEach(each -> read.addAll(each.read()));
       if (read.contains(Source.CLOCK) || read.contains(Source.RANDOM)) {
         BitSet compared = differing(varied, Decisions.Part::operands);
-        if (plain.result().ticks() > MAX_TICKS_TO_SWEEP) {
+        if (!compared.isEmpty()
+            && (plain.result().ticks() > MAX_TICKS_TO_SWEEP
+                || !sweep(request, plain, varied, millis))) {
           unsteady.or(compared);
-        } else if (!compared.isEmpty()) {
-          sweep(request, plain, varied);
         }
         unsteady.or(differing(varied, Decisions.Part::path));
       }
@@ -87,13 +87,22 @@ final class VariedRuns {
         jdkStatics);
   }
 
-  /** Adds the runs that differ from the first in something that all runs so far have in common. */
-  private void sweep(Record request, Run plain, List<Run> varied) {
+  /**
+   * Adds the runs that differ from the first in something that all runs so far have in common.
+   * Returns false as soon as it is clear that the time will not suffice.
+   */
+  private boolean sweep(Record request, Run plain, List<Run> varied, long millis) {
+    long start = System.nanoTime();
     sweep = sweep.isEmpty() ? Variant.sweep() : sweep;
     Run first = varied.getFirst();
     BitSet known = new BitSet();
     varied.forEach(each -> known.or(differences(first, each)));
     for (int i = 0; i < sweep.size() && endAlike(plain, varied); i++) {
+      long usedMillis = (System.nanoTime() - start) / 1_000_000;
+      // The first runs are slower, so they get a larger part of the time.
+      if (usedMillis > millis / 4 + millis * 3 / 4 * i / sweep.size()) {
+        return false;
+      }
       Run run = run(request, sweep.get(i), loader);
       BitSet found = differences(first, run);
       found.andNot(known);
@@ -102,6 +111,7 @@ final class VariedRuns {
         varied.add(run);
       }
     }
+    return true;
   }
 
   /** Numbers each probe, fault, snapshot and path, and the exception's message. */

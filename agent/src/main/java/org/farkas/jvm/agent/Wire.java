@@ -50,7 +50,8 @@ public final class Wire {
           AnswerKey.class,
           Messages.Halted.class,
           Variation.class,
-          Variation.Outcome.class);
+          Variation.Outcome.class,
+          SideEffect.class);
 
   private static final RecordComponent[][] COMPONENTS = new RecordComponent[TYPES.size()][];
   private static final Constructor<?>[] CONSTRUCTORS = new Constructor<?>[TYPES.size()];

@@ -50,6 +50,11 @@ final class ClassRun {
 
   final Deductions deductions = new Deductions();
 
+  /** A revision does not try the same sources again. */
+  private Suite tried = Suite.EMPTY;
+
+  private Budget trials = Budget.ofMillis(Long.MAX_VALUE);
+
   /**
    * A finished class.
    *
@@ -140,7 +145,7 @@ final class ClassRun {
    */
   Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, QueuedFile time) {
     ClassFiles files = committed();
-    KeptClass kept = new KeptClass(subject.catalog(), subject.trial(), files, project, user::note);
+
     int byTargets = subject.goals().targets().cardinality() / TARGETS_PER_METHOD;
     long share =
         project.totalMillis().isPresent()
@@ -148,6 +153,13 @@ final class ClassRun {
             : ProjectQueue.MILLIS_PER_FUNCTION
                 * Math.max(entry.methods(), byTargets)
                 * (project.deterministic() ? 1 : project.cores());
+    // What committed tests earn must not depend on the time that is left.
+    if (files.sources().isEmpty()) {
+      trials = time.forChecks(share + (time.isBehind() ? share / 4 : share));
+    }
+    KeptClass kept =
+        new KeptClass(
+            subject.catalog(), subject.trial().within(trials), files, project, user::note);
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }
@@ -191,7 +203,13 @@ final class ClassRun {
 
   /** Writes the results of a suite again with the {@link #deductions}. It does not search. */
   ModuleReport revise(OpenClass subject, ClassFiles files, String fingerprint, Budget whole) {
-    KeptClass kept = new KeptClass(subject.catalog(), subject.trial(), files, project, _ -> {});
+    KeptClass kept =
+        new KeptClass(
+            subject.catalog(),
+            subject.trial().within(trials).knowing(tried),
+            files,
+            project,
+            _ -> {});
     deductions.applyTo(kept.drop(deductions.dropped()));
     ClassFiles own = ClassFiles.in(folder, entry.name());
     ClassSubject revised =
@@ -221,6 +239,7 @@ final class ClassRun {
       KeptClass kept,
       ClassFiles files,
       String fingerprint) {
+    tried = kept.latestTrial();
     String suite =
         StoredClass.tests(folder).keySet().stream()
             .filter(each -> !each.endsWith(Suite.FINDINGS_SUFFIX + ".java"))

@@ -198,6 +198,7 @@ final class ClassSubject implements Subject, JobOptions {
       SuiteBuilder builder =
           new SuiteBuilder(subject.catalog(), goals, launcher, options.assertsAllCalls())
               .adding(additions)
+              .checkingWithin(committed.map(it -> it.tests().trialBudget()).orElse(unit.whole()))
               .testingAccessors(subject.mutants().isPresent());
       long millis =
           Math.max(

@@ -7,8 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.job.UserInterface;
+import org.farkas.jvm.agent.SideEffect;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.trial.ModuleTrial;
 import org.farkas.jvm.trial.Suite;
@@ -19,10 +21,10 @@ import org.jspecify.annotations.NullMarked;
 final class FinalTrial {
   private FinalTrial() {}
 
-  /** Returns, if suites are to be installed, what each would do outside the sandbox. */
-  static Map<String, Set<String>> run(
+  /** Returns, for the modules that need it, what each suite would do outside the sandbox. */
+  static Map<String, Set<SideEffect>> run(
       List<? extends DeliveredClass> classes,
-      JavaOptions options,
+      Predicate<DeliveredClass> needsEffects,
       UserInterface user,
       Budget whole) {
     Map<List<Object>, List<DeliveredClass>> modules = new LinkedHashMap<>();
@@ -35,7 +37,7 @@ final class FinalTrial {
             .add(each);
       }
     }
-    Map<String, Set<String>> effects = new HashMap<>();
+    Map<String, Set<SideEffect>> effects = new HashMap<>();
     for (List<DeliveredClass> module : modules.values()) {
       user.status("", "running all suites together");
       OpenClass latest =
@@ -55,7 +57,7 @@ final class FinalTrial {
         break;
       }
       module.forEach(it -> it.confirm(trial));
-      effects.putAll(options.install() ? trial.effects() : Map.of());
+      effects.putAll(module.stream().anyMatch(needsEffects) ? trial.effects() : Map.of());
     }
     return effects;
   }

@@ -24,6 +24,7 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.SuitePolicy;
+import org.farkas.jvm.agent.SideEffect;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.JUnit;
@@ -49,6 +50,7 @@ final class Installation {
   /** By reason, the classes whose suites are not installed. */
   private final Map<String, List<String>> refused = new LinkedHashMap<>();
 
+  private final WithheldSuites withheld = new WithheldSuites();
   private final boolean acceptsSome;
   private final List<DiagnosticException> errors = new ArrayList<>();
   private boolean incomplete;
@@ -89,6 +91,11 @@ final class Installation {
     return build.format().fixes().isEmpty() ? 1 : 2;
   }
 
+  /** Whether its effects decide if a suite is installed. */
+  boolean needsEffects(DeliveredClass each) {
+    return !options.allowsEffects() && !withoutJunit.containsKey(folder(each).module());
+  }
+
   private void checkJunit(BuiltModule module, JavaCode.Entry any) {
     JUnit framework = any.platform(options.framework()).junit();
     List<String> missing =
@@ -113,7 +120,7 @@ final class Installation {
    */
   void run(
       List<? extends DeliveredClass> classes,
-      Map<String, Set<String>> effects,
+      Map<String, Set<SideEffect>> effects,
       List<ModuleReport.Change> orphans,
       Budget whole) {
     if (whole.cancelled()) {
@@ -127,7 +134,14 @@ final class Installation {
       for (DeliveredClass each : installable) {
         StagedSuite suite = new StagedSuite(each, folder(each));
         findings |= !each.files().text(true).tests().isEmpty();
-        obstacle(suite, effects.getOrDefault(suite.className, Set.of()))
+        if (effects.containsKey(suite.className)
+            && !options.allowsEffects()
+            && !hasChanged(suite)) {
+          withheld.add(suite.className, effects.get(suite.className));
+          incomplete |= each.changes().isEmpty();
+          continue;
+        }
+        obstacle(suite)
             .ifPresentOrElse(
                 why -> refuse(suite, "not installed, because " + why), () -> suites.add(suite));
       }
@@ -198,15 +212,15 @@ final class Installation {
     }
   }
 
-  private Optional<String> obstacle(StagedSuite suite, Set<String> effects) {
-    if (!acceptsSome && !suite.owner.changes().isEmpty()) {
+  private boolean hasChanged(StagedSuite suite) {
+    return !acceptsSome && !suite.owner.changes().isEmpty();
+  }
+
+  private Optional<String> obstacle(StagedSuite suite) {
+    if (hasChanged(suite)) {
       return Optional.of("its behaviour has changed");
     }
-    if (!effects.isEmpty() && !options.allowsEffects()) {
-      return Optional.of(
-          String.join(", and ", effects)
-              + ". Your build has no sandbox; if that is safe, pass --allow-effects");
-    }
+
     return suite
         .text()
         .flatMap(
@@ -261,6 +275,7 @@ final class Installation {
                     added,
                     replaced,
                     counts.getOrDefault(TestFolder.Effect.UNCHANGED, 0)));
+    withheld.lines().forEach(each -> lines.add("  " + each));
     refused.forEach((why, classes) -> lines.add("  " + Suggestions.listing(classes) + ": " + why));
     remarks.forEach(each -> lines.add("  " + each));
     if (findings) {

@@ -152,7 +152,10 @@ public final class JavaJob {
         .ifPresent(
             it ->
                 it.run(
-                    delivered, FinalTrial.run(delivered, options, user, whole), List.of(), whole));
+                    delivered,
+                    FinalTrial.run(delivered, it::needsEffects, user, whole),
+                    List.of(),
+                    whole));
     return outcome;
   }
 }

@@ -39,6 +39,7 @@ import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.job.queue.Rank;
+import org.farkas.jvm.agent.SideEffect;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Untested;
@@ -189,7 +190,12 @@ final class JavaProject implements Project {
                                     whole)))
             .toList();
     List<ProjectClass> classes = all.stream().flatMap(Optional::stream).toList();
-    Map<String, Set<String>> effects = FinalTrial.run(classes, options, user, whole);
+    Map<String, Set<SideEffect>> effects =
+        FinalTrial.run(
+            classes,
+            each -> installation.filter(it -> it.needsEffects(each)).isPresent(),
+            user,
+            whole);
     if (installation.isPresent()) {
       installation.get().run(classes, effects, orphanedTests(), whole);
     } else if (options.install()) {

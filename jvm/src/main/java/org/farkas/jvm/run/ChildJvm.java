@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.jvm.agent.ChildMain;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChildJvm implements AutoCloseable {
   /** The last resort against a JVM that hangs so that its own watchdog cannot end it. */
   private static final long MAX_SILENCE_NANOS = 120_000_000_000L;
+
+  /** Enough to repeat a simple test with all values of the clock, even after its budget. */
+  private static final long MIN_VARIATION_MILLIS = 300;
 
   private static final int KILLED = 128 + 9;
 
@@ -176,17 +180,22 @@ public final class ChildJvm implements AutoCloseable {
   /**
    * Runs a request, and again with other values of the clock, the defaults and the random sources
    * that it reads. Only in the western environments.
+   *
+   * @param budget for a whole suite; one request takes a quarter of what is left
    */
-  public Variation.Outcome vary(Record request) {
+  public Variation.Outcome vary(Record request, Budget budget) {
     prepare();
+    long millis = Math.max(MIN_VARIATION_MILLIS, budget.remainingMillis() / 4);
     try {
       return connection.ask(
-          new Messages.Batch(List.of(new Variation(request))), Variation.Outcome.class);
+          new Messages.Batch(List.of(new Variation(request, millis))), Variation.Outcome.class);
     } catch (IOException _) {
       int code = exitCode();
       DebugLog.log("a varied run has ended JVM %d with %d", connection.process.pid(), code);
       restart();
-      return code == ChildMain.THREADS_EXIT_CODE ? vary(request) : Variation.Outcome.of(lost(code));
+      return code == ChildMain.THREADS_EXIT_CODE
+          ? vary(request, budget)
+          : Variation.Outcome.of(lost(code));
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Variation;
@@ -158,13 +159,13 @@ final class RegressionOracle {
    * The tests that end in the same way whatever they read of the clock, the defaults and the random
    * sources, without the assertions that depend on these.
    */
-  List<TestCase> invariant(List<TestCase> tests, ChildJvm jvm) {
+  List<TestCase> invariant(List<TestCase> tests, ChildJvm jvm, Budget budget) {
     return tests.stream()
         .flatMap(
             test ->
                 test.run().crashes()
                     ? Stream.of(test)
-                    : invariant(test, jvm.vary(test.request(fuel))).stream())
+                    : invariant(test, jvm.vary(test.request(fuel), budget)).stream())
         .toList();
   }
 

@@ -2,9 +2,6 @@ package org.farkas.jvm.suite;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -12,25 +9,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
-import org.farkas.base.DebugLog;
-import org.farkas.base.DiagnosticException;
 import org.farkas.evolve.Evaluation;
-import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.Strengthening;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.SuitableStrings;
-import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
-import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.search.Candidate;
@@ -38,37 +28,28 @@ import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.trial.Javac;
-import org.farkas.jvm.trial.JdkSpecificLines;
 import org.farkas.jvm.trial.JunitTrial;
-import org.farkas.jvm.trial.ProjectJdkValues;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.jvm.trial.UnshownFaults;
 import org.farkas.schedule.OptionalStep;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Takes the tests of a search to a suite that compiles and passes. */
 @NullMarked
 public final class SuiteBuilder {
-  /** After this many trials, a test with a failing assertion is dropped whole. */
-  private static final int LENIENT_TRIALS = 4;
 
   private final Catalog catalog;
   private final Goals goals;
   private final Launcher launcher;
   private final boolean allCalls;
   private final ParameterNames parameters;
-  private final ProjectJdkValues jdkValues = new ProjectJdkValues();
+
   private final List<String> notes = new ArrayList<>();
   private final Map<String, Additions.Origin> origins = new HashMap<>();
   private final IdentityHashMap<Candidate, String> replacing = new IdentityHashMap<>();
 
-  /** The rows of tables that have failed, which are tried one by one. */
-  private final Set<Candidate> alone = Collections.newSetFromMap(new IdentityHashMap<>());
-
   private Additions additions = Additions.NONE;
-  private String infix = "";
+  private Budget checks = Budget.ofMillis(Long.MAX_VALUE);
   private boolean accessorTests;
   private boolean trivial;
 
@@ -87,9 +68,9 @@ public final class SuiteBuilder {
     return this;
   }
 
-  /** Adds a word to the names of the test classes, to keep them apart from the project's own. */
-  SuiteBuilder naming(String word) {
-    infix = word;
+  /** Limits the repetitions of the oracle and of the trials. */
+  public SuiteBuilder checkingWithin(Budget budget) {
+    checks = budget;
     return this;
   }
 
@@ -141,7 +122,7 @@ public final class SuiteBuilder {
           some -> {
             List<TestCase> repeated = oracle.stable(some, jvm, true);
             return oracle.invariant(
-                east == null ? repeated : oracle.stable(repeated, east, false), west);
+                east == null ? repeated : oracle.stable(repeated, east, false), west, checks);
           };
       Shrinker.Tools tools =
           new Shrinker.Tools(
@@ -170,15 +151,29 @@ public final class SuiteBuilder {
                                   plain, archive, search, oracle, tools, jvm, how, stable)))
               .orElse(plain);
     }
+    TestRepair repair =
+        new TestRepair(
+            catalog,
+            new JunitTrial(catalog.unit(), goals, launcher).within(checks),
+            "",
+            additions.apart());
     Suite suite =
         triedWithFallback(
             Stream.concat(again.stream(), allowed(tests).stream()).toList(),
             allowed(plain),
-            oracle.staticWrites());
+            some -> repair.tried(some, oracle.staticWrites()));
+    notes.addAll(repair.notes);
+    repair.rows.forEach((title, rows) -> origins.put(title, origin(rows)));
     if (goals.exceptions() && !goals.isGap()) {
       UnshownFaults.note(catalog.unit().goals(), suite).ifPresent(notes::add);
     }
     return suite;
+  }
+
+  private Additions.Origin origin(List<Candidate> rows) {
+    return new Additions.Origin(
+        rows.stream().map(Candidate::sequence).toList(),
+        rows.stream().flatMap(it -> Stream.ofNullable(replacing.get(it))).findFirst());
   }
 
   private List<TestCase> recordedAgain(
@@ -272,19 +267,19 @@ public final class SuiteBuilder {
    * the new test is not stable, or because it fails in the trial.
    */
   private Suite triedWithFallback(
-      List<TestCase> tests, List<TestCase> plain, Collection<String> staticWrites) {
+      List<TestCase> tests, List<TestCase> plain, Function<List<TestCase>, Suite> trial) {
     List<TestCase> kept = new ArrayList<>(tests);
     List<TestCase> replaced = new ArrayList<>(plain);
     replaced.removeAll(tests);
     kept.addAll(needed(replaced, tests.stream().filter(each -> !each.fault()).map(this::covered)));
     replaced.removeAll(kept);
-    Suite suite = tried(kept, staticWrites);
+    Suite suite = trial.apply(kept);
     Stream<BitSet> confirmed =
         suite.tests().stream().filter(each -> !each.showsFault()).map(Suite.Test::covered);
     BitSet calls = new BitSet();
     calls.set(catalog.unit().goals().size(), goals.size());
     return kept.addAll(needed(replaced, Stream.concat(confirmed, Stream.of(calls))))
-        ? tried(kept, staticWrites)
+        ? trial.apply(kept)
         : suite;
   }
 
@@ -302,160 +297,5 @@ public final class SuiteBuilder {
         .steps()
         .forEach(it -> goals.ofCall(it.operation()).ifPresent(covered::set));
     return covered;
-  }
-
-  private int line(TestCase test) {
-    return catalog
-        .entryPoints()
-        .body(test.last().operation())
-        .filter(each -> !each.lines().isEmpty())
-        .map(each -> each.lines().first())
-        .orElse(Integer.MAX_VALUE);
-  }
-
-  /** Each round splits a table, or weakens or drops a test, so the rounds end. */
-  Suite tried(List<TestCase> tests, Collection<String> staticWrites) {
-    tests.sort(Comparator.comparingInt(this::line));
-    if (!launcher.platform().settings().allowsLambdas()) {
-      // Java 7 infers fewer type arguments than the compiler of this trial.
-      tests.replaceAll(it -> it.fault() ? it : it.withRawTypes());
-    }
-    JunitTrial trial = new JunitTrial(catalog.unit(), goals, launcher);
-    boolean tables =
-        launcher.platform().junit() != JUnit.JUNIT4
-            && catalog.unit().classPath().entryOf(JUnit.CSV_SOURCE).isPresent();
-    for (int runs = 0; ; ) {
-      Map<String, TestClassSource> classes = new TreeMap<>();
-      for (List<TestCase> part :
-          tests.stream().collect(Collectors.groupingBy(TestCase::fault)).values()) {
-        TestClassSource source =
-            new TestClassSource(
-                catalog,
-                infix,
-                parameters,
-                TestTable.of(part, it -> tables && !alone.contains(it.run())),
-                staticWrites,
-                launcher.platform(),
-                additions.apart());
-        classes.put(source.path(), source);
-      }
-      Map<String, String> sources = new TreeMap<>();
-      classes.forEach((path, source) -> sources.put(path, text(source)));
-      Suite suite = trial.ofNew(sources);
-      DebugLog.log("suite trial of %d tests; compile errors: %s", tests.size(), suite.problems());
-      List<Suite.Test> failing =
-          suite.tests().stream().filter(it -> it.failed() && !capturesOutput(it, classes)).toList();
-      if (suite.problems().isEmpty() && failing.isEmpty()) {
-        for (Suite.Test each : suite.tests()) {
-          List<Candidate> rows =
-              Objects.requireNonNull(classes.get(each.path()))
-                  .named(each.method())
-                  .orElseThrow()
-                  .rows()
-                  .stream()
-                  .map(TestCase::run)
-                  .toList();
-          origins.put(
-              each.title(),
-              new Additions.Origin(
-                  rows.stream().map(Candidate::sequence).toList(),
-                  rows.stream().flatMap(it -> Stream.ofNullable(replacing.get(it))).findFirst()));
-        }
-        return suite;
-      }
-      suite
-          .problems()
-          .forEach(
-              each ->
-                  refused(
-                      each,
-                      Optional.ofNullable(classes.get(each.path()))
-                          .flatMap(source -> source.at(each.line())),
-                      tests));
-      runs += suite.problems().isEmpty() ? 1 : 0;
-      for (Suite.Test each : failing) {
-        failed(
-            each, Objects.requireNonNull(classes.get(each.path())), tests, runs <= LENIENT_TRIALS);
-      }
-    }
-  }
-
-  /** The sandbox refuses {@code System.setOut}, so such a test of a difference is only compiled. */
-  private static boolean capturesOutput(Suite.Test run, Map<String, TestClassSource> classes) {
-    return run.result().detail().equals(StopReasons.SETTINGS)
-        && Objects.requireNonNull(classes.get(run.path()))
-            .named(run.method())
-            .orElseThrow()
-            .first()
-            .checks()
-            .stream()
-            .anyMatch(it -> it.moment() == Check.Moment.OUTPUT);
-  }
-
-  private String text(TestClassSource source) {
-    return JdkSpecificLines.marked(
-        source.text(),
-        line ->
-            source
-                .at(line)
-                .map(TestClassSource.Origin::check)
-                .filter(jdkValues::isReplaced)
-                .isPresent(),
-        launcher.platform().jdk().release());
-  }
-
-  private void refused(
-      Javac.Problem problem, Optional<TestClassSource.Origin> origin, List<TestCase> tests) {
-    TestCase test =
-        origin
-            .orElseThrow(
-                () ->
-                    DiagnosticException.internal(
-                        "suite-not-compilable",
-                        "the generated suite does not compile: " + problem.message()))
-            .test();
-    Check check = origin.get().check();
-    if (check != null) {
-      replace(tests, test, test.without(check));
-    } else if (test.fault()
-        && test.run().thrown().filter(it -> it.type().endsWith("ClassCastException")).isPresent()) {
-      replace(tests, test, null); // the test itself has put a wrong element into a container
-    } else if (replace(tests, test, test.erased() ? null : test.withRawTypes()) && test.erased()) {
-      notes.add(
-          "a test of %s is left out, because it does not compile: %s"
-              .formatted(test.last().operation(), problem.message()));
-    }
-  }
-
-  private void failed(
-      Suite.Test run, TestClassSource source, List<TestCase> tests, boolean lenient) {
-    TestTable table = source.named(run.method()).orElseThrow();
-    table.rows().forEach(it -> alone.add(it.run()));
-    if (!table.isSingle()) {
-      return;
-    }
-    TestCase test = table.first();
-    Optional<Check> check = run.line().flatMap(source::at).map(TestClassSource.Origin::check);
-    Optional<Check> replacement =
-        check.flatMap(old -> run.onProjectJdk().flatMap(each -> jdkValues.replacement(old, each)));
-    if (replacement.isPresent()) {
-      List<Check> checks = new ArrayList<>(test.checks());
-      checks.set(checks.indexOf(check.orElseThrow()), replacement.get());
-      replace(tests, test, test.with(test.sequence(), checks));
-      return;
-    }
-    check = check.filter(_ -> lenient);
-    DebugLog.log(
-        "%s %s: %s",
-        run.method(), check.isPresent() ? "loses an assertion" : "is left out", run.failure());
-    replace(tests, test, check.map(test::without).orElse(null));
-  }
-
-  private static boolean replace(List<TestCase> tests, TestCase old, @Nullable TestCase other) {
-    int index = tests.indexOf(old);
-    if (index >= 0) {
-      var _ = other == null ? tests.remove(index) : tests.set(index, other);
-    }
-    return index >= 0;
   }
 }

@@ -147,9 +147,9 @@ record TestCase(
   }
 
   /** The exceptions that its statements declare, except the one in {@code assertThrows}. */
-  Stream<Class<?>> declaredExceptions() {
+  Stream<Class<?>> declaredExceptions(boolean lambdas) {
     return written().steps().stream()
-        .filter(step -> step.id() != last().id() || run.thrown().isEmpty())
+        .filter(step -> step.id() != last().id() || run.thrown().isEmpty() || !lambdas)
         .flatMap(
             step ->
                 View.of(step).isEmpty() || View.FUTURE_VALUE.is(step) || View.FILE_TEXT.is(step)

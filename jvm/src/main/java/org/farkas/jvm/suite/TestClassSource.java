@@ -328,7 +328,7 @@ final class TestClassSource {
             + "("
             + body.parameters(table)
             + ")"
-            + throwsClause(test.declaredExceptions())
+            + throwsClause(test.declaredExceptions(context.lambdas()))
             + " {",
         origin);
     if (test.fault()) {

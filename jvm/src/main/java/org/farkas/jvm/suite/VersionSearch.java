@@ -39,6 +39,7 @@ import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.suite.VersionOracle.Example;
 import org.farkas.jvm.suite.VersionOracle.Failure;
 import org.farkas.jvm.suite.VersionOracle.Kind;
+import org.farkas.jvm.trial.JunitTrial;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
@@ -300,7 +301,7 @@ public final class VersionSearch implements AutoCloseable {
             .toList();
     try (ChildJvm other = before.launcher().forCandidates(Environment.REHASHED)) {
       current.reload();
-      return oracle.invariant(oracle.stable(failing, old, true), other).stream()
+      return oracle.invariant(oracle.stable(failing, old, true), other, whole).stream()
           .findFirst()
           .map(it -> checks.failures(it, CONFIRMING_FUEL).get(kind));
     }
@@ -311,14 +312,16 @@ public final class VersionSearch implements AutoCloseable {
    * has a test.
    */
   public Map<Example, String> write(BiConsumer<String, String> files) {
-    SuiteBuilder builder =
-        new SuiteBuilder(before.catalog(), before.goals(), before.launcher(), false)
-            .naming("Diff")
-            .adding(new Additions(Map.of(), _ -> false, true));
+    TestRepair repair =
+        new TestRepair(
+            before.catalog(),
+            new JunitTrial(before.catalog().unit(), before.goals(), before.launcher()),
+            "Diff",
+            true);
     Suite suite =
         failures.isEmpty()
             ? Suite.EMPTY
-            : builder.tried(
+            : repair.tried(
                 failures.stream()
                     .map(Failure::test)
                     .collect(Collectors.toCollection(ArrayList::new)),
@@ -326,7 +329,10 @@ public final class VersionSearch implements AutoCloseable {
     suite.sources().forEach(files);
     Map<Example, String> paths = new HashMap<>();
     for (Suite.Test test : suite.tests()) {
-      List<Sequence> rows = Objects.requireNonNull(builder.origins().get(test.title())).rows();
+      List<Sequence> rows =
+          Objects.requireNonNull(repair.rows.get(test.title())).stream()
+              .map(Candidate::sequence)
+              .toList();
       failures.stream()
           .filter(it -> rows.contains(it.test().run().sequence()))
           .forEach(it -> paths.put(it.example(), test.path()));

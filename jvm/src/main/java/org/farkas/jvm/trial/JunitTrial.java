@@ -34,17 +34,37 @@ import org.objectweb.asm.tree.ClassNode;
  * classes in two JVMs, with opposite orders and different time zones, locales and clocks. The
  * second one varies what a test reads of these. If the project has another JDK, the first JVM is of
  * that one.
+ *
+ * @param budget for the repetitions with other clocks; every test runs in both JVMs even after it
+ * @param known the result for sources that this command has tried already
  */
 @NullMarked
-public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
+public record JunitTrial(
+    ClassUnit unit, Goals goals, Launcher launcher, Budget budget, Suite known) {
   private static final long FUEL = 200_000_000;
   private static final String TEST =
       "org/junit/(\\w+/)*((Parameterized|Repeated)?Test|TestFactory)";
   private static final Comparator<Messages.RunTest> FINDINGS_LAST =
       Comparator.comparing(each -> each.className().endsWith(Suite.FINDINGS_SUFFIX));
 
+  /** A trial without a time limit. */
+  public JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
+    this(unit, goals, launcher, Budget.ofMillis(Long.MAX_VALUE), Suite.EMPTY);
+  }
+
+  public JunitTrial within(Budget limit) {
+    return new JunitTrial(unit, goals, launcher, limit, known);
+  }
+
+  public JunitTrial knowing(Suite tried) {
+    return new JunitTrial(unit, goals, launcher, budget, tried);
+  }
+
   /** Runs a stored suite. */
   public Suite of(Map<String, String> sources) {
+    if (sources.equals(known.sources())) {
+      return known;
+    }
     return of(
         sources,
         sources.values().stream().anyMatch(each -> each.contains(Suite.VARIED)),
@@ -66,7 +86,7 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
     return launcher
         .cold()
         .filter(_ -> suite.tests().stream().filter(Suite.Test::failed).anyMatch(doubtful))
-        .map(it -> new JunitTrial(unit, goals, it).of(sources, varied))
+        .map(it -> new JunitTrial(unit, goals, it, budget, known).of(sources, varied))
         .orElse(suite);
   }
 
@@ -117,7 +137,8 @@ public record JunitTrial(ClassUnit unit, Goals goals, Launcher launcher) {
           .sorted(FINDINGS_LAST)
           .forEachOrdered(
               each ->
-                  results.put(each, varied ? west.vary(each).results() : List.of(west.run(each))));
+                  results.put(
+                      each, varied ? west.vary(each, budget).results() : List.of(west.run(each))));
       later = methods.stream().map(each -> Objects.requireNonNull(results.get(each))).toList();
       if (east != null) {
         return compared(methods, east.runAll(methods), later);

@@ -3,20 +3,24 @@ package org.farkas.jvm.trial;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Background;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.SideEffect;
 import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.run.ChildJvm;
@@ -41,7 +45,7 @@ public final class ModuleTrial {
   private final Map<String, List<Integer>> ranges = new HashMap<>();
 
   private final Map<Messages.RunTest, String> failures = new LinkedHashMap<>();
-  private final Map<String, Set<String>> effects = new HashMap<>();
+  private final Map<String, Set<SideEffect>> effects = new ConcurrentHashMap<>();
   private BitSet probes = new BitSet();
 
   /** A class and its test sources. */
@@ -63,7 +67,11 @@ public final class ModuleTrial {
         .map(it -> it.unit().name())
         .filter(it -> !compiled.containsKey(it + "Test"))
         .forEach(
-            it -> effects.put(it, new TreeSet<>(Set.of("its suite could not run in the sandbox"))));
+            it ->
+                effects.put(
+                    it,
+                    new HashSet<>(
+                        Set.of(new SideEffect("its suite", "could not run in the sandbox")))));
     for (int known = -1; known < failures.size() && !tests.isEmpty() && !whole.cancelled(); ) {
       known = failures.size();
       List<Messages.RunTest> left = tests.stream().filter(it -> !failures.containsKey(it)).toList();
@@ -148,8 +156,8 @@ public final class ModuleTrial {
             result.toleratedEffects().stream(),
             Stream.of(result.detail())
                 .filter(GUARDED::contains)
-                .map(it -> test.method() + " " + it))
-        .forEach(it -> effects.computeIfAbsent(owner(test), _ -> new TreeSet<>()).add(it));
+                .map(it -> new SideEffect(test.method(), it)))
+        .forEach(it -> effects.computeIfAbsent(owner(test), _ -> new HashSet<>()).add(it));
   }
 
   private static String owner(Messages.RunTest test) {
@@ -178,16 +186,31 @@ public final class ModuleTrial {
    * By class, what its suite would do outside the sandbox. An initialiser runs only for the first
    * suite that needs it, so after any effect each suite runs again with fresh classes.
    */
-  public Map<String, Set<String>> effects() {
+  public Map<String, Set<SideEffect>> effects() {
     if (!effects.isEmpty()) {
-      try (ChildJvm jvm = start()) {
-        for (List<Messages.RunTest> suite :
-            tests.stream().collect(Collectors.groupingBy(ModuleTrial::owner)).values()) {
-          jvm.reload();
-          suite.forEach(it -> noteEffects(it, jvm.run(it)));
-        }
+      Queue<List<Messages.RunTest>> suites =
+          new ConcurrentLinkedQueue<>(
+              tests.stream().collect(Collectors.groupingBy(ModuleTrial::owner)).values());
+      try (ChildJvm one = start();
+          ChildJvm other = start();
+          Background<Boolean> beside =
+              Background.start(
+                  "effects",
+                  () -> {
+                    runEachFresh(suites, other);
+                    return true;
+                  })) {
+        runEachFresh(suites, one);
+        beside.result();
       }
     }
     return effects;
+  }
+
+  private void runEachFresh(Queue<List<Messages.RunTest>> suites, ChildJvm jvm) {
+    for (List<Messages.RunTest> suite = suites.poll(); suite != null; suite = suites.poll()) {
+      jvm.reload();
+      suite.forEach(it -> noteEffects(it, jvm.run(it)));
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Budget;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.testing.InTier;
@@ -25,6 +26,26 @@ class AmbientReadsTest extends SuiteFixture {
     assertThat(text(generated(TestPlatform.of(classPath))))
         .contains("Unit.pools(true)")
         .doesNotContain(", Unit.pools(true))");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aValueIsNotAssertedIfTheBudgetCannotPayForAllDates() throws Exception {
+    unit(
+        """
+        public class Unit {
+          static int era() {
+            java.math.BigInteger.TEN.pow(100_000);
+            return java.time.Year.now().getValue() > 2000 ? 71 : 0;
+          }
+        }
+        """);
+    TestPlatform platform = TestPlatform.of(classPath);
+
+    assertThat(text(generated(platform))).contains("assertEquals(71");
+    assertThat(text(generated(platform, Budget.ofMillis(0))))
+        .contains("Unit.era()")
+        .doesNotContain("assertEquals(71");
   }
 
   private static final String IMPORTS =

@@ -262,7 +262,10 @@ public final class ProjectQueue {
    */
   long leastShare(QueuedFile file) {
     double part = Math.min(0.5, shared.processors() * (double) file.weight / (double) totalWeight);
-    return hasDeadline() ? (long) (LEAST_SHARE * part * (double) totalMillis.getAsLong()) : 0;
+    long total = totalMillis.orElse(0);
+    // Past the deadline it shrinks, so that overruns do not add up.
+    long basis = Math.clamp(total + 3 * leftMillis() / 2, total / 3, total);
+    return hasDeadline() ? (long) (LEAST_SHARE * part * (double) basis) : 0;
   }
 
   private long leftMillis() {

@@ -161,6 +161,11 @@ public final class QueuedFile {
         : Optional.empty();
   }
 
+  /** So long, or longer while the run has much time to spare; unlimited without a deadline. */
+  public Budget forChecks(long millis) {
+    return queue.hasDeadline() ? whole().slice(Math.max(millis, spareMillis() / 20)) : whole();
+  }
+
   private Optional<Budget> limit(Rank rank) {
     if (!mayWait || !queue.hasDeadline()) {
       return Optional.empty();

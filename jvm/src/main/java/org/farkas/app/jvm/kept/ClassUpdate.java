@@ -75,6 +75,7 @@ public final class ClassUpdate {
     BitSet gap = kept.gap(goals);
     kept.classes.forEach(it -> choose(it, found, origins, killers, gap));
     Suite suite = tried(found);
+    kept.latest = suite;
     ClassFiles files = kept.files.copy();
     List<String> notes =
         SuiteNotes.of(

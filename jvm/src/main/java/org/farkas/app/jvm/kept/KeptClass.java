@@ -50,6 +50,9 @@ public final class KeptClass {
   /** The run of all tests that compile. */
   final Suite ran;
 
+  /** The latest trial, which includes the new tests. */
+  Suite latest = Suite.EMPTY;
+
   private final ProjectOptions options;
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Sequence> again = new LinkedHashMap<>();
@@ -137,6 +140,14 @@ public final class KeptClass {
       sources.putAll(version.apply(each).texts());
     }
     return sources;
+  }
+
+  public Suite latestTrial() {
+    return latest;
+  }
+
+  public Budget trialBudget() {
+    return trial.budget();
   }
 
   private Suite repaired() {
