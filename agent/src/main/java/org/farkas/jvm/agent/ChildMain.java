@@ -31,6 +31,9 @@ public final class ChildMain {
   /** The system property with the folder of a patch that reports {@link AmbientReads}. */
   public static final String PATCH_PROPERTY = "farkas.patch";
 
+  /** The system property that makes a search avoid libraries whose initialisers have effects. */
+  public static final String AVOID_EFFECTS_PROPERTY = "farkas.avoidEffects";
+
   private static final int MAX_THREADS = 64;
   private static final long INITIALISER_FUEL = 1_000_000;
 

@@ -138,7 +138,8 @@ public final class Guards {
   public static void forbidden(String reason) {
     boolean files = reason.equals(StopReasons.FILE) || reason.equals(StopReasons.FILE_SYSTEM);
     if (reason.equals(StopReasons.EXIT)
-        || !(inStaticInitialiser() || isIn(LOGGER_FACTORY) || (files && isIn(APPENDER)))) {
+        || !(inStaticInitialiser() || isIn(LOGGER_FACTORY) || (files && isIn(APPENDER)))
+        || ToleratedEffects.isAvoided(reason)) {
       throw stop(reason);
     }
     ToleratedEffects.add(reason);

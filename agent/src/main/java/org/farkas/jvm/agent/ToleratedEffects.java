@@ -22,7 +22,27 @@ final class ToleratedEffects {
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
   private static final Set<SideEffect> SEEN = new LinkedHashSet<>();
 
+  private static final Set<String> AVOIDED =
+      Boolean.getBoolean(ChildMain.AVOID_EFFECTS_PROPERTY)
+          ? Set.of(StopReasons.FILE, StopReasons.NETWORK, StopReasons.PROCESS)
+          : Set.of();
+
   private ToleratedEffects() {}
+
+  /**
+   * Whether the run must stop, because one such test would keep a whole suite from being installed.
+   * No test can avoid a logger, or an initialiser of the project.
+   */
+  static boolean isAvoided(String reason) {
+    return AVOIDED.contains(reason)
+        && STACK.walk(
+            frames ->
+                frames.noneMatch(
+                    it ->
+                        LOGGER.matcher(it.getClassName()).matches()
+                            || (it.getMethodName().equals("<clinit>")
+                                && SubjectLoader.isOwn(it.getDeclaringClass()))));
+  }
 
   /**
    * Libraries may read their configuration. A read by the project counts, because outside the

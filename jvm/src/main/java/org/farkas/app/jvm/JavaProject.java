@@ -352,6 +352,7 @@ final class JavaProject implements Project {
               + (platform.settings().environment().isEmpty()
                   ? ""
                   : platform.settings().environment())
+              + (options.allowsEffects() ? " effects" : "")
               + options.samples().map(Samples::hash).orElse("")
               + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
       String fingerprint = fingerprints.of(entry, settings);

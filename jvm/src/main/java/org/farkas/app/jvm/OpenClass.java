@@ -45,6 +45,7 @@ record OpenClass(
         of(code, entry, options.criterion(), options.framework(), options.allowUncontained());
     // Identity hash codes depend on what a JVM has run before.
     open.launcher.use(options.work().deterministic() ? WarmTools.NONE : code.tools);
+    open.launcher.avoidEffects(options.install() && !options.allowsEffects());
     return open;
   }
 

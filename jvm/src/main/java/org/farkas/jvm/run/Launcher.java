@@ -62,6 +62,7 @@ public final class Launcher {
   private final boolean allowUncontained;
   private final TestPlatform platform;
   private WarmTools tools = WarmTools.NONE;
+  private boolean avoidsEffects;
   private volatile List<String> missingProtection = List.of();
 
   /** For code without a build of its own. */
@@ -86,6 +87,11 @@ public final class Launcher {
   /** Lets it reuse the JVMs of other classes, and leave its own to them. */
   public void use(WarmTools shared) {
     tools = shared;
+  }
+
+  /** Says whether a candidate stops if it makes a library's initialiser act outside the sandbox. */
+  public void avoidEffects(boolean avoid) {
+    avoidsEffects = avoid;
   }
 
   /** The same with new JVMs; empty if this one has no others. */
@@ -213,6 +219,9 @@ public final class Launcher {
         // Verifying is much of the time to load a class. Another JVM of the trial still does it.
         options.addAll(
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+      }
+      if (avoidsEffects && tests.isEmpty()) {
+        options.add("-D" + ChildMain.AVOID_EFFECTS_PROPERTY + "=true");
       }
       List<JdkPatch> patches = environment.patches();
       if (!patches.isEmpty()) {

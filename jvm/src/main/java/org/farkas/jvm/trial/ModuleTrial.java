@@ -211,6 +211,10 @@ public final class ModuleTrial {
     for (List<Messages.RunTest> suite = suites.poll(); suite != null; suite = suites.poll()) {
       jvm.reload();
       suite.forEach(it -> noteEffects(it, jvm.run(it)));
+      if (effects.containsKey(owner(suite.getFirst()))) {
+        // In the old folder, the next suite would find what this one has written.
+        jvm.restart();
+      }
     }
   }
 }

@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.trial.Suite;
 import org.farkas.testing.InTier;
@@ -29,23 +32,24 @@ class AmbientReadsTest extends SuiteFixture {
   }
 
   @Test
-  @InTier(Tier.ALL)
-  void aValueIsNotAssertedIfTheBudgetCannotPayForAllDates() throws Exception {
+  void aRunIsUnsteadyIfTheBudgetCannotPayForAllDates() throws Exception {
     unit(
         """
         public class Unit {
           static int era() {
-            java.math.BigInteger.TEN.pow(100_000);
+            java.math.BigInteger.TEN.pow(60_000);
             return java.time.Year.now().getValue() > 2000 ? 71 : 0;
           }
         }
         """);
-    TestPlatform platform = TestPlatform.of(classPath);
+    Messages.Call era =
+        new Messages.Call(Messages.Kind.METHOD, "Unit", "era", "()I", "", List.of());
+    Messages.Run run = new Messages.Run(List.of(era), 1_000_000, 1);
 
-    assertThat(text(generated(platform))).contains("assertEquals(71");
-    assertThat(text(generated(platform, Budget.ofMillis(0))))
-        .contains("Unit.era()")
-        .doesNotContain("assertEquals(71");
+    try (ChildJvm jvm = launcher(TestPlatform.of(classPath)).forCandidates(Environment.REHASHED)) {
+      assertThat(jvm.vary(run, Budget.ofMillis(0)).unsteady().stream()).containsExactly(0);
+      assertThat(jvm.vary(run, Budget.ofMillis(Long.MAX_VALUE)).unsteady().stream()).isEmpty();
+    }
   }
 
   private static final String IMPORTS =

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.farkas.base.Budget;
 import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
@@ -68,16 +67,11 @@ abstract class SuiteFixture {
 
   /** Searches briefly, and builds the suite. */
   Suite generated(TestPlatform platform) {
-    return generated(platform, Budget.ofMillis(Long.MAX_VALUE));
-  }
-
-  Suite generated(TestPlatform platform, Budget checks) {
     Launcher launcher = launcher(platform);
     try (ChildJvm jvm = launcher.forCandidates(Environment.SEARCH)) {
       ClassSearch search =
           new ClassSearch(catalog, goals, jvm, CountedWork.budget(1_000), 1, Progress.NONE);
       return new SuiteBuilder(catalog, goals, launcher, false)
-          .checkingWithin(checks)
           .build(
               search.run(JavaStrategy.portfolio(Hybrid.NONE)),
               search,
