@@ -152,6 +152,7 @@ final class CSuiteTrials {
         List.of(
             () -> changesCompilers(result),
             () -> silences(result.warnings()),
+            () -> tests.givesUp(file.written(request.tests()), result.failedTests(), repairs),
             () -> large && repairsApart(file.written(request.tests()), result, omitted),
             () -> prefersNumbers(request, file, result),
             () -> result.problem().isEmpty() && weakens(request, file, result)),

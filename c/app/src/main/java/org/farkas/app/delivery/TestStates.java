@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Budget;
 import org.farkas.base.Deadline;
 import org.farkas.base.DebugLog;
 import org.farkas.criteria.SuitePlan;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
 final class TestStates {
   /** A suite with more tests takes long to compile. */
   static final int MANY_TESTS = 40;
+
+  /** A late suite gives up at most one of so many tests. */
+  private static final int TESTS_PER_LOSS = 35;
 
   /** Both by the names of {@link SuiteParts}. */
   private final Map<String, EmissionTest> tests = new LinkedHashMap<>();
@@ -104,6 +108,19 @@ final class TestStates {
         });
     repair.accept(names);
     return !among(names).equals(before);
+  }
+
+  /** After the budget, leaves a few failing tests out without repairs. Returns whether it has. */
+  boolean givesUp(List<EmissionTest> numbered, Map<Integer, String> failed, Budget repairs) {
+    boolean givesUp =
+        repairs.over()
+            && !failed.isEmpty()
+            && failed.size() * TESTS_PER_LOSS <= numbered.size()
+            && !failed.containsValue(SuiteTrial.TIMED_OUT);
+    if (givesUp) {
+      failed.forEach((number, why) -> lose(SuiteParts.test(numbered.get(number - 1)), why));
+    }
+    return givesUp;
   }
 
   /** Leaves a test out, unless it is left out already. It stays among the stored inputs. */

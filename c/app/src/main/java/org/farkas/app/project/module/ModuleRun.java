@@ -19,6 +19,7 @@ import org.farkas.app.project.kept.KeptSuite;
 import org.farkas.app.project.kept.RecordUpdate;
 import org.farkas.app.project.kept.SuiteUpdate;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Ledger;
@@ -272,6 +273,7 @@ public final class ModuleRun {
     }
     StrategyResult sample =
         StrategyResult.NONE.with(FunctionResult.numbered(first), List.of(), List.of());
+    Budget repairs = time.untilDeliveries().orElse(time.whole());
     time.tryEarly(
             ModuleCosts.of(module.engine.source().language())
                 .load(0, 0, ModuleCosts.size(first))
@@ -279,8 +281,9 @@ public final class ModuleRun {
             () ->
                 UnitJob.run(
                     new ModuleSuite(
-                        module, verdicts, sample, Set.of(), _ -> false, () -> false, time.whole()),
+                        module, verdicts, sample, Set.of(), _ -> false, () -> false, repairs),
                     UnaryOperator.identity()))
+        .filter(_ -> !repairs.over())
         .ifPresent(
             suite -> {
               Set<InputVector> lost = new HashSet<>();
