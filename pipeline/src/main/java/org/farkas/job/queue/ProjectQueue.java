@@ -175,10 +175,10 @@ public final class ProjectQueue {
     int targets = files.stream().mapToInt(each -> each.load().targets()).sum();
     int decided = files.stream().mapToInt(each -> each.load().decided()).sum();
     List<String> parts = new ArrayList<>();
-    parts.add(
-        "%d of %s done"
-            .formatted(
-                files.size() - unopened.size() - open.size(), Phrases.count(files.size(), "file")));
+    int done = files.size() - unopened.size() - open.size();
+    String all = Phrases.count(files.size(), "file");
+    // The files of one queue end together, so a zero would stand for most of the run.
+    parts.add(done == 0 ? all : "%d of %s done".formatted(done, all));
     if (targets > 0) {
       parts.add("%d of %d targets decided".formatted(decided, targets));
     }

@@ -168,8 +168,7 @@ class SearchPassesTest {
     new SearchPasses(file).run(List.of(new Slow("f", 50, 1)), List.of());
 
     assertThat(file.polishingMillis(1)).isBetween(9_900L, 10_100L);
-    assertThat(file.status("f"))
-        .isEqualTo("0 of 1 file done, 7 of 50 targets decided, 30 s left; f");
+    assertThat(file.status("f")).isEqualTo("1 file, 7 of 50 targets decided, 30 s left; f");
   }
 
   @Test

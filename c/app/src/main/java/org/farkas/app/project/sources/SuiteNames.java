@@ -75,6 +75,7 @@ public final class SuiteNames {
       List<ModuleSource> modules, Set<String> names, Consumer<String> notes) {
     Set<String> used = new HashSet<>(names);
     List<ModuleSource> named = new ArrayList<>();
+    List<String> clashes = new ArrayList<>();
     for (ModuleSource module : modules) {
       Optional<Path> clash = clash(module.name());
       String name = module.name() + SUFFIX;
@@ -88,10 +89,15 @@ public final class SuiteNames {
       used.add(name);
       named.add(new ModuleSource(module.name(), name, module.file(), module.flags()));
       if (clash.isPresent()) {
-        notes.accept(
+        clashes.add(
             "%s gets the suite test_%s, because the project has a file %s"
                 .formatted(module.file(), name, top.relativize(clash.get())));
       }
+    }
+    if (!clashes.isEmpty()) {
+      notes.accept(
+          clashes.getFirst()
+              + (clashes.size() == 1 ? "" : "; likewise %d more".formatted(clashes.size() - 1)));
     }
     return named;
   }
