@@ -22,6 +22,7 @@ final class Processors {
   private record Waiting(Rank rank, double priority, long number, Runnable start) {}
 
   private final int count;
+  private final boolean lends;
   private final PriorityQueue<Waiting> waiting =
       new PriorityQueue<>(
           Comparator.comparing(Waiting::rank)
@@ -32,8 +33,15 @@ final class Processors {
   private int busyLate;
   private int expected;
 
-  Processors(int count) {
+  /** With {@code lends}, searches may use one of the processors that wait for early work. */
+  Processors(int count, boolean lends) {
     this.count = count;
+    this.lends = lends;
+  }
+
+  /** Whether early work may soon need the processor of a search. */
+  synchronized boolean isLent() {
+    return lends && expected > 0;
   }
 
   /** Changes the number of callers that will bring early work. Processors stay free for them. */
@@ -89,8 +97,10 @@ final class Processors {
 
   private void dispatch() {
     while (busy < count && !waiting.isEmpty()) {
-      boolean late = !waiting.element().rank().isEarly();
-      if (late && expected > 0 && busyLate >= count - KEPT_FOR_EARLY_WORK) {
+      Rank rank = waiting.element().rank();
+      boolean late = !rank.isEarly();
+      int kept = KEPT_FOR_EARLY_WORK - (lends && rank == Rank.SEARCH ? 1 : 0);
+      if (late && expected > 0 && busyLate >= count - kept) {
         return;
       }
       busy++;

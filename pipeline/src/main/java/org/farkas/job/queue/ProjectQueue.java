@@ -76,7 +76,7 @@ public final class ProjectQueue {
     this.whole = whole;
     this.totalWeight = Math.max(1, totalWeight);
     this.startMillis = whole.nowMillis();
-    this.processors = new Processors(cores);
+    this.processors = new Processors(cores, hasDeadline());
     this.ahead = new Semaphore(cores == 1 ? 1 : cores + 1);
     this.shared = new TimeAccount(whole, cores);
     shared.endIn(leftMillis());

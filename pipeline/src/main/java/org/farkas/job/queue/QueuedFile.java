@@ -311,7 +311,7 @@ public final class QueuedFile {
       call(
           rank,
           () -> {
-            new Processors(1).runAll(rank, steps);
+            new Processors(1, /* lends= */ false).runAll(rank, steps);
             return steps;
           });
     } else {

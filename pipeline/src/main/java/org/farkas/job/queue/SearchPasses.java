@@ -34,6 +34,9 @@ public final class SearchPasses {
   /** After a pass of this length, a further one needs progress, or a large budget. */
   private static final long PATIENCE_MILLIS = 2_400;
 
+  /** The longest pass while files wait for their compilations and sweeps. */
+  private static final long LENT_MILLIS = 2_000;
+
   private static final int GROWTH = 3;
 
   /** The weight of a target that only lacks a test of its own function. */
@@ -243,6 +246,9 @@ public final class SearchPasses {
           return false;
         }
         millis = Math.min(millis, left);
+      }
+      if (file.queue.processors.isLent() && unit.fixedMillis().isEmpty()) {
+        millis = Math.min(millis, LENT_MILLIS);
       }
       if (cutShort.remove(unit)) {
         timed(millis, budget -> sweep(unit, budget));

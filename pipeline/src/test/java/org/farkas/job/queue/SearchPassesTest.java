@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -141,6 +143,25 @@ class SearchPassesTest {
     runProject(10_000, new Slow("a", 50, 5), new Slow("b", 5, 0), new Slow("c", 5, 0));
 
     assertThat(log).startsWith("sweep a", "sweep b", "sweep c").contains("pass a");
+  }
+
+  @Test
+  void aSecondProcessorRunsShortPassesWhileAFileIsRead() {
+    ProjectQueue queue = new ProjectQueue(OptionalLong.of(100_000), 2, false, whole, 2);
+    QueuedFile swept = queue.add(1, 0);
+    QueuedFile read = queue.add(1, 0);
+    Slow unit = new Slow("f", 500, 250);
+    queue.open(swept);
+    queue.open(read);
+
+    read.call(
+        Rank.COMPILING,
+        () ->
+            CompletableFuture.runAsync(() -> new SearchPasses(swept).run(List.of(unit), List.of()))
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join());
+
+    assertThat(unit.lengths).containsExactly(2_000L, 2_000L);
   }
 
   @Test
