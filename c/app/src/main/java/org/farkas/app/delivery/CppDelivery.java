@@ -58,6 +58,9 @@ public final class CppDelivery {
   private boolean sourceChecked;
   private boolean mocks = true;
 
+  /** Whether failing tests have had one repair, which usually saves them. */
+  private boolean repaired;
+
   /**
    * Whether the plain program has failed. It compiles several times faster, so it then goes first.
    */
@@ -233,7 +236,11 @@ public final class CppDelivery {
   /** The tests that fail in a large suite pass in a small one before all are compiled again. */
   private boolean repairs(
       List<EmissionTest> numbered, CppTrial.Result result, Set<String> omitted) {
+    if (repaired && tests.givesUp(numbered, result.failed(), order.repairs())) {
+      return true;
+    }
     boolean weakened = weakens(numbered, result);
+    repaired |= weakened;
     if (weakened && numbered.size() > TestStates.MANY_TESTS) {
       tests.repairsApart(
           numbered,
