@@ -11,7 +11,7 @@ import org.farkas.report.console.Phrases;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The one queue of a project run. Every file is compiled and swept before any gets more; then time
+ * The one queue of a project run. Compiling and sweeping every file have priority; after that, time
  * follows yield; polishing and delivery come last, from a reserve. With counted work each file has
  * its own time instead, so that its result depends on no other file. Safe for several threads.
  */

@@ -13,7 +13,7 @@ public enum Rank {
   SEARCH,
   POLISHING;
 
-  /** Whether every file gets this work before any file gets more. */
+  /** Whether processors are kept for this work until every file has had it. */
   boolean isEarly() {
     return this == COMPILING || this == SWEEP;
   }
