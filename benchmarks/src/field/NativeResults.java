@@ -36,8 +36,9 @@ public record NativeResults(Path project, Path out, JsonNode summary) {
 
   /** Returns all delivered suites. */
   public List<Suite> suites() {
-    return Stream.of("libraries", "files")
-        .flatMap(it -> summary.path(it).valueStream())
+    return summary
+        .path("files")
+        .valueStream()
         .filter(module -> module.hasNonNull("suite"))
         .map(module -> new Suite(out.resolve(module.path("suite").asText())))
         .distinct()

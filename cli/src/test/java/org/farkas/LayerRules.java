@@ -54,7 +54,6 @@ final class LayerRules {
           "frontend",
           "emit",
           "replay",
-          "library",
           "jvm",
           "report",
           "job",

@@ -26,7 +26,6 @@ public final class Modules {
           "c/suite",
           "c/search",
           "c/systems",
-          "c/library",
           "c/app",
           "c/diff",
           "agent",

@@ -69,7 +69,6 @@ public final class Gaps {
         List.of(),
         "",
         0,
-        0,
         List.of());
   }
 

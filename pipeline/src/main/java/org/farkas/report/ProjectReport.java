@@ -36,7 +36,6 @@ public record ProjectReport(
     boolean interrupted,
     Optional<ExistingTestRun> existing,
     List<ModuleReport.Change> orphanedTests,
-    List<LibraryReport> libraries,
     BuildReport build,
     List<String> omittedOptions) {
 
@@ -112,9 +111,7 @@ public record ProjectReport(
   /** All that needs {@code --accept}. */
   public List<ModuleReport.Change> changes() {
     return Stream.concat(
-            modules.stream().flatMap(module -> module.changes().stream()),
-            Stream.concat(
-                orphanedTests.stream(), libraries.stream().flatMap(it -> it.changes().stream())))
+            modules.stream().flatMap(module -> module.changes().stream()), orphanedTests.stream())
         .toList();
   }
 

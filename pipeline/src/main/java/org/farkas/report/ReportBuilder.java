@@ -38,9 +38,6 @@ public final class ReportBuilder {
   /** Precedes the names of the project's own tests. */
   public static final String EXISTING = "existing: ";
 
-  /** Precedes the names of the tests of library suites. */
-  public static final String LIBRARY = "library: ";
-
   private static final SequencedMap<DecisionRow, SortedSet<Integer>> NO_ROWS =
       Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
 
@@ -67,15 +64,7 @@ public final class ReportBuilder {
     ledger
         .existingTests()
         .forEach(
-            (number, test) ->
-                names.put(
-                    number,
-                    switch (test.origin()) {
-                          case PROJECT -> EXISTING;
-                          case LIBRARY -> LIBRARY;
-                          case SUITE -> "";
-                        }
-                        + test.name()));
+            (number, test) -> names.put(number, (test.inSuite() ? "" : EXISTING) + test.name()));
     ledger.existingTests().keySet().forEach(test -> positions.put(test, positions.size()));
     plan.tests().forEach(test -> names.put(test.test(), test.name()));
     plan.tests().forEach(test -> positions.put(test.test(), positions.size()));
@@ -139,7 +128,7 @@ public final class ReportBuilder {
     suite.removeIf(test -> !delivered.contains(names.get(test)));
     Set<Integer> existing = new HashSet<>(ledger.existingTests().keySet());
     existing.removeIf(test -> ledger.existingTests().get(test).inSuite());
-    suite.addAll(ledger.existingTests().keySet());
+    suite.addAll(existing);
     List<Report.Item> items = new ArrayList<>();
     TargetKeys keys = new TargetKeys(ledger.source());
     for (Target target : ledger.items()) {
@@ -301,11 +290,9 @@ public final class ReportBuilder {
         ledger.coveredBy(test).stream().map(Target::id).toList(),
         true,
         Optional.empty(),
-        switch (ledger.existingTests().get(test).origin()) {
-          case PROJECT -> Optional.of(new Remark.Existing());
-          case LIBRARY -> Optional.of(new Remark.OfLibrary());
-          case SUITE -> Optional.empty();
-        },
+        ledger.existingTests().get(test).inSuite()
+            ? Optional.empty()
+            : Optional.of(new Remark.Existing()),
         Optional.empty(),
         false,
         false);

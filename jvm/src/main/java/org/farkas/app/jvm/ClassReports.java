@@ -84,7 +84,6 @@ final class ClassReports {
         changes,
         "",
         0,
-        0,
         List.of());
   }
 

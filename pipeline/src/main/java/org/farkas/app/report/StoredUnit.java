@@ -104,7 +104,6 @@ final class StoredUnit {
         InputDisplay.of(values),
         source.orElse(""),
         existing
-            || program.equals("library")
             || test.path("faultsInSuite").asBoolean()
             || (!test.hasNonNull("fault") && program.endsWith("compared")),
         note,

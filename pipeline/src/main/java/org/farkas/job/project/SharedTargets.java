@@ -186,7 +186,6 @@ final class SharedTargets {
           original.changes(),
           original.dataModel(),
           original.coveredOnlyDirectly(),
-          original.coveredByLibrary(),
           original.shared());
     }
   }

@@ -86,7 +86,6 @@ class GenerateJobTest {
             List.of(),
             Map.of(),
             Optional.empty(),
-            Optional.empty(),
             new RecordedCalls());
     return new FunctionRun(
             new CProject.Selection(

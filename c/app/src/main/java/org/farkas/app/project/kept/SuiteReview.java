@@ -302,9 +302,7 @@ final class SuiteReview {
         DebugLog.log(
             "%s counts by its text, %s",
             test, run == null ? "having no run" : "not by its scenario");
-        measured.add(
-            new ExistingCoverage.Test(
-                test, coverage.get().of(test), ExistingCoverage.Origin.SUITE));
+        measured.add(new ExistingCoverage.Test(test, coverage.get().of(test), true));
       } else {
         unknown.add(test);
       }

@@ -50,7 +50,8 @@ final class ProofsAgainstTests {
     this.module = module;
     module
         .options
-        .otherTests(module.engine.source())
+        .existing()
+        .map(each -> each.of(module.engine.source()))
         .ifPresent(tests -> module.functions.forEach(function -> addStored(function, tests)));
   }
 
