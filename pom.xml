@@ -31,6 +31,7 @@
     <module>c/suite</module>
     <module>c/search</module>
     <module>c/systems</module>
+    <module>c/library</module>
     <module>c/app</module>
     <module>c/diff</module>
     <module>agent</module>

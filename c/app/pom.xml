@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>org.farkas</groupId>
-      <artifactId>farkas-c-suite</artifactId>
+      <artifactId>farkas-c-library</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>

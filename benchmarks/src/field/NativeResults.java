@@ -36,9 +36,8 @@ public record NativeResults(Path project, Path out, JsonNode summary) {
 
   /** Returns all delivered suites. */
   public List<Suite> suites() {
-    return summary
-        .path("files")
-        .valueStream()
+    return Stream.of("libraries", "files")
+        .flatMap(it -> summary.path(it).valueStream())
         .filter(module -> module.hasNonNull("suite"))
         .map(module -> new Suite(out.resolve(module.path("suite").asText())))
         .distinct()

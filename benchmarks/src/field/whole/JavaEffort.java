@@ -53,7 +53,7 @@ record JavaEffort(Share searched, Share searchMillis, Share passed) {
    * but is installed no longer.
    */
   static SuiteCoverage inBuild(Path clone) throws IOException {
-    List<Path> reports = files(clone, "FarkasTest.xml");
+    List<Path> reports = suiteFiles(clone, "xml");
     List<String> failed = new ArrayList<>();
     for (Path report : reports) {
       if (Pattern.compile("<(failure|error)[ >]")
@@ -62,7 +62,12 @@ record JavaEffort(Share searched, Share searchMillis, Share passed) {
         failed.add(report.getFileName() + " has a failure");
       }
     }
-    long installed = Math.max(files(clone, "FarkasTest.java").size(), reports.size());
+    // A build may copy the sources of its tests as resources.
+    long sources =
+        suiteFiles(clone, "java").stream()
+            .filter(it -> !it.toString().contains("/target/test-classes/"))
+            .count();
+    long installed = Math.max(sources, reports.size());
     return new SuiteCoverage(
         Share.NONE, new Share(reports.size() - failed.size(), installed), failed);
   }
@@ -71,9 +76,11 @@ record JavaEffort(Share searched, Share searchMillis, Share passed) {
     return new Share(counts ? 1 : 0, 1);
   }
 
-  private static List<Path> files(Path folder, String ending) throws IOException {
+  /** The name of an installed suite follows the test pattern of its build. */
+  private static List<Path> suiteFiles(Path folder, String extension) throws IOException {
+    String name = ".*Farkas(Tests?|TestCase|UnitTest|Spec)?\\." + extension;
     try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(it -> it.toString().endsWith(ending)).toList();
+      return all.filter(it -> it.toString().matches(name)).toList();
     }
   }
 

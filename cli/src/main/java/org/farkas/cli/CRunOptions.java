@@ -23,6 +23,7 @@ import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
+import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.ProjectFiles;
@@ -137,6 +138,28 @@ record CRunOptions(
         settings.convert(CRunOptions::callees));
   }
 
+  LibraryOptions library() {
+    return configuration
+        .settings()
+        .convert(
+            settings ->
+                new LibraryOptions(
+                    switch (settings.get(Options.LIBRARY)) {
+                      case "" -> LibraryOptions.Mode.KEEP;
+                      case "on" -> LibraryOptions.Mode.ON;
+                      case "off" -> LibraryOptions.Mode.OFF;
+                      default ->
+                          throw bad(
+                              "--library must be on or off, not '"
+                                  + settings.get(Options.LIBRARY)
+                                  + "'",
+                              "");
+                    },
+                    settings.all(Options.FIXTURES).stream()
+                        .map(LibraryOptions.Fixture::parse)
+                        .toList()));
+  }
+
   private static Callees callees(Settings settings) {
     String callees = settings.get(Options.CALLEES);
     return switch (callees) {
@@ -201,6 +224,7 @@ record CRunOptions(
         settings.fingerprints(general.criterion()),
         settings.formerFingerprints(),
         settings.fixedBudgets(),
+        Optional.empty(),
         Optional.empty(),
         new RecordedCalls());
   }

@@ -13,6 +13,7 @@ import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.FunctionRun;
+import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ProjectLayout;
@@ -100,6 +101,7 @@ record ProjectCommand(Session session, CRunOptions options) {
   private ExitStatus project() {
     long startNanos = System.nanoTime();
     options.check();
+    LibraryOptions library = options.library();
     if (!Files.exists(options.path())) {
       throw DiagnosticException.user("file-missing", "there is no file " + options.path(), "");
     }
@@ -123,7 +125,7 @@ record ProjectCommand(Session session, CRunOptions options) {
     Optional<String> advice;
     try (CProject files =
         new CProject(options.selection(), project, this::module, console, session.budget())) {
-      outcome = files.run(session.budget());
+      outcome = files.run(library, session.budget());
       advice =
           Stream.of(files.advice(), files.frameworkAdvice())
               .flatMap(Optional::stream)
@@ -150,7 +152,9 @@ record ProjectCommand(Session session, CRunOptions options) {
       return outcome.status();
     }
     String tests = Shell.word(project.out().resolve(ProjectLayout.TESTS).toString());
-    boolean anySuite = outcome.report().modules().stream().anyMatch(it -> !it.suite().isEmpty());
+    boolean anySuite =
+        outcome.report().modules().stream().anyMatch(it -> !it.suite().isEmpty())
+            || outcome.report().libraries().stream().anyMatch(it -> !it.passed().isEmpty());
     console.print(
         "\n%sAll results: %s\n"
             .formatted(

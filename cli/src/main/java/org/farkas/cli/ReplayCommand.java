@@ -64,6 +64,11 @@ final class ReplayCommand extends Subcommand {
       return ofJava;
     }
     SuiteReplay suites = new SuiteReplay(session.console(), session.budget());
+    String ofLibraries = suites.runLibrariesOf(given);
+    session.console().print(ofLibraries);
+    if (folders.isEmpty() && !ofLibraries.isEmpty()) {
+      return suites.failed() == 0 ? ExitStatus.DECIDED : ExitStatus.OPEN;
+    }
     for (Path each : folders) {
       session.console().print(suites.runSuiteOf(each));
     }

@@ -14,14 +14,24 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ExistingCoverage(List<Test> tests) {
-  /**
-   * A test, by the name that its runner gives it.
-   *
-   * @param inSuite whether it stands in a suite of Farkas, and is known only by its text
-   */
-  public record Test(String name, Observations observations, boolean inSuite) {
+  /** Where a test stands. */
+  public enum Origin {
+    PROJECT,
+    /** In the suite of this file; it is known only by its text. */
+    SUITE,
+    /** In a suite that Farkas has written for a whole library. */
+    LIBRARY
+  }
+
+  /** A test, by the name that its runner gives it. */
+  public record Test(String name, Observations observations, Origin origin) {
     public Test(String name, Observations observations) {
-      this(name, observations, false);
+      this(name, observations, Origin.PROJECT);
+    }
+
+    /** Whether it stands in a suite of Farkas. */
+    public boolean inSuite() {
+      return origin != Origin.PROJECT;
     }
   }
 

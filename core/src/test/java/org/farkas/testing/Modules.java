@@ -26,6 +26,7 @@ public final class Modules {
           "c/suite",
           "c/search",
           "c/systems",
+          "c/library",
           "c/app",
           "c/diff",
           "agent",

@@ -69,6 +69,7 @@ public final class Gaps {
         List.of(),
         "",
         0,
+        0,
         List.of());
   }
 

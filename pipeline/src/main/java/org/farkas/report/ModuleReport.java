@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * @param changes the tests of the committed suite that fail now, or that a new suite would drop
  * @param dataModel the sizes of the basic types, in words; empty if the language fixes them
  * @param coveredOnlyDirectly how many targets only direct calls of helpers cover
+ * @param coveredByLibrary how many targets the library suites cover
  * @param shared the targets that other modules may have too
  */
 @NullMarked
@@ -29,6 +30,7 @@ public record ModuleReport(
     List<Change> changes,
     String dataModel,
     int coveredOnlyDirectly,
+    @AddedLater int coveredByLibrary,
     List<SharedTarget> shared) {
 
   /** The file in which a module's report is kept, with what else its language needs for reuse. */
@@ -198,6 +200,7 @@ public record ModuleReport(
         List.of(),
         dataModel,
         coveredOnlyDirectly,
+        coveredByLibrary,
         shared);
   }
 }

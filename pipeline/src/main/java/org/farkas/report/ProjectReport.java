@@ -36,6 +36,7 @@ public record ProjectReport(
     boolean interrupted,
     Optional<ExistingTestRun> existing,
     List<ModuleReport.Change> orphanedTests,
+    List<LibraryReport> libraries,
     BuildReport build,
     List<String> omittedOptions) {
 
@@ -111,7 +112,9 @@ public record ProjectReport(
   /** All that needs {@code --accept}. */
   public List<ModuleReport.Change> changes() {
     return Stream.concat(
-            modules.stream().flatMap(module -> module.changes().stream()), orphanedTests.stream())
+            modules.stream().flatMap(module -> module.changes().stream()),
+            Stream.concat(
+                orphanedTests.stream(), libraries.stream().flatMap(it -> it.changes().stream())))
         .toList();
   }
 

@@ -40,6 +40,14 @@ public sealed interface Remark {
     }
   }
 
+  /** The test stands in the suite of a whole library. */
+  record OfLibrary() implements Remark {
+    @Override
+    public String reason() {
+      return "it uses only the public interface";
+    }
+  }
+
   /** The test stands in the program, but its results are not compared. */
   record NotCompared(String reason) implements Remark {}
 }

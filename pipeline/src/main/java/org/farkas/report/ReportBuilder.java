@@ -38,6 +38,9 @@ public final class ReportBuilder {
   /** Precedes the names of the project's own tests. */
   public static final String EXISTING = "existing: ";
 
+  /** Precedes the names of the tests of library suites. */
+  public static final String LIBRARY = "library: ";
+
   private static final SequencedMap<DecisionRow, SortedSet<Integer>> NO_ROWS =
       Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
 
@@ -64,7 +67,15 @@ public final class ReportBuilder {
     ledger
         .existingTests()
         .forEach(
-            (number, test) -> names.put(number, (test.inSuite() ? "" : EXISTING) + test.name()));
+            (number, test) ->
+                names.put(
+                    number,
+                    switch (test.origin()) {
+                          case PROJECT -> EXISTING;
+                          case LIBRARY -> LIBRARY;
+                          case SUITE -> "";
+                        }
+                        + test.name()));
     ledger.existingTests().keySet().forEach(test -> positions.put(test, positions.size()));
     plan.tests().forEach(test -> names.put(test.test(), test.name()));
     plan.tests().forEach(test -> positions.put(test.test(), positions.size()));
@@ -128,7 +139,7 @@ public final class ReportBuilder {
     suite.removeIf(test -> !delivered.contains(names.get(test)));
     Set<Integer> existing = new HashSet<>(ledger.existingTests().keySet());
     existing.removeIf(test -> ledger.existingTests().get(test).inSuite());
-    suite.addAll(existing);
+    suite.addAll(ledger.existingTests().keySet());
     List<Report.Item> items = new ArrayList<>();
     TargetKeys keys = new TargetKeys(ledger.source());
     for (Target target : ledger.items()) {
@@ -290,9 +301,11 @@ public final class ReportBuilder {
         ledger.coveredBy(test).stream().map(Target::id).toList(),
         true,
         Optional.empty(),
-        ledger.existingTests().get(test).inSuite()
-            ? Optional.empty()
-            : Optional.of(new Remark.Existing()),
+        switch (ledger.existingTests().get(test).origin()) {
+          case PROJECT -> Optional.of(new Remark.Existing());
+          case LIBRARY -> Optional.of(new Remark.OfLibrary());
+          case SUITE -> Optional.empty();
+        },
         Optional.empty(),
         false,
         false);

@@ -81,6 +81,9 @@ public record SuiteTests(
    * changed a variable that they cannot set.
    */
   public Set<Entry> stale() {
+    if (request.tests().isEmpty()) { // see LinkedSuite
+      return entries.stream().dropWhile(it -> !it.alone()).skip(1).collect(Collectors.toSet());
+    }
     Map<EmissionTest, Entry> returning = new IdentityHashMap<>();
     List<EmissionTest> order = new ArrayList<>();
     Map<String, EmissionTest> tests = new HashMap<>();

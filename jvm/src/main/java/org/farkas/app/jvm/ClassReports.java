@@ -84,6 +84,7 @@ final class ClassReports {
         changes,
         "",
         0,
+        0,
         List.of());
   }
 

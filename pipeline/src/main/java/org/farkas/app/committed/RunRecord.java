@@ -42,6 +42,7 @@ public record RunRecord(
           Options.PRESET,
           Options.CMAKE_ARG,
           Options.CALLEES,
+          Options.FIXTURES,
           Options.EXISTING,
           Options.REQUIREMENTS,
           Options.REQUIRE,

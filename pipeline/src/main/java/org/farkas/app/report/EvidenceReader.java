@@ -26,7 +26,9 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.job.Installation;
 import org.farkas.job.board.StoredRuns;
 import org.farkas.report.BoardRun;
+import org.farkas.report.LibraryReport;
 import org.farkas.report.Qualification;
+import org.farkas.report.ReportBuilder;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Evidence;
 import org.farkas.report.coverage.FileCoverage;
@@ -145,10 +147,23 @@ final class EvidenceReader {
     return new Evidence.Run(
         run,
         run.suites().stream()
-            .filter(suite -> !suite.isCurrent(out) || !present.contains(folder.apply(suite)))
+            .filter(
+                suite ->
+                    !suite.isCurrent(out)
+                        || (!present.contains(folder.apply(suite))
+                            && !suite.folder().equals(LibraryReport.FOLDER)))
             .toList(),
         units.stream()
-            .filter(unit -> unit.tests().stream().anyMatch(it -> it.inSuite() && !it.existing()))
+            .filter(
+                unit ->
+                    unit.tests().stream()
+                        .anyMatch(
+                            it ->
+                                it.inSuite()
+                                    && !it.existing()
+                                    && !(it.name().startsWith(ReportBuilder.LIBRARY)
+                                        && included.contains(
+                                            ProjectFiles.real(out.resolve(LibraryReport.FOLDER))))))
             .filter(unit -> !included.contains(ProjectFiles.real(unit.folder())))
             .map(StoredUnit::name)
             .toList());

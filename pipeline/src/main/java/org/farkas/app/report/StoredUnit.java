@@ -104,6 +104,7 @@ final class StoredUnit {
         InputDisplay.of(values),
         source.orElse(""),
         existing
+            || program.equals("library")
             || test.path("faultsInSuite").asBoolean()
             || (!test.hasNonNull("fault") && program.endsWith("compared")),
         note,

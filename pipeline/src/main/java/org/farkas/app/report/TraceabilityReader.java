@@ -1,6 +1,7 @@
 package org.farkas.app.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ final class TraceabilityReader {
             : List.of();
     if (texts.isEmpty()
         && own.isEmpty()
+        && project.path("libraries").valueStream().map(this::fileOf).noneMatch(TestLink::occursIn)
         && units.stream().flatMap(it -> suiteOf(it).stream()).noneMatch(TestLink::occursIn)) {
       return Traceability.NONE;
     }
@@ -82,6 +84,7 @@ final class TraceabilityReader {
                                                     target.text(),
                                                     target.goal())))));
     units.stream().filter(it -> !suiteOf(it).isEmpty()).forEach(this::addSuite);
+    project.path("libraries").forEach(this::addLibrary);
     addExisting(own, root);
     return new Traceability(
         Stream.concat(texts.keySet().stream(), linked.keySet().stream())
@@ -126,25 +129,50 @@ final class TraceabilityReader {
 
   private void addSuite(StoredUnit unit) {
     List<Path> files = suiteOf(unit);
-    Path base = files.getFirst().startsWith(unit.folder()) ? unit.folder() : out;
+    addSuite(
+        files,
+        files.getFirst().startsWith(unit.folder()) ? unit.folder() : out,
+        state(unit).at("/report/changes"),
+        unit.tests().stream()
+            .filter(TestCase::inSuite)
+            .collect(Collectors.groupingBy(TestCase::name)));
+  }
+
+  private Path fileOf(JsonNode library) {
+    return out.resolve(library.path("suite").asText().replace('\0', '?'));
+  }
+
+  private void addLibrary(JsonNode library) {
+    Map<String, List<TestCase>> passed = new HashMap<>();
+    library
+        .path("passed")
+        .forEach(
+            it ->
+                passed.put(
+                    it.asText(),
+                    units.stream()
+                        .flatMap(
+                            unit ->
+                                unit.tests(TextNode.valueOf(ReportBuilder.LIBRARY + it.asText())))
+                        .toList()));
+    addSuite(List.of(fileOf(library)), out, library.path("changes"), passed);
+  }
+
+  private void addSuite(
+      List<Path> files, Path base, JsonNode changes, Map<String, List<TestCase>> passed) {
     EditableFiles manifest = new EditableFiles(base, false);
     boolean edited =
         files.stream().anyMatch(it -> manifest.isEdited(base.relativize(it).toString()));
     Set<String> failed =
         TestLink.named(
             files,
-            state(unit)
-                .at("/report/changes")
+            changes
                 .valueStream()
                 .filter(it -> it.path("compared").asBoolean())
                 .map(it -> it.path("test").asText())
                 .toList());
-    Map<String, TestCase> passed =
-        unit.tests().stream()
-            .filter(TestCase::inSuite)
-            .collect(Collectors.toMap(TestCase::name, it -> it, (first, _) -> first));
     for (TestLink each : TestLink.ofSuite(files)) {
-      Optional<TestCase> test = Optional.ofNullable(passed.get(each.name()));
+      Optional<List<TestCase>> test = Optional.ofNullable(passed.get(each.name()));
       Result result =
           failed.contains(each.name())
               ? Result.FAILED
@@ -158,7 +186,7 @@ final class TraceabilityReader {
                   .toString()
                   .replace("/" + CommittedFolder.INSTALLED_COPY, "FarkasTest"),
               result,
-              targetsOf(test.stream())),
+              targetsOf(test.stream().flatMap(List::stream))),
           each.requirements());
     }
   }

@@ -137,6 +137,14 @@ public final class Options {
               "Stub the functions of other files, or run them.",
               "With values (default), only the value classes of C++ run. With auto, only"
                   + " constructors, accessors and small helpers run. With real, all do.");
+  public static final Option<String> LIBRARY =
+      text("library", "on|off", RUN, PROJECT, C, NOT_CPP, SAME_RESULTS)
+          .help(
+              "First test a library through its public headers.",
+              "By default, only an output folder that has library suites keeps them.");
+  public static final Option<String> FIXTURES =
+      text("fixtures", "FILE:FUNCTION", RUN, LIST, PROJECT, C, NOT_CPP, SAME_RESULTS)
+          .help("Build an object for library tests (repeatable).");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT, SAME_RESULTS)
           .help(

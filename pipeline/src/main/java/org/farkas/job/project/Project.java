@@ -12,6 +12,7 @@ import org.farkas.job.existing.Measurement;
 import org.farkas.job.queue.ProjectQueue;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.report.BuildReport;
+import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
@@ -162,4 +163,9 @@ public interface Project {
    * @param status the worst problem that was reported to the user; not whether targets are open
    */
   record Done(Optional<ModuleReport> report, ExitStatus status) {}
+
+  /** The suites that test whole libraries. */
+  default List<LibraryReport> libraries() {
+    return List.of();
+  }
 }

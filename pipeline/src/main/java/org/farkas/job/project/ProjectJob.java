@@ -115,6 +115,7 @@ public final class ProjectJob {
             whole.cancelled(),
             project.measurement().map(each -> each.run(options.onlyMeasures())),
             project.orphanedTests(),
+            project.libraries(),
             project.build(),
             options.policy().omittedOptions());
     if (!options.policy().acceptOnly().isEmpty() && !report.changes().isEmpty()) {

@@ -80,6 +80,14 @@ public record ProjectOptions(
     return withTotalMillis(Math.max(least, total - fixedMillis));
   }
 
+  /** The same after a stage that has used some of the total budget. A third is always left. */
+  public ProjectOptions without(long usedMillis) {
+    return totalMillis.isEmpty() || deterministic
+        ? this
+        : withTotalMillis(
+            Math.max(totalMillis.getAsLong() / 3, totalMillis.getAsLong() - usedMillis));
+  }
+
   /** The same with another total budget. */
   public ProjectOptions withTotalMillis(long millis) {
     return new ProjectOptions(

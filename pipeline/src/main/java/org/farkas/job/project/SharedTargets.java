@@ -186,6 +186,7 @@ final class SharedTargets {
           original.changes(),
           original.dataModel(),
           original.coveredOnlyDirectly(),
+          original.coveredByLibrary(),
           original.shared());
     }
   }

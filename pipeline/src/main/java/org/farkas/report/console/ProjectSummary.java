@@ -14,6 +14,7 @@ import org.farkas.base.ShortList;
 import org.farkas.criteria.catalog.MutationCriterion;
 import org.farkas.report.AppliedJustification;
 import org.farkas.report.ExistingTestRun;
+import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
@@ -91,6 +92,7 @@ public final class ProjectSummary {
     line("");
     line(Summary.criterion(report.criterion()) + ": " + figure());
     report.existing().ifPresent(this::shares);
+    libraries();
     mutants();
     List<String> notes = new ArrayList<>(List.of(Style.duration(millis)));
     count(
@@ -122,6 +124,29 @@ public final class ProjectSummary {
     if (!java && report.totals().infeasible() > 0) {
       line("The checker has confirmed every proof; the report lists their assumptions");
     }
+  }
+
+  private void libraries() {
+    if (report.libraries().isEmpty()) {
+      return;
+    }
+    long covered = report.modules().stream().mapToLong(ModuleReport::coveredByLibrary).sum();
+    line(
+        "Through the public interface: %s, by %s"
+            .formatted(
+                Phrases.count(covered, "target"),
+                Phrases.count(
+                    report.libraries().stream().mapToInt(it -> it.passed().size()).sum(),
+                    "library test")));
+    report.libraries().stream()
+        .map(LibraryReport::blockingType)
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .ifPresent(
+            it ->
+                line(
+                    "No library test could build a '%s'; name a function that does under fixtures:"
+                        .formatted(it)));
   }
 
   private void shares(ExistingTestRun run) {

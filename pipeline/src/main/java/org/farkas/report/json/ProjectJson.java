@@ -50,6 +50,9 @@ public final class ProjectJson {
     if (!report.orphanedTests().isEmpty()) {
       RecordJson.write(json, "orphanedTests", report.orphanedTests());
     }
+    if (!report.libraries().isEmpty()) {
+      RecordJson.write(json, "libraries", report.libraries());
+    }
     RecordJson.write(json, "failures", report.failures());
     JsonText.objects(json, "untested", report.untested(), this::untested);
     JsonText.objects(json, "justifications", report.justifications(), this::justification);
@@ -86,6 +89,9 @@ public final class ProjectJson {
     json.writeStringField("file", module.file());
     json.writeStringField("suite", module.suite().isEmpty() ? null : module.suite());
     json.writeNumberField("tests", module.tests());
+    if (!report.libraries().isEmpty()) {
+      json.writeNumberField("coveredByLibrary", module.coveredByLibrary());
+    }
     targets(module.totals(), module.gaps().stream());
     JsonText.objects(
         json,

@@ -236,6 +236,7 @@ public final class ResultJson {
             case Remark.Instrumented _ -> "instrumented";
             case Remark.Faulting _ -> "finding";
             case Remark.Existing _ -> "existing";
+            case Remark.OfLibrary _ -> "library";
           };
     } else if (!test.clean()) {
       program = "finding";

@@ -235,6 +235,7 @@ final class CModule implements Project.Source {
     new TreeMap<>(options.settings())
         .forEach((function, settings) -> hash.add(function).add(settings));
     options.existing().ifPresent(each -> hash.add(each.fingerprint()));
+    options.library().ifPresent(each -> hash.add(each.fingerprint()));
     if (Language.of(source.file()).has(Language.Trait.GENERATED_ENTRIES)
         && request(options).edition() == Edition.CURRENT) {
       hash.add(Edition.CURRENT.name()); // so that --accept replaces an earlier edition

@@ -23,6 +23,8 @@ import org.farkas.app.c.WarmUp;
 import org.farkas.app.project.buildsystem.BuildRequest;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
+import org.farkas.app.project.library.Libraries;
+import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.UnfinishedRun;
@@ -54,6 +56,7 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.BuildReport;
+import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
@@ -94,7 +97,11 @@ public final class CProject implements Project, AutoCloseable {
   private final long ownTestsMillis;
 
   private Comparator<Source> order = (_, _) -> 0;
-  private final FileFilter filter;
+  final FileFilter filter;
+
+  /** The builds of the library suites before the run. */
+  private List<SuiteBuild> libraryBuilds = List.of();
+
   private final Optional<Measurement> measurement;
   private final List<ModuleSource> chosen;
   private final List<ModuleSource> all;
@@ -103,9 +110,11 @@ public final class CProject implements Project, AutoCloseable {
   private final Set<Path> sources;
 
   /** Where headers are looked for; empty if the user names a single source file. */
-  private final Optional<Path> tree;
+  final Optional<Path> tree;
 
   private LinkedFiles.@Nullable Shared shared;
+  private LibraryOptions libraryOptions = LibraryOptions.OFF;
+  private volatile Optional<Libraries.Result> libraries = Optional.empty();
 
   /**
    * Which files make the project.
@@ -174,7 +183,10 @@ public final class CProject implements Project, AutoCloseable {
     Map<Path, Set<Path>> exclusive = ExclusiveHeaders.of(found, chosen, selection.isSourceFile());
     this.optionsOf =
         file -> {
-          ModuleOptions all = optionsOf.apply(file).withExisting(measurement, calls);
+          ModuleOptions all =
+              optionsOf
+                  .apply(file)
+                  .withExisting(measurement, libraries.map(Libraries.Result::coverage), calls);
           Set<Path> files = exclusive.get(found.root().relativize(file).normalize());
           return files == null ? all : ExclusiveHeaders.add(all, files);
         };
@@ -248,9 +260,16 @@ public final class CProject implements Project, AutoCloseable {
     }
   }
 
+  /** Runs the project, and first its libraries. */
+  public ProjectJob.Outcome run(LibraryOptions wishes, Budget whole) {
+    libraryOptions = wishes;
+    return run(whole);
+  }
+
   /** Runs the project. */
   public ProjectJob.Outcome run(Budget whole) {
     nameModules();
+    libraryBuilds = ProjectLibraries.builds(this);
     boolean isFirst = modules.stream().anyMatch(CModule::mayWait);
     return isFirst ? WarmUp.during(() -> runModules(whole)) : runModules(whole);
   }
@@ -270,11 +289,16 @@ public final class CProject implements Project, AutoCloseable {
     }
   }
 
-  private ProjectJob.Outcome runJob(ProjectOptions left, Budget whole) {
-    order = ModuleOrder.of(modules, layout, left);
+  private ProjectJob.Outcome runJob(ProjectOptions given, Budget whole) {
+
     // Suites are tried in the tests folder, so the header must be there first.
     ExitStatus header =
         options.writesSuites() ? new BuildFiles(this).writeHeader() : ExitStatus.DECIDED;
+    long startMillis = whole.nowMillis();
+    libraries = ProjectLibraries.run(this, all, libraryOptions, given, whole);
+    ProjectOptions left =
+        libraries.isEmpty() ? given : given.without(whole.nowMillis() - startMillis);
+    order = ModuleOrder.of(modules, layout, left);
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);
     if (outcome.report().failures().isEmpty() && !whole.cancelled()) {
@@ -314,6 +338,11 @@ public final class CProject implements Project, AutoCloseable {
             modules.stream().flatMap(each -> each.store.orphanedTests().stream()),
             Objects.requireNonNull(stored).deleteOrphans(options, files, user::note).stream())
         .toList();
+  }
+
+  @Override
+  public List<LibraryReport> libraries() {
+    return libraries.map(Libraries.Result::reports).orElse(List.of());
   }
 
   /** Whether a file, named from the root, has a match; false if it cannot be read. */
@@ -467,9 +496,15 @@ public final class CProject implements Project, AutoCloseable {
     List<SuiteBuild> builds = new ArrayList<>();
     modules.forEach(each -> builds.addAll(each.store.build()));
     builds.addAll(Objects.requireNonNull(stored).otherBuilds(filter::excludes));
+    builds.addAll(ProjectLibraries.builds(this));
     boolean needed =
         measurement.isEmpty() || report.totals().open() + report.totals().notInSuite() > 0;
-    return new BuildFiles(this).write(Objects.requireNonNull(stored).builds(), builds, needed);
+    return new BuildFiles(this)
+        .write(
+            Stream.concat(Objects.requireNonNull(stored).builds().stream(), libraryBuilds.stream())
+                .toList(),
+            builds,
+            needed);
   }
 
   /** The committed files of a module; empty before the run. */

@@ -274,6 +274,14 @@ final class ProjectInventory {
     return isProduct(sources.root().resolve(source.file()));
   }
 
+  /** The target that a file is compiled for; a library if there is one. */
+  BuildTarget targetOf(ModuleSource source) {
+    return compiled.getOrDefault(sources.root().resolve(source.file()), List.of()).stream()
+        .map(SourceFile::target)
+        .min(Comparator.comparing(BuildTarget::kind).thenComparing(BuildTarget::name))
+        .orElse(BuildTarget.UNKNOWN);
+  }
+
   /** The configurations of a module that are not tested. */
   List<Untested> otherConfigurations(ModuleSource source) {
     Path root = sources.root();

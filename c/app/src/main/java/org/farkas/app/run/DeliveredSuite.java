@@ -13,6 +13,7 @@ import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.report.LibraryReport;
 import org.farkas.report.json.ProjectJson;
 import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
@@ -52,6 +53,8 @@ public record DeliveredSuite(String folder, String file) {
             .ifPresent(file -> suites.putIfAbsent(folder, new DeliveredSuite(folder, file)));
       }
     }
+    StoredLibrary.in(out)
+        .forEach(it -> suites.put(it.file(), new DeliveredSuite(LibraryReport.FOLDER, it.file())));
     return List.copyOf(suites.values());
   }
 

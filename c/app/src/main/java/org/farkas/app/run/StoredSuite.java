@@ -12,6 +12,8 @@ import org.farkas.app.delivery.ModuleState;
 import org.farkas.base.ContentHash;
 import org.farkas.base.ProjectFiles;
 import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.report.LibraryReport;
+import org.farkas.report.json.ResultJson;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,9 +26,15 @@ import org.jspecify.annotations.NullMarked;
 public record StoredSuite(Path results, Path tests, SuiteBuild build) {
   private static final Pattern CHECKSUM = Pattern.compile("([0-9a-f]{64})  (.+)");
 
-  /** The suites whose build is known. */
+  /** The suites of modules and functions whose build is known. */
   public static List<StoredSuite> in(Path out) {
-    return DeliveredSuite.in(out).stream().flatMap(suite -> of(out, suite).stream()).toList();
+    return DeliveredSuite.in(out).stream()
+        .filter(
+            suite ->
+                !suite.folder().equals(LibraryReport.FOLDER)
+                    || Files.exists(out.resolve(suite.folder()).resolve(ResultJson.FILE_NAME)))
+        .flatMap(suite -> of(out, suite).stream())
+        .toList();
   }
 
   static Optional<StoredSuite> of(Path out, DeliveredSuite suite) {
@@ -34,6 +42,12 @@ public record StoredSuite(Path results, Path tests, SuiteBuild build) {
     Path results = folder.resolve(suite.folder()).normalize();
     return BuildFile.read(results)
         .or(() -> ModuleState.read(results).flatMap(state -> state.build().stream().findFirst()))
+        .or(
+            () ->
+                StoredLibrary.in(out).stream()
+                    .filter(it -> it.file().equals(suite.file()))
+                    .map(StoredLibrary::build)
+                    .findFirst())
         .filter(build -> !suite.isJava() && !build.parts().isEmpty())
         .map(
             build ->

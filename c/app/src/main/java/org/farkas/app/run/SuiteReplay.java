@@ -60,6 +60,19 @@ public final class SuiteReplay {
     return outcome.passed() || budget.cancelled() ? "" : text(name, outcome);
   }
 
+  /** Runs the library suites of an output folder. Returns the text about them. */
+  public String runLibrariesOf(Path out) {
+    StringBuilder text = new StringBuilder();
+    for (StoredLibrary each : StoredLibrary.in(out)) {
+      CommittedSuite suite =
+          new CommittedSuite(ProjectFiles.real(out).resolve("tests"), each.build());
+      CommittedSuite.Outcome outcome = suite.run(budget);
+      verdicts.put(out.resolve(each.file()), outcome.passed() ? Verdict.PASSES : Verdict.FAILS);
+      text.append(budget.cancelled() ? "" : text(suite.name(), outcome));
+    }
+    return text.toString();
+  }
+
   private static String text(String name, CommittedSuite.Outcome ran) {
     if (ran.end() != CommittedSuite.End.RAN) {
       return "%s: %s\n".formatted(name, ran.problem());

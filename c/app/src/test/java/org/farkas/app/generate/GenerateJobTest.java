@@ -86,6 +86,7 @@ class GenerateJobTest {
             List.of(),
             Map.of(),
             Optional.empty(),
+            Optional.empty(),
             new RecordedCalls());
     return new FunctionRun(
             new CProject.Selection(

@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
@@ -125,21 +126,35 @@ public final class ReplayRuntime {
    * @param scratch used for the compiler's output, and for everything if the cache can't be written
    */
   public static Path object(String mainFile, Path clang, List<String> targetFlags, Path scratch) {
+    return object(
+        SOURCES,
+        mainFile,
+        clang,
+        Stream.concat(targetFlags.stream(), FLAGS.stream()).toList(),
+        scratch);
+  }
+
+  /** The same for another run-time, whose texts are given by their names. */
+  public static Path object(
+      Map<String, String> sources, String mainFile, Path clang, List<String> flags, Path scratch) {
     ContentHash hash =
-        new ContentHash().add(mainFile).add(FLAGS).add(targetFlags).add(clang.toString()).add(HASH);
+        new ContentHash()
+            .add(mainFile)
+            .add(flags)
+            .add(clang.toString())
+            .add(List.copyOf(sources.values()));
     Path cached = NativeLibraries.cacheDirectory().resolve("replay").resolve(hash + ".o");
     if (Files.isRegularFile(cached)) {
       return cached;
     }
     try {
       Path folder = Files.createTempDirectory(scratch, "runtime");
-      for (Map.Entry<String, String> source : SOURCES.entrySet()) {
+      for (Map.Entry<String, String> source : sources.entrySet()) {
         Files.writeString(folder.resolve(source.getKey()), source.getValue());
       }
       Path object = folder.resolve("runtime.o");
       List<String> command = new ArrayList<>(List.of(clang.toString()));
-      command.addAll(targetFlags);
-      command.addAll(FLAGS);
+      command.addAll(flags);
       command.addAll(List.of(folder.resolve(mainFile).toString(), "-o", object.toString()));
       ToolRun compiler =
           ToolRun.run(command, folder.resolve("output.txt"), NativeBuild.TIMEOUT_MILLIS);

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.nativecode.NativeBitcode;
 
@@ -74,6 +76,42 @@ public final class SymbolTable {
     } catch (IOException | RuntimeException _) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * The global symbols of an object file.
+   *
+   * @param strong those of the defined ones that no other file may define
+   */
+  public record Linkage(Set<String> defined, Set<String> strong, Set<String> needed) {}
+
+  /** Reads a 64-bit object file. */
+  public static Linkage linkageOf(Path object) throws IOException {
+    ByteBuffer elf = ByteBuffer.wrap(Files.readAllBytes(object)).order(ByteOrder.LITTLE_ENDIAN);
+    Linkage all = new Linkage(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    int table = elf.getInt(0x28);
+    int sectionBytes = elf.getShort(0x3a);
+    for (int i = 0; i < (elf.getShort(0x3c) & 0xffff); i++) {
+      int header = table + i * sectionBytes;
+      if (elf.getInt(header + 4) == SECTION_SYMBOLS) {
+        int names = elf.getInt(table + elf.getInt(header + 0x28) * sectionBytes + 0x18);
+        int start = elf.getInt(header + 0x18);
+        for (int entry = start;
+            entry < start + elf.getInt(header + 0x20);
+            entry += symbolBytes(elf)) {
+          String name = text(elf, names + elf.getInt(entry));
+          int binding = (elf.get(entry + 4) & 0xff) >>> 4;
+          boolean defined = elf.getShort(entry + 6) != 0;
+          if (binding != 0) {
+            (defined ? all.defined() : all.needed()).add(name);
+          }
+          if (binding == 1 && defined) {
+            all.strong().add(name);
+          }
+        }
+      }
+    }
+    return all;
   }
 
   /** Whether its addresses count from the place at which the file is loaded. */

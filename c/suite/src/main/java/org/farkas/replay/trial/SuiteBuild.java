@@ -301,6 +301,21 @@ public record SuiteBuild(
         program, needsClang, flags, parts, all, pkgConfig, needsUnity, unity, redirected, compiler);
   }
 
+  /** The build of its own files, with objects in place of the user's. */
+  public SuiteBuild withObjects(List<String> objects, boolean clang) {
+    return new SuiteBuild(
+        program,
+        clang,
+        flags,
+        ownParts(),
+        Stream.concat(objects.stream(), libraries.stream()).toList(),
+        pkgConfig,
+        needsUnity,
+        unity,
+        List.of(),
+        compiler);
+  }
+
   /** The same framework with other files, which have all their flags. */
   public SuiteBuild withParts(List<Part> others, boolean clang) {
     return new SuiteBuild(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds the pieces of a suite that a failed build complains of. */
 @NullMarked
-final class BuildErrors {
+public final class BuildErrors {
   private static final Pattern PLACE = Pattern.compile("(?:\\./)?([^:]+):(\\d{1,9}):\\d+: +(.*)");
   private static final Pattern CAUSED =
       Pattern.compile(
@@ -23,7 +23,7 @@ final class BuildErrors {
   private BuildErrors() {}
 
   /** The pieces with their first messages. */
-  static Map<Piece, String> in(SuiteText suite, String output) {
+  public static Map<Piece, String> in(SuiteText suite, String output) {
     Map<Piece, String> blamed = new LinkedHashMap<>();
     String error = "an error in a template";
     for (String line : output.lines().toList()) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
  * @param others its further files, such as copies of sources and the program that shows findings
  */
 @NullMarked
-record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
+public record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
   /** Empty if no test program was written. */
   static Optional<Draft> of(TriedSuite printed) {
     return printed
@@ -53,11 +53,11 @@ record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
   }
 
   /** The path of a file in the tests folder. */
-  static String name(OutputFile file) {
+  public static String name(OutputFile file) {
     return file.path().substring(ProjectLayout.TESTS.length() + 1);
   }
 
-  static OutputFile file(String name, String text) {
+  public static OutputFile file(String name, String text) {
     return new OutputFile(
         ProjectLayout.TESTS + "/" + name, text.getBytes(StandardCharsets.ISO_8859_1), true);
   }
@@ -66,12 +66,12 @@ record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
     return with(text.numberedLike(committed));
   }
 
-  Draft with(SuiteText other) {
+  public Draft with(SuiteText other) {
     return new Draft(other, build, others);
   }
 
   /** This suite with what a request takes from a freshly printed one, and with that one's build. */
-  Draft merged(Draft fresh, SuiteMerge.Request request) {
+  public Draft merged(Draft fresh, SuiteMerge.Request request) {
     Map<String, String> texts = new HashMap<>();
     text.texts()
         .forEach(
@@ -111,7 +111,8 @@ record Draft(SuiteText text, SuiteBuild build, List<OutputFile> others) {
   }
 
   /** Runs it in a folder beside the tests folder, where its relative paths mean the same. */
-  CommittedSuite.Outcome run(ProjectLayout layout, Budget whole, Predicate<String> listener) {
+  public CommittedSuite.Outcome run(
+      ProjectLayout layout, Budget whole, Predicate<String> listener) {
     try (ScratchFolder scratch = ScratchFolder.createIn(layout.resolve(""))) {
       OutputFolder folder = new OutputFolder(scratch.path(), "", true);
       Stream.concat(

@@ -302,7 +302,9 @@ final class SuiteReview {
         DebugLog.log(
             "%s counts by its text, %s",
             test, run == null ? "having no run" : "not by its scenario");
-        measured.add(new ExistingCoverage.Test(test, coverage.get().of(test), true));
+        measured.add(
+            new ExistingCoverage.Test(
+                test, coverage.get().of(test), ExistingCoverage.Origin.SUITE));
       } else {
         unknown.add(test);
       }

@@ -13,6 +13,7 @@ import org.farkas.job.existing.Measurement;
 import org.farkas.model.DecisionModel;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.recorded.RecordedCalls;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,7 +24,8 @@ import org.jspecify.annotations.NullMarked;
  * @param formerSettings further texts, with which a released version may have stored results
  * @param fixedBudgets with the same keys, whether the user gave a {@code --budget}
  * @param existing what the project's own tests cover; only the rest is searched
- * @param recorded the calls that those tests made
+ * @param library the same for the library suites
+ * @param recorded the calls that the project's tests made
  */
 @NullMarked
 public record ModuleOptions(
@@ -33,16 +35,18 @@ public record ModuleOptions(
     List<String> formerSettings,
     Map<String, Boolean> fixedBudgets,
     Optional<Measurement> existing,
+    Optional<Measurement> library,
     RecordedCalls recorded) {
 
-  public ModuleOptions withExisting(Optional<Measurement> measurement, RecordedCalls calls) {
+  public ModuleOptions withExisting(
+      Optional<Measurement> measurement, Optional<Measurement> ofLibrary, RecordedCalls calls) {
     return new ModuleOptions(
-        general, sections, settings, formerSettings, fixedBudgets, measurement, calls);
+        general, sections, settings, formerSettings, fixedBudgets, measurement, ofLibrary, calls);
   }
 
   public ModuleOptions withSettings(Map<String, List<String>> others) {
     return new ModuleOptions(
-        general, sections, others, formerSettings, fixedBudgets, existing, recorded);
+        general, sections, others, formerSettings, fixedBudgets, existing, library, recorded);
   }
 
   /** The same with other flags or files. */
@@ -54,6 +58,7 @@ public record ModuleOptions(
         formerSettings,
         fixedBudgets,
         existing,
+        library,
         recorded);
   }
 
@@ -99,6 +104,30 @@ public record ModuleOptions(
         formerSettings,
         FunctionSections.byUniqueName(source, fixedBudgets),
         existing,
+        library,
         recorded);
+  }
+
+  /** Whether tests outside the module's suite may cover its targets. */
+  boolean hasOtherTests() {
+    return existing.isPresent() || library.isPresent();
+  }
+
+  /** What those tests show. */
+  Optional<ExistingCoverage> otherTests(DecisionModel model) {
+    return Optional.of(
+            new ExistingCoverage(
+                Stream.concat(
+                        existing.stream().flatMap(it -> it.of(model).tests().stream()),
+                        library.stream()
+                            .flatMap(it -> it.of(model).tests().stream())
+                            .map(
+                                it ->
+                                    new ExistingCoverage.Test(
+                                        it.name(),
+                                        it.observations(),
+                                        ExistingCoverage.Origin.LIBRARY)))
+                    .toList()))
+        .filter(_ -> hasOtherTests());
   }
 }

@@ -8,10 +8,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.job.UnitJob;
 import org.farkas.report.Gaps;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.SharedTarget;
 import org.farkas.report.Totals;
@@ -81,6 +83,7 @@ final class ModuleReports {
         changes.stream().map(each -> each.in(report.header().shown(each.function()))).toList(),
         module.engine.source().dataModel().assumption().subject(),
         coveredOnlyDirectly(module, outcome.result(), report),
+        coveredByLibrary(report),
         shared);
   }
 
@@ -107,6 +110,22 @@ final class ModuleReports {
                 item ->
                     item.verdict() instanceof Verdict.Covered covered
                         && direct.containsAll(covered.tests()))
+            .count();
+  }
+
+  private static int coveredByLibrary(Report report) {
+    Set<String> tests =
+        report.tests().stream()
+            .filter(it -> it.remark().orElse(null) instanceof Remark.OfLibrary)
+            .map(Report.TestEntry::id)
+            .collect(Collectors.toSet());
+    return (int)
+        report.items().stream()
+            .filter(
+                it ->
+                    it.kind() == Target.Kind.PAIR
+                        ? !it.tests().isEmpty() && tests.containsAll(it.tests())
+                        : it.tests().stream().anyMatch(tests::contains))
             .count();
   }
 }

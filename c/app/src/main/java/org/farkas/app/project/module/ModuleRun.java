@@ -154,7 +154,7 @@ public final class ModuleRun {
   /** Runs it; empty after an interrupt, when each function's result is on disk. */
   public Optional<Result> run() {
     open();
-    if (searches.isEmpty() && module.options.existing().isPresent()) {
+    if (searches.isEmpty() && module.options.hasOtherTests()) {
       time.swept();
       UnfinishedRun.end(module.layout, module.name);
       return Optional.of(result(triedSuite(), true));
@@ -427,7 +427,7 @@ public final class ModuleRun {
 
   /** A helper that is proved infeasible from its callers depends on them. */
   private boolean reused(String function) {
-    if (searches.isEmpty() && module.options.existing().isPresent()) {
+    if (searches.isEmpty() && module.options.hasOtherTests()) {
       return false;
     }
     if (!searches.containsKey(function)) {

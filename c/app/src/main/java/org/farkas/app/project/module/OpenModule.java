@@ -118,7 +118,7 @@ public final class OpenModule implements ModuleCode {
     this.layout = layout;
     this.user = user;
 
-    this.existing = options.existing().map(each -> each.of(engine.source()));
+    this.existing = options.otherTests(engine.source());
     this.helpers = StaticHelpers.of(engine.program());
     this.coverage =
         new ModuleCoverage(

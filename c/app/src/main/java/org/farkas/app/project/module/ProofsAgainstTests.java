@@ -50,8 +50,7 @@ final class ProofsAgainstTests {
     this.module = module;
     module
         .options
-        .existing()
-        .map(each -> each.of(module.engine.source()))
+        .otherTests(module.engine.source())
         .ifPresent(tests -> module.functions.forEach(function -> addStored(function, tests)));
   }
 

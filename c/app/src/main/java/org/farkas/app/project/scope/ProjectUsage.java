@@ -88,6 +88,15 @@ public final class ProjectUsage {
                         && (!exports || EXPORTED.matcher(it).matches()));
   }
 
+  /** Those of a library's headers, named from the root, whose paths say that they are public. */
+  public static List<Path> publicHeaders(List<Path> headers) {
+    List<Path> open =
+        headers.stream().filter(it -> !INTERNAL.matcher(it.toString()).matches()).toList();
+    List<Path> exported =
+        open.stream().filter(it -> EXPORTED.matcher(it.toString()).matches()).toList();
+    return exported.isEmpty() ? open : exported;
+  }
+
   private Map<String, Set<String>> headers() {
     if (headersByFunction == null) {
       Map<String, Set<String>> found = new HashMap<>();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Cursors;
@@ -49,6 +50,12 @@ public final class DeclarationDescriber {
   }
 
   FunctionInfo function(AstNode node, boolean addressTaken) {
+    return function(node, types, addressTaken, original.whereNamed(node));
+  }
+
+  /** Describes a function at a known place. */
+  public static FunctionInfo function(
+      AstNode node, CTypeReader types, boolean addressTaken, SourceSpan where) {
     CXType sugared = node.type();
     CType.Function type = types.function(sugared);
     CXType canonical = clang_getCanonicalType(sugared);
@@ -58,7 +65,7 @@ public final class DeclarationDescriber {
       CXCursor parameter = clang_Cursor_getArgument(node.cursor(), i);
       CXType passed = clang_getArgType(canonical, i);
       CXType written = clang_getCursorType(parameter);
-      CType declared = declaredType(written, passed);
+      CType declared = declaredType(written, passed, types);
       String name = Cursors.name(parameter);
       boolean rows = CTypeReader.variableRows(written);
       parameters.add(new FunctionInfo.Parameter(name, declared, rows));
@@ -77,14 +84,14 @@ public final class DeclarationDescriber {
         !node.usersText(),
         addressTaken,
         clang_Cursor_isFunctionInlined(node.cursor()) != 0,
-        original.whereNamed(node));
+        where);
   }
 
   /**
    * A parameter's type as declared; but where a K&amp;R definition declares a narrow type, the
    * promoted one that is passed.
    */
-  private CType declaredType(CXType declared, CXType passed) {
+  private static CType declaredType(CXType declared, CXType passed, CTypeReader types) {
     CXType canonical = clang_getCanonicalType(declared);
     boolean adjusts = passed.kind() == CXType_Pointer || passed.kind() == CXType_Invalid;
     boolean same = clang_Type_getSizeOf(canonical) == clang_Type_getSizeOf(passed);

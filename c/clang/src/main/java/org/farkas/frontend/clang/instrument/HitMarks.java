@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.farkas.base.SourceSpan;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SwitchInfo;
+import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;
@@ -64,12 +66,34 @@ public final class HitMarks {
   public BitSet slotsOf(Set<Integer> decisions, Set<Integer> switches) {
     BitSet all = new BitSet();
     for (int id : decisions) {
-      all.set(decisionSlots[id], decisionSlots[id] + (int) trees.get(id).rowCount());
+      if (decisionSlots[id] != NO_SLOT) {
+        all.set(decisionSlots[id], decisionSlots[id] + (int) trees.get(id).rowCount());
+      }
     }
     for (int id : switches) {
       all.set(switchSlots[id], switchSlots[id] + model.switches().get(id).cases().size());
     }
     return all;
+  }
+
+  /** The slots of some rows and labels. Not for several threads. */
+  public BitSet slotsOf(Observations shown) {
+    BitSet all = new BitSet();
+    shown.rows().stream()
+        .map(DecisionRow::decision)
+        .distinct()
+        .filter(id -> decisionSlots[id] != NO_SLOT)
+        .forEach(
+            id ->
+                IntStream.range(0, (int) trees.get(id).rowCount())
+                    .filter(i -> shown.rows().contains(trees.get(id).row(i)))
+                    .forEach(i -> all.set(decisionSlots[id] + i)));
+    shown.selections().forEach(it -> all.set(switchSlots[it.switchId()] + it.caseIndex()));
+    return all;
+  }
+
+  public int slots() {
+    return slots;
   }
 
   /** The size of the array: whole pages, whose last byte is no slot. */

@@ -1,0 +1,117 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.app.FlagPaths;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.Activity;
+import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.instrument.HitMarks;
+import org.farkas.frontend.clang.text.LineMarkers;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.replay.run.SymbolTable;
+import org.farkas.source.language.Language;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A compiled file of a library.
+ *
+ * @param flags for clang, with absolute paths
+ * @param headers those of the project that it includes, with absolute paths
+ */
+@NullMarked
+record LibraryFile(
+    ModuleSource source, ClangFlags flags, Set<Path> headers, LibraryObject compiled) {
+
+  /** Compiles each file once. */
+  static List<LibraryFile> of(
+      List<ModuleSource> sources, Predicate<Path> measured, LibraryContext context) {
+    List<Optional<MeasuredSource>> read =
+        context.map(
+            sources,
+            it -> {
+              try (var _ = Activity.READING.start()) {
+                return MeasuredSource.read(
+                    new MeasuredSource.Request(
+                        context.root().resolve(it.file()),
+                        Language.C,
+                        absoluteFlags(it, context),
+                        context.of(it).general().criterion().onRequest(),
+                        measured,
+                        false),
+                    context.newFolder());
+              }
+            });
+    List<Optional<LibraryObject.Marked>> marks = new ArrayList<>();
+    for (Optional<MeasuredSource> each : read) {
+      int first = marks.stream().flatMap(Optional::stream).mapToInt(it -> it.marks().slots()).sum();
+      marks.add(
+          each.map(it -> new LibraryObject.Marked(it.model(), new HitMarks(it.model()), first)));
+    }
+    return context.map(
+        IntStream.range(0, sources.size()).boxed().toList(),
+        i ->
+            read.get(i).isEmpty()
+                ? unmarked(sources.get(i), context)
+                : new LibraryFile(
+                    sources.get(i),
+                    flags(sources.get(i), context),
+                    headersIn(read.get(i).orElseThrow().text()),
+                    LibraryObject.of(
+                        read.get(i).orElseThrow(),
+                        marks.get(i).orElseThrow(),
+                        context.newFolder())));
+  }
+
+  static LibraryFile unmarked(ModuleSource source, LibraryContext context) throws IOException {
+    ClangFlags flags = flags(source, context);
+    return new LibraryFile(
+        source,
+        flags,
+        Set.of(),
+        LibraryObject.of(
+            context.root().resolve(source.file()), flags.original(), context.newFolder()));
+  }
+
+  private static List<String> absoluteFlags(ModuleSource source, LibraryContext context) {
+    return Stream.concat(
+            FlagPaths.beneath(source.flags(), context.root()).stream(),
+            Stream.of("-fwrapv").filter(_ -> context.of(source).general().source().wrap()))
+        .toList();
+  }
+
+  static ClangFlags flags(ModuleSource source, LibraryContext context) {
+    return ClangFlags.withToolchain(Language.C, absoluteFlags(source, context));
+  }
+
+  private static Set<Path> headersIn(String preprocessed) {
+    return LineMarkers.PATTERN
+        .matcher(preprocessed)
+        .results()
+        .filter(it -> !LineMarkers.isSystem(it))
+        .map(LineMarkers::fileName)
+        .filter(it -> it.endsWith(".h"))
+        .distinct()
+        .map(it -> ProjectFiles.real(Path.of(it)))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  SymbolTable.Linkage symbols() {
+    return compiled.symbols();
+  }
+
+  boolean hasMain() {
+    return symbols().defined().contains("farkas_other_main");
+  }
+}

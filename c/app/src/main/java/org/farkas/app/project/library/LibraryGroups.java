@@ -1,0 +1,82 @@
+package org.farkas.app.project.library;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.replay.run.SymbolTable;
+import org.jspecify.annotations.NullMarked;
+
+/** Divides compiled files into programs. Targets of the build that call each other make one. */
+@NullMarked
+final class LibraryGroups {
+  private LibraryGroups() {}
+
+  /** The files of the project's libraries; if it has none, all. */
+  static List<ModuleSource> candidates(
+      List<ModuleSource> sources, Function<ModuleSource, BuildTarget> targets) {
+    List<ModuleSource> ofLibraries =
+        sources.stream()
+            .filter(
+                it ->
+                    switch (targets.apply(it).kind()) {
+                      case LIBRARY, DEPENDENCY -> true;
+                      case UNKNOWN ->
+                          it.file().startsWith("lib")
+                              && sources.stream()
+                                  .noneMatch(other -> other.file().startsWith("src"));
+                      case PROGRAM, EXAMPLE, TEST -> false;
+                    })
+            .toList();
+    return ofLibraries.isEmpty() ? sources : ofLibraries;
+  }
+
+  /** By name. A file is left out of a group that already defines one of its symbols. */
+  static SequencedMap<String, List<LibraryFile>> of(
+      List<LibraryFile> files, Function<ModuleSource, BuildTarget> targets) {
+    SequencedMap<String, List<LibraryFile>> groups = new TreeMap<>();
+    for (LibraryFile each :
+        files.stream().sorted(Comparator.comparing(LibraryFile::hasMain)).toList()) {
+      List<LibraryFile> group =
+          groups.computeIfAbsent(targets.apply(each.source()).name(), _ -> new ArrayList<>());
+      if (!share(group, SymbolTable.Linkage::strong, List.of(each))) {
+        group.add(each);
+      }
+    }
+    for (String name : List.copyOf(groups.reversed().keySet())) {
+      List<LibraryFile> own = groups.getOrDefault(name, List.of());
+      groups.entrySet().stream()
+          .filter(it -> !it.getKey().equals(name))
+          .map(Map.Entry::getValue)
+          .filter(
+              it ->
+                  (share(own, SymbolTable.Linkage::needed, it)
+                          || share(it, SymbolTable.Linkage::needed, own))
+                      && !share(own, SymbolTable.Linkage::strong, it))
+          .findFirst()
+          .ifPresent(it -> it.addAll(groups.remove(name)));
+    }
+    return groups;
+  }
+
+  private static boolean share(
+      List<LibraryFile> files,
+      Function<SymbolTable.Linkage, Set<String>> symbols,
+      List<LibraryFile> definers) {
+    return files.stream()
+        .anyMatch(
+            one ->
+                definers.stream()
+                    .anyMatch(
+                        other ->
+                            !Collections.disjoint(
+                                symbols.apply(one.symbols()), other.symbols().strong())));
+  }
+}

@@ -1,0 +1,146 @@
+package org.farkas.app.project.library;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.farkas.app.committed.Ownership;
+import org.farkas.app.committed.RecordFile;
+import org.farkas.app.committed.Signature;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.project.kept.Draft;
+import org.farkas.app.run.StoredLibrary;
+import org.farkas.base.ContentHash;
+import org.farkas.base.json.RecordJson;
+import org.farkas.job.output.OutputFile;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.model.SwitchInfo;
+import org.farkas.replay.store.CompactScenario;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/** The record of a library suite while a run changes it. */
+@NullMarked
+final class LibraryRecord {
+  private final OpenLibrary library;
+  private final SuiteRecord before;
+  private final SortedMap<String, SuiteRecord.Section> sections = new TreeMap<>();
+
+  LibraryRecord(OpenLibrary library, SuiteRecord before) {
+    this.library = library;
+    this.before = before;
+    for (SuiteRecord.Section each : before.sections()) {
+      SuiteRecord.Section copy = section(each.function().name());
+      copy.entries().addAll(each.entries());
+      each.all(SuiteRecord.Fact.DELETED).forEach(it -> copy.add(SuiteRecord.Fact.DELETED, it));
+    }
+    library.exposed.functions().forEach(it -> section(it.spelling()));
+    library
+        .marks()
+        .map(LibraryObject.Marked::model)
+        .forEach(
+            model -> {
+              Map<String, ContentHash> hashes = new HashMap<>();
+              model
+                  .decisions()
+                  .forEach(
+                      it ->
+                          hashes
+                              .computeIfAbsent(it.function(), _ -> new ContentHash())
+                              .add(it.text().replaceAll("\\s", "")));
+              model
+                  .switches()
+                  .forEach(
+                      it ->
+                          hashes
+                              .computeIfAbsent(it.function(), _ -> new ContentHash())
+                              .add(it.cases().stream().map(SwitchInfo.CaseLabel::text).toList()));
+              hashes.forEach(
+                  (function, hash) ->
+                      section(function)
+                          .add(SuiteRecord.Fact.OPEN, hash.toString().substring(0, 6)));
+            });
+  }
+
+  private SuiteRecord.Section section(String function) {
+    return sections.computeIfAbsent(
+        function, _ -> SuiteRecord.Section.of(Signature.named(function)));
+  }
+
+  /** The functions that are new, or have other decisions than at the last search. */
+  Set<String> changedFunctions() {
+    Set<String> changed = new HashSet<>(sections.keySet());
+    before.sections().stream()
+        .filter(
+            it ->
+                it.all(SuiteRecord.Fact.OPEN)
+                    .containsAll(section(it.function().name()).all(SuiteRecord.Fact.OPEN)))
+        .forEach(it -> changed.remove(it.function().name()));
+    return changed;
+  }
+
+  Optional<String> functionOf(String test) {
+    return before.sections().stream()
+        .filter(it -> it.entries().stream().anyMatch(each -> each.name().equals(test)))
+        .map(it -> it.function().name())
+        .findFirst();
+  }
+
+  Stream<Scenario> scenarios() {
+    return before.sections().stream()
+        .flatMap(
+            it ->
+                it.entries().stream()
+                    .flatMap(
+                        each ->
+                            CompactScenario.read(each.scenario(), it.function().name()).stream()));
+  }
+
+  /** A test that the team has deleted is not written again. */
+  void remove(Set<String> tests, boolean byTeam) {
+    for (SuiteRecord.Section each : sections.values()) {
+      each.entries().stream()
+          .filter(it -> byTeam && tests.contains(it.name()))
+          .forEach(it -> each.add(SuiteRecord.Fact.DELETED, it.id()));
+      each.entries().removeIf(it -> tests.contains(it.name()));
+    }
+  }
+
+  /** Returns false if the suite has this scenario, or the team has deleted it. */
+  boolean add(String name, LibraryTest test) {
+    SuiteRecord.Section section = section(test.function());
+    SuiteRecord.Entry entry =
+        new SuiteRecord.Entry(
+            name,
+            test.scenario().id(),
+            "",
+            CompactScenario.write(test.scenario(), test.function()));
+    return !section.all(SuiteRecord.Fact.DELETED).contains(entry.id())
+        && section.entries().stream().noneMatch(it -> it.id().equals(entry.id()))
+        && section.entries().add(entry);
+  }
+
+  OutputFile file(Draft suite, Ownership team) {
+    StoredLibrary.Header header =
+        new StoredLibrary.Header(
+            library.files.stream().map(it -> it.source().file().toString()).toList(),
+            suite.build());
+    SuiteRecord record =
+        new SuiteRecord(
+            (ObjectNode) RecordJson.node(header),
+            List.of(),
+            Set.of(),
+            List.copyOf(sections.values()));
+    return OutputFile.text(
+        RecordFile.path(library.unit),
+        RecordFile.text(record.restamped(suite.text(), team)),
+        false);
+  }
+}

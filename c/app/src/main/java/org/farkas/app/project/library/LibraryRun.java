@@ -1,0 +1,245 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.farkas.app.committed.Ownership;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.text.SuiteMerge;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.project.kept.Draft;
+import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.requirements.TestLink;
+import org.farkas.app.run.StoredLibrary;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.existing.Measurement;
+import org.farkas.job.output.OutputFile;
+import org.farkas.library.api.ApiOperation;
+import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.engine.LibrarySearch;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.TestTitles;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.report.LibraryReport;
+import org.farkas.report.ModuleReport;
+import org.farkas.trace.Observations;
+import org.jspecify.annotations.NullMarked;
+
+/** Judges the committed suite of one library, adds tests for what has changed, and writes it. */
+@NullMarked
+final class LibraryRun {
+  private final OpenLibrary library;
+  private final LibraryContext context;
+  private final Optional<StoredLibrary> stored;
+  private final LibraryRecord record;
+  private final Ownership team;
+  private final LibraryTrial trial;
+  private final List<ModuleReport.Change> changes = new ArrayList<>();
+  private Draft suite;
+  private SortedMap<String, BitSet> slots = new TreeMap<>();
+  private String blockingType = "";
+
+  LibraryRun(OpenLibrary library, Optional<StoredLibrary> stored) {
+    this.library = library;
+    this.context = library.context;
+    this.stored = stored;
+    SuiteRecord before = stored.map(StoredLibrary::record).orElseGet(SuiteRecord::empty);
+    this.record = new LibraryRecord(library, before);
+    this.suite =
+        library
+            .print(new LinkedHashMap<>())
+            .with(stored.map(it -> it.text(context.tests())).orElse(SuiteText.EMPTY));
+    if (stored
+        .filter(it -> !it.build().framework().equals(suite.build().framework()))
+        .isPresent()) {
+      throw LibraryProgram.failure("its suite is for another framework");
+    }
+    this.team = Ownership.of(suite.text(), before);
+    this.trial = new LibraryTrial(library, suite);
+  }
+
+  /** Credits the passing tests of the suite as it stands afterwards. */
+  LibraryReport run(LibrarySeeds seeds, long millis, Measurement into) throws IOException {
+    Set<String> dropped = judge();
+    if (changes.isEmpty() && context.options().writesSuites()) {
+      record.remove(team.deleted(), true);
+      record.remove(dropped, false);
+      suite = suite.with(suite.text().without(dropped));
+      Set<String> changed = record.changedFunctions();
+      dropped.forEach(it -> record.functionOf(it).ifPresent(changed::add));
+      if (!changed.isEmpty()) {
+        BitSet wanted = seeds.slotsOf(it -> changed.contains(it) || !dropped.isEmpty());
+        slots.values().forEach(wanted::andNot);
+        Path engine = library.engine();
+        add(
+            LibrarySearch.run(
+                engine,
+                library.api,
+                seeds.request(
+                    wanted,
+                    it -> changed.contains(it) && context.options().existing().isEmpty(),
+                    record.scenarios(),
+                    millis)));
+      }
+      write();
+    } else {
+      // Reports compare the files with those that have run.
+      suite
+          .text()
+          .texts()
+          .keySet()
+          .forEach(it -> context.files().adopt(ProjectLayout.TESTS + "/" + it));
+    }
+    slots.keySet().forEach(into::pass);
+    into.alwaysName(
+        _ ->
+            TestLink.ofSuite(
+                    suite.text().texts().keySet().stream().map(context.tests()::resolve).toList())
+                .stream()
+                .filter(it -> !it.requirements().isEmpty())
+                .map(TestLink::name)
+                .filter(slots::containsKey));
+    library
+        .marks()
+        .forEach(
+            file -> {
+              BiConsumer<String, Observations> recorder =
+                  into.recorder(file.model(), context.root());
+              slots.forEach(
+                  (test, all) ->
+                      Optional.of(file.own(all))
+                          .filter(it -> !it.isEmpty())
+                          .ifPresent(it -> recorder.accept(test, file.marks().read(it))));
+            });
+    return new LibraryReport(
+        ProjectLayout.TESTS + "/" + suite.build().parts().getFirst().source(),
+        List.copyOf(slots.keySet()),
+        changes,
+        blockingType);
+  }
+
+  /** Returns the failing tests that the user lets it drop. */
+  private Set<String> judge() {
+    if (stored.isEmpty()) {
+      return Set.of();
+    } else if (suite.text().texts().isEmpty()) {
+      throw LibraryProgram.failure("the file is missing");
+    }
+    LibraryTrial.Result result = trial.run(suite);
+    slots = result.slots();
+    UnaryOperator<String> function = test -> record.functionOf(test).orElse(library.unit);
+    result
+        .failed()
+        .forEach(
+            (test, why) ->
+                changes.add(ModuleReport.Change.failed(function.apply(test), test, why)));
+    result
+        .notBuilt()
+        .forEach(
+            (test, why) ->
+                changes.add(ModuleReport.Change.notCompared(function.apply(test), test, why)));
+    changes.replaceAll(it -> team.tests().contains(it.test()) ? it.ofEditedTest() : it);
+    List<ModuleReport.Change> accepted =
+        changes.stream()
+            .filter(it -> !it.edited() && context.options().policy().accepts(it))
+            .toList();
+    changes.removeAll(accepted);
+    if (changes.isEmpty()) {
+      ModuleReport.Change.accepted(stored.get().file(), accepted).forEach(context.user()::note);
+    }
+    boolean isCurrent =
+        stored.get().build().parts().stream()
+                .map(SuiteBuild.Part::source)
+                .toList()
+                .equals(suite.build().parts().stream().map(SuiteBuild.Part::source).toList())
+            && suite.others().stream()
+                .allMatch(
+                    it ->
+                        ProjectFiles.text(
+                                context.layout().resolve(it.path()), StandardCharsets.UTF_8)
+                            .replace("\r", "")
+                            .equals(new String(it.content(), StandardCharsets.UTF_8)));
+    if (!isCurrent && context.options().policy().checks()) {
+      changes.add(
+          ModuleReport.Change.notCompared(
+              library.unit,
+              stored.get().file(),
+              "its files or stubs are out of date; run farkas generate"));
+    }
+    return accepted.stream().map(ModuleReport.Change::test).collect(Collectors.toSet());
+  }
+
+  private void add(LibrarySearch.Result found) {
+    Set<String> taken = new HashSet<>(suite.text().words());
+    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    List<String> order = library.api.operations().stream().map(ApiOperation::name).toList();
+    for (LibraryTest each :
+        found.tests().stream()
+            .filter(LibraryTest::checksSomething)
+            .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
+            .toList()) {
+      String title = TestTitles.of(each, it -> taken.contains("test_" + it));
+      if (taken.add("test_" + title) && record.add("test_" + title, each)) {
+        tests.put(title, each);
+      }
+    }
+    blockingType = library.api.mostNeeded(found.unmade()).orElse("");
+    if (tests.isEmpty()) {
+      return;
+    }
+    Draft printed = library.print(tests);
+    Set<String> lost = new HashSet<>(printed.text().tests());
+    Draft merged =
+        stored.isEmpty()
+            ? printed
+            : suite.merged(
+                printed,
+                new SuiteMerge.Request(
+                    Set.copyOf(lost), Set.of(), Map.of(), team.code(), SuiteMerge.Support.UPDATE));
+    SortedMap<String, BitSet> passed = trial.run(merged).slots();
+    if (passed.keySet().containsAll(slots.keySet())) {
+      lost.removeAll(passed.keySet());
+      suite = merged.with(merged.text().without(lost));
+      slots = passed;
+    }
+    record.remove(lost, false);
+    if (!lost.isEmpty()) {
+      context
+          .user()
+          .note(
+              "warning: test_%s loses %d of %d new tests, which fail in their trial; --verbose shows why"
+                  .formatted(library.unit, lost.size(), tests.size()));
+    }
+  }
+
+  /** The record comes last. */
+  private void write() {
+    if (context.whole().cancelled()) {
+      slots.clear();
+    } else if (suite.text().tests().isEmpty()) {
+      stored.ifPresent(it -> Libraries.discard(it, context));
+    } else {
+      Consumer<OutputFile> writer =
+          stored.isPresent() ? context.files()::replace : context.files()::write;
+      suite.text().texts().forEach((name, text) -> writer.accept(Draft.file(name, text)));
+      suite.others().forEach(writer);
+      context.files().replace(record.file(suite, team));
+    }
+  }
+}

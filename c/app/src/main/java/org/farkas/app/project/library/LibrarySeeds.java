@@ -1,0 +1,103 @@
+package org.farkas.app.project.library;
+
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.existing.Measurement;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.library.api.UsageExamples;
+import org.farkas.library.engine.LibrarySearch;
+import org.farkas.model.Decision;
+import org.farkas.model.SwitchInfo;
+import org.farkas.testcase.scenario.Scenario;
+import org.jspecify.annotations.NullMarked;
+
+/** What the search of a library starts from. */
+@NullMarked
+record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
+  private static final int MAX_WORD = 24;
+  private static final int MAX_SAMPLES = 5_000;
+
+  /** Without a total budget, a search has this long for each slot that it wants. */
+  private static final long MILLIS_PER_SLOT = 30;
+
+  /** The slots of some functions, without those that the project's own tests cover. */
+  BitSet slotsOf(Predicate<String> functions) {
+    BitSet all = new BitSet();
+    Optional<Measurement> existing =
+        library.context.of(library.files.getFirst().source()).existing();
+    library
+        .marks()
+        .forEach(
+            file -> {
+              BitSet own =
+                  file.marks()
+                      .slotsOf(
+                          file.model().decisions().stream()
+                              .filter(it -> functions.test(it.function()))
+                              .map(Decision::id)
+                              .collect(Collectors.toSet()),
+                          file.model().switches().stream()
+                              .filter(it -> functions.test(it.function()))
+                              .map(SwitchInfo::id)
+                              .collect(Collectors.toSet()));
+              existing.ifPresent(
+                  it ->
+                      it.of(file.model())
+                          .tests()
+                          .forEach(test -> own.andNot(file.marks().slotsOf(test.observations()))));
+              own.stream().forEach(it -> all.set(file.firstSlot() + it));
+            });
+    return all;
+  }
+
+  LibrarySearch.Request request(
+      BitSet wanted, Predicate<String> needsTest, Stream<Scenario> stored, long mostMillis) {
+    ProjectOptions options = library.context.options();
+    long millis =
+        Math.max(500, Math.min(mostMillis, 2_000 + MILLIS_PER_SLOT * wanted.cardinality()));
+    UsageExamples own = new UsageExamples(Set.of(), Set.of());
+    library.files.forEach(
+        it ->
+            own.read(
+                ProjectFiles.text(
+                    library.context.root().resolve(it.source().file()),
+                    StandardCharsets.ISO_8859_1)));
+    Stream<String> given =
+        library.options.contract().samples().stream()
+            .flatMap(it -> it.read().stream())
+            .map(it -> new String(it, StandardCharsets.ISO_8859_1));
+    return new LibrarySearch.Request(
+        new LibrarySearch.Limits(
+            library.options.work().seed(),
+            options.deterministic() ? 1 : options.cores(),
+            options.deterministic(),
+            millis * 5 / 6,
+            Math.min(1_500, 20L * wanted.cardinality()) + millis / 5,
+            200 + millis / 6),
+        library.marks().mapToInt(it -> it.firstSlot() + it.marks().slots()).max().orElse(0),
+        wanted,
+        needsTest,
+        Stream.concat(own.strings.stream(), library.examples.strings.stream())
+            .filter(it -> !it.isEmpty() && it.length() <= MAX_WORD)
+            .distinct()
+            .toList(),
+        Stream.of(given, library.examples.strings.stream(), texts.samples())
+            .flatMap(it -> it)
+            .filter(it -> !it.isEmpty())
+            .distinct()
+            .limit(MAX_SAMPLES)
+            .toList(),
+        Stream.concat(
+                stored,
+                library.examples.orders.stream()
+                    .map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
+            .toList());
+  }
+}

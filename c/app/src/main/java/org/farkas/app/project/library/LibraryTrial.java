@@ -1,0 +1,207 @@
+package org.farkas.app.project.library;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.project.kept.BuildErrors;
+import org.farkas.app.project.kept.Draft;
+import org.farkas.app.run.CommittedSuite;
+import org.farkas.base.Activity;
+import org.farkas.base.DebugLog;
+import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.LibraryProgram;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
+import org.farkas.report.TestOutcome;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the text of a library suite twice: with the plain sources, which judges each test, and with
+ * the instrumented ones under sanitizers, which alone gives coverage.
+ */
+@NullMarked
+final class LibraryTrial {
+  private static final int MAX_ROUNDS = 6;
+  private static final Pattern SLOTS = Pattern.compile("@farkas(?: \\d{1,7}){2,}+");
+  private static final String CHECKED_HEAP =
+      Externals.aliases(
+          Stream.of("malloc", "calloc", "realloc", "free", "aligned_alloc", "posix_memalign")
+              .collect(Collectors.toMap(it -> it, "farkas_heap_"::concat)));
+
+  private final OpenLibrary library;
+  private final LibraryContext context;
+  private final List<String> plainObjects;
+
+  /**
+   * What became of the tests, by their names.
+   *
+   * @param slots of those that have passed in both runs
+   */
+  record Result(
+      Map<String, String> failed, Map<String, String> notBuilt, SortedMap<String, BitSet> slots) {
+    static Result empty() {
+      return new Result(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    }
+  }
+
+  /** Compiles the plain sources as the build of a suite does. */
+  LibraryTrial(OpenLibrary library, Draft suite) {
+    this.library = library;
+    this.context = library.context;
+    BuildToolchain toolchain = library.toolchain;
+    SuiteBuild build = suite.build();
+    try (ScratchFolder beside = ScratchFolder.createIn(context.layout().resolve(""))) {
+      suite
+          .others()
+          .forEach(
+              it ->
+                  new OutputFolder(beside.path(), "", true)
+                      .store(new OutputFile(Draft.name(it), it.content(), false)));
+      SuiteCompiler compiler =
+          new SuiteCompiler(
+              _ ->
+                  toolchain.command(
+                      toolchain.gcc().orElseGet(toolchain::clang).toString(), List.of()),
+              Optional.of(toolchain),
+              build,
+              SuiteCompiler.Variant.PLAIN,
+              beside.path(),
+              context.scratch());
+      this.plainObjects =
+          context.map(
+              build.parts().stream().filter(it -> !build.ownParts().contains(it)).toList(),
+              part -> {
+                String object = context.newFolder().resolve("plain.o").toString();
+                LibraryProgram.require(
+                    SuiteCompiler.run(
+                        compiler.command(part, List.of("-w", "-c", "-o", object)),
+                        beside.path(),
+                        context.scratch()),
+                    "it does not compile");
+                return object;
+              });
+    }
+  }
+
+  /** A test that does not build, or that ends the program, costs only itself. */
+  Result run(Draft suite) {
+    Result result = Result.empty();
+    Result measured = Result.empty();
+    try (var _ = Activity.DELIVERY.start()) {
+      context.map(
+          List.of(false, true),
+          instrumented -> run(suite, instrumented, instrumented ? measured : result));
+    }
+    result.slots.keySet().retainAll(measured.slots.keySet());
+    result.slots.replaceAll(measured.slots::getOrDefault);
+    Stream.of(result.failed, result.notBuilt, measured.failed, measured.notBuilt)
+        .forEach(
+            all -> all.forEach((test, why) -> DebugLog.log("library test %s: %.300s", test, why)));
+    return result;
+  }
+
+  private Result run(Draft suite, boolean instrumented, Result result) {
+    SuiteText left = suite.text();
+    for (int round = 0; round < MAX_ROUNDS && !left.tests().isEmpty(); round++) {
+      List<String> names = List.copyOf(left.tests());
+      SuiteText text = instrumented ? numbered(left, names) : left;
+      Map<Integer, BitSet> slots = new HashMap<>();
+      CommittedSuite.Outcome outcome =
+          new Draft(
+                  text,
+                  suite
+                      .build()
+                      .withObjects(
+                          instrumented
+                              ? library.program.meter(left.words().contains(Externals.UNEXPECTED))
+                              : plainObjects,
+                          instrumented),
+                  List.of())
+              .run(context.layout(), context.whole(), line -> take(line, slots));
+      BuildErrors.in(text, outcome.output())
+          .forEach(
+              (piece, error) ->
+                  text.testOf(piece)
+                      .ifPresent(it -> result.notBuilt.put(it, "does not build: " + error)));
+      for (TestOutcome each : outcome.tests()) {
+        Optional<String> test = text.titled(each.title());
+        if (each.passed()) {
+          test.ifPresent(
+              it -> result.slots.put(it, slots.getOrDefault(names.indexOf(it) + 1, new BitSet())));
+        } else if (each.status() != TestOutcome.Status.NOT_RUN
+            && each.status() != TestOutcome.Status.SKIPPED) {
+          result.failed.put(test.orElse(each.title()), CommittedSuite.explanation(each));
+        }
+      }
+      if (outcome.end() == CommittedSuite.End.RAN
+          && outcome.tests().stream().noneMatch(it -> it.status() == TestOutcome.Status.NOT_RUN)) {
+        return result;
+      }
+      left =
+          left.without(
+              Stream.of(result.failed, result.notBuilt, result.slots)
+                  .flatMap(it -> it.keySet().stream())
+                  .collect(Collectors.toSet()));
+      if (left.tests().size() == names.size()) {
+        throw LibraryProgram.failure(
+            "its suite " + (outcome.problem().isEmpty() ? "does not run" : outcome.problem()));
+      }
+    }
+    left.tests()
+        .forEach(
+            it -> result.notBuilt.put(it, "was not run, because too many tests end the program"));
+    return result;
+  }
+
+  private static boolean take(String line, Map<Integer, BitSet> slots) {
+    if (!SLOTS.matcher(line).matches()) {
+      return line.isEmpty();
+    }
+    int[] numbers = Stream.of(line.split(" ", -1)).skip(1).mapToInt(Integer::parseInt).toArray();
+    IntStream.of(numbers)
+        .skip(1)
+        .forEach(slots.computeIfAbsent(numbers[0], _ -> new BitSet())::set);
+    return true;
+  }
+
+  /** Each test tells {@code meter.c} when it starts and ends. */
+  private static SuiteText numbered(SuiteText text, List<String> names) {
+    Map<String, String> files =
+        text.map(
+                piece ->
+                    text.testOf(piece)
+                        .map(
+                            test -> {
+                              int open = piece.tokens().next(0, "{");
+                              return piece
+                                  .tokens()
+                                  .replaced(
+                                      i ->
+                                          i == open
+                                              ? "{ char farkas_scope __attribute__((cleanup(__farkas_flush))); __farkas_test(%d);"
+                                                  .formatted(names.indexOf(test) + 1)
+                                              : piece.tokens().text(i));
+                            })
+                        .orElse(piece.text()))
+            .texts();
+    files.replaceAll(
+        (name, each) ->
+            (name.endsWith(".c") ? CHECKED_HEAP : "extern \"C\" ")
+                + "void __farkas_test(int), __farkas_flush(void *);\n"
+                + each.replaceFirst("^\u00ef\u00bb\u00bf", ""));
+    return new SuiteText(files);
+  }
+}

@@ -1,0 +1,304 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.FlagPaths;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.app.project.kept.Draft;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.DebugLog;
+import org.farkas.emit.LinkedSuite;
+import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.frontend.clang.driver.BuildSettings;
+import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.job.output.OutputFile;
+import org.farkas.library.api.FakeFunction;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.PlainTypes;
+import org.farkas.library.api.UsageExamples;
+import org.farkas.library.engine.Externals;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.engine.LibraryProgram;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.SupportText;
+import org.farkas.library.text.TestStatements;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.ShapeOptions;
+import org.jspecify.annotations.NullMarked;
+
+/** A library that is linked, with its interface and the form of its suite. */
+@NullMarked
+final class OpenLibrary {
+  final String unit;
+  final List<LibraryFile> files;
+  final LibraryContext context;
+  final GenerateOptions options;
+  final LibraryProgram program;
+  final UsageExamples examples;
+  final PublicInterface exposed;
+  final BuildToolchain toolchain;
+  LibraryApi api;
+
+  private final List<FunctionInfo> fixtures = new ArrayList<>();
+  private final List<FunctionInfo> missing = new ArrayList<>();
+  private final Map<String, String> replacements = new TreeMap<>();
+  private final Optional<TestFramework> framework;
+
+  /**
+   * Ceedling compiles the sources with its own flags, so a Unity suite cannot redirect their calls.
+   */
+  private final boolean redirects;
+
+  OpenLibrary(
+      String unit,
+      List<LibraryFile> own,
+      List<LibraryOptions.Fixture> given,
+      ProjectTexts texts,
+      LibraryContext context)
+      throws IOException {
+    this.unit = unit;
+    this.context = context;
+    this.files = new ArrayList<>(own);
+    this.options = context.of(own.getFirst().source()).general();
+    this.toolchain = own.getFirst().flags().toolchain();
+    this.framework =
+        options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
+    this.redirects = framework.filter(it -> it.name().equals("unity")).isEmpty();
+    this.exposed = PublicInterface.of(own, texts.installedHeaders(), context);
+    for (LibraryOptions.Fixture each : given) {
+      addFixture(each);
+    }
+    findExternals();
+    this.program =
+        new LibraryProgram(
+            files.stream().map(LibraryFile::compiled).toList(), replacements, context.newFolder());
+    this.examples =
+        new UsageExamples(
+            exposed.functions().stream().map(FunctionInfo::spelling).collect(Collectors.toSet()),
+            exposed.declared().constants().keySet());
+    texts.callers().forEach(examples::read);
+    this.api = api(true);
+    DebugLog.log("%s has %d operations from %s", unit, api.operations().size(), exposed.headers());
+  }
+
+  private HeaderDeclarations declarations(LibraryFile file) throws IOException {
+    return HeaderDeclarations.read(
+        context.root().resolve(file.source().file()), file.flags().original());
+  }
+
+  private void addFixture(LibraryOptions.Fixture fixture) throws IOException {
+    Predicate<LibraryFile> holds = it -> it.source().file().equals(fixture.file());
+    if (files.stream().noneMatch(holds)) {
+      files.add(
+          LibraryFile.unmarked(
+              new ModuleSource("", fixture.file(), files.getFirst().source().flags()), context));
+    }
+    fixtures.add(
+        declarations(files.stream().filter(holds).findFirst().orElseThrow()).functions().stream()
+            .filter(it -> it.name().equals(fixture.function()) && !it.fileLocal())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    LibraryProgram.failure(
+                        "%s has no external function %s; correct the fixtures"
+                            .formatted(fixture.file(), fixture.function()))));
+  }
+
+  /** A function that the project declares gets a stub. Variables are left to the linker. */
+  private void findExternals() throws IOException {
+    Set<String> known =
+        files.stream()
+            .flatMap(it -> it.symbols().defined().stream())
+            .collect(Collectors.toCollection(HashSet::new));
+    for (LibraryFile file : files) {
+      List<String> symbols =
+          file.symbols().needed().stream()
+              .filter(it -> !Externals.isHarmless(it))
+              .filter(known::add)
+              .toList();
+      symbols.forEach(
+          it ->
+              replacements.put(
+                  it,
+                  redirects || Externals.isAllocator(it)
+                      ? Externals.replacement(it)
+                      : Externals.UNEXPECTED));
+      if (symbols.stream().map(Externals::replacement).anyMatch(Externals.UNEXPECTED::equals)) {
+        HeaderDeclarations declared = declarations(file);
+        declared.functions().stream()
+            .filter(
+                it ->
+                    symbols.contains(it.name())
+                        && Externals.replacement(it.name()).equals(Externals.UNEXPECTED)
+                        && PlainTypes.of(it.type(), false).isPresent())
+            .forEach(missing::add);
+        symbols.stream().filter(declared.variables()::contains).forEach(replacements::remove);
+      }
+    }
+    missing.forEach(it -> replacements.remove(it.name()));
+  }
+
+  /** Functions whose inputs the user restricts are left to their own searches. */
+  private boolean isUnrestricted(FunctionInfo function) {
+    return files.stream()
+        .filter(it -> it.symbols().defined().contains(function.name()))
+        .map(it -> context.of(it.source()).of(function.name()))
+        .allMatch(
+            it ->
+                it.precondition().isEmpty()
+                    && it.shapes().equals(ShapeOptions.DEFAULT)
+                    && it.source().entries().preparations().optionsOf(function.name()).stream()
+                        .allMatch(each -> each.setup().isEmpty()));
+  }
+
+  private LibraryApi api(boolean withInline) {
+    return LibraryApi.of(
+        new LibraryApi.Request(
+            exposed.functions().stream()
+                .filter(it -> (withInline || !it.fileLocal()) && isUnrestricted(it))
+                .toList(),
+            fixtures,
+            missing,
+            exposed.declared(),
+            examples,
+            redirects));
+  }
+
+  private SupportText support(UnaryOperator<Path> spelling) {
+    return new SupportText(
+        api,
+        exposed.preamble(spelling, fixtures),
+        !replacements.keySet().stream().allMatch(Externals::isAllocator));
+  }
+
+  Stream<LibraryObject.Marked> marks() {
+    return files.stream().flatMap(it -> it.compiled().marked().stream());
+  }
+
+  /** Links the search. */
+  Path engine() throws IOException {
+    for (boolean withInline : List.of(true, false)) {
+      api = withInline ? api : api(false);
+      Optional<Path> engine =
+          program.engine(
+              support(it -> it).thunks(), files.getFirst().flags().original(), toolchain);
+      if (engine.isPresent()) {
+        return engine.get();
+      }
+    }
+    throw LibraryProgram.failure("its headers define code that calls the system");
+  }
+
+  /** The header that leads the library's calls of the system to the suite, if it needs one. */
+  Optional<OutputFile> stubHeader() {
+    return Optional.of(
+            Draft.file(
+                "stubs_" + unit + ".h",
+                "/* Compile each file of the library with -include and this header. Written by"
+                    + " Farkas. */\n"
+                    + Externals.aliases(replacements)
+                    + "__attribute__((weak)) int farkas_needs_stub_header;\n"))
+        .filter(_ -> redirects && !replacements.isEmpty());
+  }
+
+  private List<String> suiteFlags(LibraryFile file) {
+    return Stream.concat(
+            FlagPaths.rebased(
+                FlagPaths.within(file.flags().forSuites(), context.root()),
+                context.root(),
+                context.tests())
+                .stream(),
+            BuildSettings.SEMANTICS_FLAGS.stream())
+        .toList();
+  }
+
+  /** Prints tests, which are given by their names without {@code test_}. */
+  Draft print(SequencedMap<String, LibraryTest> tests) {
+    List<String> first = suiteFlags(files.getFirst());
+    boolean alike = files.stream().map(this::suiteFlags).allMatch(first::equals);
+    List<OtherFile> others = new ArrayList<>();
+    for (LibraryFile file : files) {
+      List<String> flags = new ArrayList<>(alike ? List.of() : suiteFlags(file));
+      stubHeader().ifPresent(it -> flags.addAll(List.of("-I.", "-include", Draft.name(it))));
+      flags.addAll(file.hasMain() ? List.of(OtherFile.RENAMES_MAIN) : List.of());
+      others.add(
+          OtherFile.behind(
+              others,
+              context.tests().relativize(context.root().resolve(file.source().file())).toString(),
+              flags));
+    }
+    SupportText support = support(context.tests()::relativize);
+    String guard =
+        stubHeader()
+            .map(
+                it ->
+                    "/* Without %s, the library would call the real system. */\nextern int farkas_needs_stub_header;\nint *farkas_stub_header = &farkas_needs_stub_header;\n\n"
+                        .formatted(Draft.name(it)))
+            .orElse("");
+    LinkedSuite suite =
+        new LinkedSuite(
+            unit,
+            framework,
+            support.preamble(),
+            guard + support.forSuite(List.copyOf(tests.values())),
+            support.resets(),
+            others,
+            first);
+    boolean checksLeaks =
+        redirects
+            && (replacements.keySet().stream().anyMatch(Externals::isAllocator)
+                || api.has(FakeFunction.Kind.ALLOCATE));
+    SequencedMap<String, String> texts =
+        suite.files(
+            tests.entrySet().stream()
+                .map(
+                    it ->
+                        new LinkedSuite.Body(
+                            it.getKey(),
+                            TestStatements.of(api, it.getValue(), checksLeaks),
+                            it.getValue().keepsState()))
+                .toList());
+    texts.replaceAll(
+        (_, text) ->
+            new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    SuiteBuild build =
+        SuiteBuild.of(
+                suite.request(),
+                Optional.empty(),
+                List.copyOf(texts.keySet()),
+                framework,
+                context.tests())
+            .with(toolchain);
+    return new Draft(
+        new SuiteText(texts),
+        alike
+            ? build
+            : build.withParts(
+                build.parts().stream()
+                    .map(
+                        it ->
+                            build.ownParts().contains(it)
+                                ? new SuiteBuild.Part(it.source(), build.flagsOf(it))
+                                : it)
+                    .toList(),
+                false),
+        stubHeader().stream().toList());
+  }
+}

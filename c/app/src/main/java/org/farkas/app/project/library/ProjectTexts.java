@@ -1,0 +1,109 @@
+package org.farkas.app.project.library;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.project.scope.TestFiles;
+import org.farkas.app.project.sources.PlainFolder;
+import org.farkas.base.ProjectFiles;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The build files, tests, examples and sample inputs of a project, as text with one byte in each
+ * char.
+ */
+@NullMarked
+final class ProjectTexts {
+  private static final int MAX_FILES = 20_000;
+  private static final int MAX_FILE_BYTES = 400_000;
+  private static final int MAX_BYTES = 4_000_000;
+  private static final int MAX_SAMPLE_BYTES = 1200;
+  private static final Pattern OF_USERS =
+      Pattern.compile("(?i)(.*/)?(\\w*(example|sample|demo|fuzz|corpus|data)\\w*/.*|readme[^/]*)");
+  private static final Pattern CODE = Pattern.compile("(?i).*(\\.(c|h|cc|cpp|toml)|readme[^/]*)");
+  private static final Pattern BUILD =
+      Pattern.compile("(.*/)?(CMakeLists\\.txt|meson\\.build|(GNUm|M|m)akefile(\\.am)?)");
+  private static final Pattern INSTALLS =
+      Pattern.compile(
+          "(?i)(?:install\\s*\\(\\s*FILES|PUBLIC_HEADERS?|install_headers)[^)]*+|(?:include_HEADERS|\\$\\(INSTALL).*+");
+  private static final Pattern HEADER = Pattern.compile("[\\w-]++\\.h\\b");
+
+  private final Path root;
+  private final List<Path> files = new ArrayList<>();
+
+  ProjectTexts(Path root, Path out) {
+    this.root = root;
+    ProjectFiles.walk(
+        root,
+        it ->
+            it.equals(root)
+                || (files.size() < MAX_FILES
+                    && !String.valueOf(it.getFileName()).startsWith(".")
+                    && !it.equals(out)
+                    && !PlainFolder.isOutput(it)),
+        it -> files.add(root.relativize(it)));
+    files.sort(Comparator.naturalOrder());
+  }
+
+  private List<String> read(Predicate<String> wanted) {
+    List<String> texts = new ArrayList<>();
+    long left = MAX_BYTES;
+    for (Path file :
+        files.stream().filter(it -> wanted.test(it.toString())).map(root::resolve).toList()) {
+      long bytes = file.toFile().length();
+      if (bytes > 0
+          && bytes <= Math.min(left, MAX_FILE_BYTES)
+          && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+        left -= bytes;
+        texts.add(ProjectFiles.text(file, StandardCharsets.ISO_8859_1));
+      }
+    }
+    return texts;
+  }
+
+  private static boolean isOfUsers(String file) {
+    return TestFiles.isTest(Path.of(file)) || OF_USERS.matcher(file).matches();
+  }
+
+  /** The names of the headers that the build installs. */
+  Set<String> installedHeaders() {
+    return read(BUILD.asMatchPredicate()).stream()
+        .flatMap(it -> INSTALLS.matcher(it.replaceAll("\\\\\\R", " ")).results())
+        .flatMap(it -> HEADER.matcher(it.group()).results())
+        .map(MatchResult::group)
+        .collect(Collectors.toSet());
+  }
+
+  List<String> callers() {
+    return read(it -> isOfUsers(it) && CODE.matcher(it).matches());
+  }
+
+  /** A long file gives its start and its paragraphs. */
+  Stream<String> samples() {
+    return read(
+            it ->
+                isOfUsers(it)
+                    && !CODE.matcher(it).matches()
+                    && !BUILD.matcher(it).matches()
+                    && !it.matches(".*(\\.(py|sh|cmake|in|o|pem|key)|/\\.[^/]*)"))
+        .stream()
+        .flatMap(
+            it ->
+                it.length() <= MAX_SAMPLE_BYTES
+                    ? Stream.of(it)
+                    : Stream.concat(
+                        Stream.of(it),
+                        Stream.of(it.split(it.contains("\n```") ? "\n```.*\n" : "\n\n", -1))))
+        .map(it -> it.substring(0, Math.min(it.length(), MAX_SAMPLE_BYTES)));
+  }
+}

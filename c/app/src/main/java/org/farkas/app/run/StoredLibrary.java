@@ -1,0 +1,69 @@
+package org.farkas.app.run;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.farkas.app.committed.RecordFile;
+import org.farkas.app.committed.SuiteRecord;
+import org.farkas.app.committed.text.SuiteText;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.json.RecordJson;
+import org.farkas.replay.trial.SuiteBuild;
+import org.jspecify.annotations.NullMarked;
+
+/** The committed files of a library suite. */
+@NullMarked
+public record StoredLibrary(String unit, SuiteRecord record, Header header) {
+
+  /**
+   * The first line of its record. Unlike that of a module, it has no member {@code build}.
+   *
+   * @param sources named from the project's root
+   */
+  public record Header(List<String> sources, SuiteBuild librarySuite) {}
+
+  public static List<StoredLibrary> in(Path out) {
+    return ProjectFiles.entries(out.resolve(RecordFile.FOLDER)).stream()
+        .filter(it -> String.valueOf(it.getFileName()).matches("\\w+_library\\d*\\.jsonl"))
+        .sorted()
+        .flatMap(
+            file ->
+                RecordFile.read(file)
+                    .filter(it -> it.header().has("librarySuite"))
+                    .map(
+                        it ->
+                            new StoredLibrary(
+                                String.valueOf(file.getFileName()).replace(RecordFile.ENDING, ""),
+                                it,
+                                RecordJson.read(it.header(), Header.class)
+                                    .filter(header -> !header.librarySuite.parts().isEmpty())
+                                    .orElseThrow(() -> RecordFile.damaged(file + ":1"))))
+                    .stream())
+        .toList();
+  }
+
+  public SuiteBuild build() {
+    return header.librarySuite();
+  }
+
+  /** The file with its tests, from the output folder. */
+  public String file() {
+    return "tests/" + build().parts().getFirst().source();
+  }
+
+  /** Its files that exist, with one byte in each char. */
+  public SuiteText text(Path tests) {
+    return new SuiteText(
+        build().ownParts().stream()
+            .map(SuiteBuild.Part::source)
+            .filter(it -> Files.isRegularFile(tests.resolve(it)))
+            .collect(
+                Collectors.toMap(
+                    it -> it,
+                    it ->
+                        ProjectFiles.text(tests.resolve(it), StandardCharsets.ISO_8859_1)
+                            .replace("\r\n", "\n"))));
+  }
+}

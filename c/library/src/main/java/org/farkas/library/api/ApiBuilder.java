@@ -1,0 +1,280 @@
+package org.farkas.library.api;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.emit.syntax.Declarators;
+import org.farkas.library.api.ApiOperation.Purpose;
+import org.farkas.library.api.ApiParameter.Domain;
+import org.farkas.library.api.ApiParameter.Role;
+import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** Gives each parameter of an interface its role, and adds the steps that are no calls of it. */
+@NullMarked
+final class ApiBuilder {
+  private static final CType VOID = new CType.Void();
+
+  private final LibraryApi.Request request;
+  private final PoolTypes types;
+  private final NamedValues values;
+  private final List<ApiOperation> operations = new ArrayList<>();
+  private final SequencedMap<String, FakeFunction> fakes = new LinkedHashMap<>();
+  private final List<String> callbacks = new ArrayList<>();
+
+  ApiBuilder(LibraryApi.Request request) {
+    this.request = request;
+    this.types = new PoolTypes(request.functions());
+    this.values = new NamedValues(request.headers(), request.examples());
+  }
+
+  LibraryApi build() {
+    request.functions().forEach(it -> addFunction(it, Purpose.CALL));
+    request.fixtures().forEach(it -> addFunction(it, Purpose.FIXTURE));
+    request.missing().stream()
+        .flatMap(it -> FakeFunction.stub(it).stream())
+        .forEach(it -> fakes.put(it.name(), it));
+    // The members of a structure may add further types.
+    for (int i = 0; i < types.all.size(); i++) {
+      addStructure(i);
+    }
+    addStep(
+        "farkas_free",
+        Purpose.FREE,
+        parameter("block", new CType.Pointer(VOID, false, Long.BYTES)));
+    if (request.failsAllocations()) {
+      addStep(
+          "farkas_fail_allocation", Purpose.FAIL_ALLOCATION, parameter("number", CType.Int.INT));
+    }
+    if (!fakes.isEmpty()) {
+      List<CType.EnumConstant> results = new ArrayList<>(values.errors());
+      Stream.of(0, 1).forEach(it -> results.add(new CType.EnumConstant(it.toString(), it)));
+      addStep(
+          "farkas_fail_callback",
+          Purpose.FAIL_CALLBACK,
+          parameter("number", CType.Int.INT),
+          parameter("result", CType.Int.INT).choosing(Domain.OPEN, results));
+    }
+    if (fakes.values().stream().anyMatch(it -> it.kind() == FakeFunction.Kind.READ)) {
+      addStep(
+          "farkas_feed",
+          Purpose.FEED,
+          parameter("data", new CType.Pointer(CType.Int.CHAR, true, Long.BYTES)),
+          parameter("size", CType.Int.INT));
+    }
+    return new LibraryApi(
+        operations, types.all, List.copyOf(fakes.values()), callbacks, request.headers());
+  }
+
+  private void addStep(String name, Purpose purpose, ApiParameter... parameters) {
+    operations.add(
+        new ApiOperation(name, purpose, LengthPairs.of(List.of(parameters), false), result(VOID)));
+  }
+
+  private static boolean isPassable(CType type) {
+    return switch (type) {
+      case CType.Record it -> PoolTypes.isDeclarable(it);
+      case CType.Pointer it ->
+          !(it.pointee() instanceof CType.Record to && to.spelling().contains("__va_list"));
+      default -> PoolTypes.isPlainNumber(type);
+    };
+  }
+
+  private void addFunction(FunctionInfo function, Purpose purpose) {
+    CType.Function type = function.type();
+    if (type.variadic()
+        || type.parameters().size() != function.parameters().size()
+        || type.parameters().size() > ApiOperation.MAX_PARAMETERS
+        || !type.parameters().stream().allMatch(ApiBuilder::isPassable)) {
+      return;
+    }
+    List<ApiParameter> all = new ArrayList<>();
+    for (FunctionInfo.Parameter each : function.parameters()) {
+      all.add(
+          parameter(
+              each.name().isEmpty() ? String.valueOf(all.size() + 1) : each.name(),
+              type.parameters().get(all.size())));
+    }
+    operations.add(
+        new ApiOperation(
+            function.spelling(),
+            purpose,
+            withChoices(
+                LengthPairs.of(all, false), function.spelling(), i -> placesOf(function, i)),
+            result(type.result())));
+  }
+
+  /** A function without examples takes those of the parameters that have the same name and type. */
+  private List<String> placesOf(FunctionInfo function, int position) {
+    String own = function.spelling() + ":" + (position + 1);
+    FunctionInfo.Parameter parameter = function.parameters().get(position);
+    return request.examples().valuesOf(own).stream().anyMatch(it -> !it.equals("0"))
+        ? List.of(own)
+        : request.functions().stream()
+            .map(it -> it.spelling() + ":" + (it.parameters().indexOf(parameter) + 1))
+            .toList();
+  }
+
+  /** A fixture replaces the structures that the search would invent. */
+  private void addStructure(int index) {
+    PoolType type = types.all.get(index);
+    boolean hasFixture =
+        operations.stream()
+            .filter(it -> it.purpose() == Purpose.FIXTURE)
+            .anyMatch(
+                it ->
+                    it.result().type() == index
+                        || (!it.parameters().isEmpty()
+                            && it.part(0).type() == index
+                            && !it.part(0).isConstant()));
+    if (!(type.type() instanceof CType.Record record)
+        || !PoolTypes.isDeclarable(record)
+        || hasFixture
+        || (type.isState() && types.isReturned(record))) {
+      return;
+    }
+    List<ApiParameter> members =
+        PoolTypes.members(record, "", 0)
+            .filter(
+                it ->
+                    !type.isState()
+                        && isPassable(it.type())
+                        && (!it.bitField() || it.bitWidth() == 1))
+            .map(
+                it ->
+                    parameter(
+                        it.name(),
+                        it.bitField()
+                            ? new CType.Int("_Bool", Byte.SIZE, false, CType.IntKind.BOOL, 1)
+                            : it.type()))
+            .filter(it -> it.role() != Role.NOTHING)
+            .limit(ApiOperation.MAX_PARAMETERS)
+            .toList();
+    operations.add(
+        new ApiOperation(
+            record.spelling(),
+            type.isState() ? Purpose.ZEROED : Purpose.LITERAL,
+            withChoices(
+                LengthPairs.of(members, true),
+                "",
+                i -> List.of(members.get(i).name().replaceFirst(".*\\.", ""))),
+            result(record)));
+  }
+
+  private List<ApiParameter> withChoices(
+      List<ApiParameter> all, String function, IntFunction<List<String>> places) {
+    boolean allocates =
+        all.stream()
+            .anyMatch(
+                it ->
+                    it.pointee() instanceof CType.Function type
+                        && FakeFunction.isUntyped(type.result())
+                        && type.parameters().stream().anyMatch(CType::isInteger));
+    return IntStream.range(0, all.size())
+        .mapToObj(
+            i ->
+                switch (all.get(i).role()) {
+                  case NUMBER, CELL ->
+                      all.get(i).integer().isPresent()
+                          ? values.of(all.get(i), places.apply(i))
+                          : all.get(i);
+                  case CALLBACK -> withCallbacks(all.get(i), function, allocates);
+                  default -> all.get(i);
+                })
+        .toList();
+  }
+
+  private ApiParameter withCallbacks(ApiParameter parameter, String function, boolean allocates) {
+    CType.Function type = (CType.Function) parameter.pointee();
+    String own = parameter.name().replace('.', '_');
+    String label =
+        own.matches("\\d+|handler|callback|cb|f|fn|func|start|end") && !function.isEmpty()
+            ? function.replaceFirst("(?i)^[^_]+_(set_?)?(?=[a-z])", "")
+                + (own.matches("start|end|\\d+") ? "_" + own : "")
+            : own;
+    Set<String> names = new LinkedHashSet<>();
+    for (FakeFunction each : FakeFunction.candidates(label, type, allocates)) {
+      FakeFunction fake = each;
+      for (int number = 2;
+          request.headers().names().contains(fake.name())
+              || !fakes.getOrDefault(fake.name(), fake).equals(fake);
+          number++) {
+        fake = each.as("_" + number, each.kind(), each.answer());
+      }
+      fakes.put(fake.name(), fake);
+      names.add(fake.name());
+    }
+    request.functions().stream()
+        .filter(
+            it ->
+                it.type().equals(type) && type.result().isInteger() && !type.parameters().isEmpty())
+        .forEach(it -> names.add(it.spelling()));
+    names.stream().filter(it -> !callbacks.contains(it)).forEach(callbacks::add);
+    return parameter.choosing(
+        Domain.CLOSED,
+        names.stream().map(it -> new CType.EnumConstant(it, callbacks.indexOf(it))).toList());
+  }
+
+  private static boolean isPooled(CType type) {
+    return type instanceof CType.Record
+        || type instanceof CType.Void
+        || PoolTypes.isPlainNumber(type);
+  }
+
+  private ApiParameter result(CType type) {
+    if (type instanceof CType.Pointer it) {
+      return isPooled(it.pointee())
+          ? with("", type, Role.OBJECT, it.pointee())
+          : with("", type, Role.NOTHING, VOID);
+    }
+    ApiParameter result =
+        isPassable(type) ? parameter("", type) : with("", type, Role.NOTHING, VOID);
+    return type instanceof CType.Enumeration it
+        ? result.choosing(Domain.CLOSED, it.constants())
+        : result.choosing(Domain.OPEN, values.errors());
+  }
+
+  private ApiParameter parameter(String name, CType type) {
+    if (!(type instanceof CType.Pointer pointer)) {
+      return type instanceof CType.Record
+          ? with(name, type, Role.OBJECT, type)
+          : with(name, type, type.isInteger() ? Role.NUMBER : Role.REAL, VOID);
+    }
+    CType to = pointer.pointee();
+    return switch (to) {
+      case CType.Void _ -> with(name, type, Role.ANY, to);
+      case CType.Record _ -> with(name, type, Role.OBJECT, to);
+      case CType.Pointer it when isPooled(it.pointee()) ->
+          with(name, type, Role.VARIABLE, it.pointee());
+      case CType.Function it
+          when it.prototyped()
+              && Declarators.spell(it).isPresent()
+              && it.parameters().stream().allMatch(ApiBuilder::isPassable) ->
+          with(name, type, Role.CALLBACK, VOID);
+      case CType.Opaque it when it.isStream() -> with(name, type, Role.STREAM, CType.Int.CHAR);
+      default -> {
+        boolean isArray =
+            !to.isBool()
+                && (pointer.pointeeConst()
+                    || pointer.elements() != 0
+                    || to.isByte()
+                    || PoolType.isText(to));
+        yield isPooled(to)
+            ? with(name, type, isArray ? Role.DATA : Role.CELL, to)
+            : with(name, type, Role.NOTHING, VOID);
+      }
+    };
+  }
+
+  private ApiParameter with(String name, CType declared, Role role, CType pointee) {
+    return new ApiParameter(
+        name, declared, role, types.indexOf(pointee), -1, Domain.OPEN, List.of());
+  }
+}

@@ -1,0 +1,40 @@
+package org.farkas.library.api;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One kind of step of a test.
+ *
+ * @param name of the function, or of the type that it makes
+ */
+@NullMarked
+public record ApiOperation(
+    String name, Purpose purpose, List<ApiParameter> parameters, ApiParameter result) {
+  /** As in {@code model.h}, where it also stands for the result. */
+  public static final int MAX_PARAMETERS = 28;
+
+  /** The order is that of {@code model.h}. */
+  public enum Purpose {
+    /** A function of the library. */
+    CALL,
+    /** A structure that callers fill, such as a configuration. */
+    LITERAL,
+    /** A structure of zeros, for a type that no function initialises. */
+    ZEROED,
+    FIXTURE,
+    FREE,
+    FEED,
+    FAIL_ALLOCATION,
+    FAIL_CALLBACK
+  }
+
+  public boolean isStructure() {
+    return purpose == Purpose.LITERAL || purpose == Purpose.ZEROED;
+  }
+
+  /** A parameter, or the result. */
+  public ApiParameter part(int position) {
+    return position < parameters.size() ? parameters.get(position) : result;
+  }
+}

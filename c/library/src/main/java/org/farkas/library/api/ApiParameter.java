@@ -1,0 +1,93 @@
+package org.farkas.library.api;
+
+import java.util.List;
+import java.util.Optional;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A parameter or result of an operation, or a member of a structure that a test writes.
+ *
+ * @param type the index of the {@link PoolType} that it points to
+ * @param partner the position of its length, or of the buffer whose length it is; -1 if none
+ * @param choices named or likely numbers; for a callback, the functions with their indexes
+ */
+@NullMarked
+public record ApiParameter(
+    String name,
+    CType declared,
+    Role role,
+    int type,
+    int partner,
+    Domain domain,
+    List<CType.EnumConstant> choices) {
+
+  /** What a test passes. The order is that of {@code model.h}. */
+  public enum Role {
+    /** Only NULL; of a result, that it is ignored. */
+    NOTHING,
+    NUMBER,
+    REAL,
+    LENGTH,
+    /** An array of numbers. */
+    DATA,
+    /** The end of such an array. */
+    END,
+    /** A void pointer without a length. */
+    ANY,
+    /** The address of one number. */
+    CELL,
+    OBJECT,
+    /** The address of a pointer. */
+    VARIABLE,
+    CALLBACK,
+    STREAM
+  }
+
+  /** Which numbers are allowed: any, one of the choices, or their combinations. */
+  public enum Domain {
+    OPEN,
+    CLOSED,
+    FLAGS
+  }
+
+  /** The number that it is or points to. */
+  public Optional<CType.Int> integer() {
+    return integer(role == Role.CELL ? pointee() : declared);
+  }
+
+  public static Optional<CType.Int> integer(CType type) {
+    return switch (type) {
+      case CType.Int it -> Optional.of(it);
+      case CType.Enumeration it -> Optional.of(it.underlying());
+      default -> Optional.empty();
+    };
+  }
+
+  public CType pointee() {
+    return declared instanceof CType.Pointer it ? it.pointee() : declared;
+  }
+
+  /** Whether the object that it leads to is constant. */
+  public boolean isConstant() {
+    return (role == Role.VARIABLE ? pointee() : declared) instanceof CType.Pointer it
+        && it.pointeeConst();
+  }
+
+  public boolean isByValue() {
+    return declared instanceof CType.Record;
+  }
+
+  /** As in {@code int a[4]}; 0 if the declaration does not say. */
+  public long elements() {
+    return declared instanceof CType.Pointer it ? Math.max(0, it.elements()) : 0;
+  }
+
+  ApiParameter pairedWith(int position, Role other) {
+    return new ApiParameter(name, declared, other, type, position, domain, choices);
+  }
+
+  ApiParameter choosing(Domain other, List<CType.EnumConstant> values) {
+    return new ApiParameter(name, declared, role, type, partner, other, values);
+  }
+}

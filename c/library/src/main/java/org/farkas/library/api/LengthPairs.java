@@ -1,0 +1,119 @@
+package org.farkas.library.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import org.farkas.exec.library.BufferLengths;
+import org.farkas.exec.library.LengthNames;
+import org.farkas.library.api.ApiParameter.Role;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/** Pairs the buffers of a call with their lengths. The search learns further pairs from faults. */
+@NullMarked
+final class LengthPairs {
+  private static final Pattern END = Pattern.compile("(?i).*(end|last|limit|stop)");
+
+  private LengthPairs() {}
+
+  /** A length that names its buffer comes first, then one that follows it, and then any other. */
+  static List<ApiParameter> of(List<ApiParameter> parameters, boolean areMembers) {
+    List<ApiParameter> all = new ArrayList<>(parameters);
+    for (int i = 1; i < all.size(); i++) {
+      ApiParameter each = all.get(i);
+      if (each.role() == Role.DATA
+          && all.get(i - 1).role() == Role.DATA
+          && each.type() == all.get(i - 1).type()
+          && END.matcher(each.name()).matches()) {
+        all.set(i, each.pairedWith(i - 1, Role.END));
+        all.set(i - 1, all.get(i - 1).pairedWith(i, Role.DATA));
+      }
+    }
+    pair(
+        all,
+        (buffer, length) ->
+            (!areMembers || Math.abs(buffer - length) == 1)
+                && names(all.get(length), all.get(buffer)));
+    pair(
+        all,
+        (buffer, length) ->
+            length == buffer + 1
+                && isLengthAfter(all.get(buffer), all.get(length), areMembers)
+                && !(buffer > 0
+                    && length + 1 < all.size()
+                    && isUnpairedData(all.get(buffer - 1))
+                    && isLength(all.get(length + 1))));
+    if (!areMembers) {
+      pair(
+          all,
+          (buffer, length) ->
+              isUnpairedData(all.get(buffer))
+                  && all.get(length).role() == Role.NUMBER
+                  && BufferLengths.isSize(all.get(length).name())
+                  && !all.get(buffer).name().matches("(?i).*(name|path).*"));
+    }
+    return all;
+  }
+
+  private static boolean isUnpairedData(ApiParameter parameter) {
+    return parameter.role() == Role.DATA && parameter.partner() < 0;
+  }
+
+  private static boolean names(ApiParameter length, ApiParameter buffer) {
+    String stem =
+        buffer.name().toLowerCase(Locale.ROOT).replaceFirst("(?<=..)_?(buffer|buf|ptr|s)$", "");
+    return stem.length() > 1
+        && length.name().toLowerCase(Locale.ROOT).contains(stem)
+        && buffer.role() != Role.OBJECT;
+  }
+
+  private static boolean isLengthAfter(
+      ApiParameter buffer, ApiParameter length, boolean areMembers) {
+    if (buffer.role() == Role.OBJECT) {
+      return areMembers && BufferLengths.belong(buffer.name(), length.name(), false);
+    }
+    return (buffer.role() != Role.CELL || length.role() == Role.NUMBER)
+        && (isUnnamed(length)
+            || BufferLengths.belong(
+                buffer.name(),
+                length.name(),
+                !areMembers && !buffer.name().matches("(?i).*(name|path).*")));
+  }
+
+  private static boolean isUnnamed(ApiParameter parameter) {
+    return Character.isDigit(parameter.name().charAt(0));
+  }
+
+  private static boolean isLength(ApiParameter parameter) {
+    return parameter.partner() < 0
+        && (parameter.role() == Role.NUMBER || parameter.role() == Role.CELL)
+        && parameter.pointee() instanceof CType.Int type
+        && !type.isBool()
+        && (isUnnamed(parameter)
+            ? type.spelling().matches("(?i).*size.*")
+            : LengthNames.isLength(parameter.name()));
+  }
+
+  private static void pair(List<ApiParameter> all, BiPredicate<Integer, Integer> belong) {
+    for (int at = 0; at < all.size(); at++) {
+      for (int length = 0; length < all.size(); length++) {
+        ApiParameter buffer = all.get(at);
+        ApiParameter number = all.get(length);
+        if (Set.of(Role.DATA, Role.ANY, Role.CELL, Role.OBJECT).contains(buffer.role())
+            && buffer.partner() < 0
+            && !isLength(buffer)
+            && isLength(number)
+            && belong.test(at, length)) {
+          all.set(
+              at,
+              buffer.pairedWith(length, buffer.role() == Role.OBJECT ? Role.OBJECT : Role.DATA));
+          all.set(
+              length, number.pairedWith(at, number.role() == Role.CELL ? Role.CELL : Role.LENGTH));
+        }
+      }
+    }
+  }
+}

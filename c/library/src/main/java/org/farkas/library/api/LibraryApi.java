@@ -1,0 +1,118 @@
+package org.farkas.library.api;
+
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.farkas.emit.syntax.Declarators;
+import org.farkas.frontend.clang.HeaderDeclarations;
+import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the tests of a library can do.
+ *
+ * @param callbacks the names of the fakes and public functions that callback parameters choose from
+ */
+@NullMarked
+public record LibraryApi(
+    List<ApiOperation> operations,
+    List<PoolType> types,
+    List<FakeFunction> fakes,
+    List<String> callbacks,
+    HeaderDeclarations headers) {
+
+  /**
+   * What an interface is made from.
+   *
+   * @param missing the project's functions that the library calls, but does not define
+   * @param failsAllocations whether a test can make the library's allocations fail
+   */
+  public record Request(
+      List<FunctionInfo> functions,
+      List<FunctionInfo> fixtures,
+      List<FunctionInfo> missing,
+      HeaderDeclarations headers,
+      UsageExamples examples,
+      boolean failsAllocations) {}
+
+  public static LibraryApi of(Request request) {
+    return new ApiBuilder(request).build();
+  }
+
+  public Optional<ApiOperation> operation(String name) {
+    return operations.stream().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  public boolean has(FakeFunction.Kind kind) {
+    return fakes.stream().anyMatch(it -> it.kind() == kind);
+  }
+
+  public boolean has(ApiParameter.Role role) {
+    return operations.stream()
+        .flatMap(it -> it.parameters().stream())
+        .anyMatch(it -> it.role() == role);
+  }
+
+  /** The bytes of an object; 0 if a test cannot declare one. */
+  public long sizeOf(PoolType type) {
+    return type.type() instanceof CType.Record it && !PoolTypes.isDeclarable(it)
+        ? 0
+        : type.type().voidAsBytes().sizeBytes();
+  }
+
+  /** The value of a number, or of names that {@code " | "} joins. */
+  public long valueOf(String text) {
+    return valueOf(text, headers);
+  }
+
+  static long valueOf(String text, HeaderDeclarations headers) {
+    return Stream.of(text.split(" \\| ", -1))
+        .mapToLong(
+            it ->
+                it.matches("-?\\d+")
+                    ? new BigInteger(it).longValue()
+                    : headers.constants().getOrDefault(it, 0L))
+        .reduce(0, (one, other) -> one | other);
+  }
+
+  /** A declaration with the type names of the headers. */
+  public String declare(CType type, String name) {
+    return Declarators.declare(named(type), name).orElse("void *" + name);
+  }
+
+  private CType named(CType type) {
+    return switch (type) {
+      case CType.Record _ -> typedef(type).orElse(type);
+      case CType.Pointer it
+          when it.pointee() instanceof CType.Record && typedef(it.pointee()).isEmpty() ->
+          typedef(it).orElse(it);
+      case CType.Pointer it -> it.to(named(it.pointee()), 0);
+      default -> type;
+    };
+  }
+
+  private Optional<CType> typedef(CType type) {
+    return headers.typedefs().entrySet().stream()
+        .filter(it -> it.getValue().equals(type))
+        .findFirst()
+        .map(it -> new CType.Opaque(it.getKey(), type.sizeBytes(), type.alignBytes(), ""));
+  }
+
+  /** Of some types, the name of the one that most functions take. */
+  public Optional<String> mostNeeded(List<PoolType> some) {
+    List<PoolType> taken =
+        operations.stream()
+            .filter(it -> it.purpose() == ApiOperation.Purpose.CALL)
+            .flatMap(it -> it.parameters().stream())
+            .map(it -> types.get(it.type()))
+            .toList();
+    return some.stream()
+        .filter(taken::contains)
+        .max(Comparator.comparingInt(it -> Collections.frequency(taken, it)))
+        .map(it -> declare(it.type(), ""));
+  }
+}

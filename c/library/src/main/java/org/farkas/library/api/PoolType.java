@@ -1,0 +1,27 @@
+package org.farkas.library.api;
+
+import java.util.List;
+import org.farkas.source.CType;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the objects of a test point to: a structure, or the elements of data.
+ *
+ * @param isState whether only the library's functions may fill it
+ * @param fields the members that tests check, with their paths as names
+ */
+@NullMarked
+public record PoolType(CType type, boolean isState, List<CType.Field> fields) {
+  public boolean isData() {
+    return !(type instanceof CType.Record);
+  }
+
+  public boolean isText() {
+    return isText(type);
+  }
+
+  static boolean isText(CType type) {
+    return type.isChar()
+        || (type instanceof CType.Int it && it.spelling().matches("(?i).*(wchar|char16|char32).*"));
+  }
+}

@@ -1,0 +1,151 @@
+package org.farkas.library.api;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** Numbers the types of an interface, and tells the structures that callers fill from state. */
+@NullMarked
+final class PoolTypes {
+  private static final int MAX_FIELDS = 14;
+  private static final long MAX_BYTES = 1 << 20;
+
+  /** A structure that so many functions may change is state. */
+  private static final int MANY_WRITERS = 5;
+
+  final List<PoolType> all = new ArrayList<>();
+  private final Map<Object, Integer> indexes = new HashMap<>();
+  private final List<FunctionInfo> functions;
+
+  PoolTypes(List<FunctionInfo> functions) {
+    this.functions = functions;
+    // model.h knows the first three.
+    Stream.of(CType.Int.CHAR, CType.Int.OCTET, new CType.Void()).forEach(this::indexOf);
+  }
+
+  /** Fixtures are read from another file, so structures are compared by their names. */
+  private static Object key(CType type) {
+    if (type instanceof CType.Record it) {
+      return it.spelling().isEmpty() ? it : it.spelling();
+    }
+    return List.of(type.sizeBytes(), PoolType.isText(type), type instanceof CType.Floating);
+  }
+
+  int indexOf(CType type) {
+    return indexes.computeIfAbsent(
+        key(type),
+        _ -> {
+          all.add(
+              type instanceof CType.Record it
+                  ? describe(it)
+                  : new PoolType(type, false, List.of()));
+          return all.size() - 1;
+        });
+  }
+
+  /** Whether a test can declare a variable of the type. */
+  static boolean isDeclarable(CType.Record type) {
+    return type.complete()
+        && !type.flexible()
+        && !type.spelling().isEmpty()
+        && type.sizeBytes() > 0
+        && type.sizeBytes() <= MAX_BYTES;
+  }
+
+  private static boolean writes(CType parameter, CType.Record type) {
+    return parameter instanceof CType.Pointer it
+        && !it.pointeeConst()
+        && key(it.pointee()).equals(key(type));
+  }
+
+  /** Whether the library allocates such objects itself. */
+  boolean isReturned(CType.Record type) {
+    return functions.stream()
+        .map(FunctionInfo::type)
+        .anyMatch(
+            it ->
+                writes(it.result(), type)
+                    || it.parameters().stream()
+                        .anyMatch(
+                            each ->
+                                each instanceof CType.Pointer pointer
+                                    && writes(pointer.pointee(), type)));
+  }
+
+  private long writers(CType.Record type, int firstParameters) {
+    return functions.stream()
+        .filter(
+            it ->
+                it.type().parameters().stream()
+                    .limit(firstParameters)
+                    .anyMatch(each -> writes(each, type)))
+        .count();
+  }
+
+  private PoolType describe(CType.Record type) {
+    List<CType.Field> members = members(type, "", 0).toList();
+    long callbacks =
+        members.stream()
+            .filter(
+                it ->
+                    it.type() instanceof CType.Pointer each
+                        && each.pointee() instanceof CType.Function)
+            .count();
+    boolean hasMethods = writers(type, 1) > 1;
+    boolean isShared = writers(type, Integer.MAX_VALUE) >= MANY_WRITERS;
+    boolean isLinked =
+        members.stream()
+            .anyMatch(
+                it ->
+                    it.type() instanceof CType.Pointer each
+                        && each.pointee() instanceof CType.Record);
+    boolean isState =
+        !isDeclarable(type)
+            || (2 * callbacks < members.size() && (hasMethods || isShared || isReturned(type)));
+    boolean isPrivate = hasMethods || (isShared && isLinked) || callbacks > 0;
+    return new PoolType(
+        type,
+        isState,
+        members.stream().filter(it -> !isPrivate && isCheckable(it)).limit(MAX_FIELDS).toList());
+  }
+
+  private static boolean isCheckable(CType.Field field) {
+    return !field.bitField()
+        && switch (field.type()) {
+          case CType.Pointer it -> it.pointee().isChar();
+          case CType.Array it -> it.element().isChar() && it.count() > 1;
+          default -> isPlainNumber(field.type());
+        };
+  }
+
+  static boolean isPlainNumber(CType type) {
+    return type.isNumber()
+        && type.sizeBytes() <= Long.BYTES
+        && (type.isInteger() || type.sizeBytes() >= Float.BYTES);
+  }
+
+  /** The members of a structure and of those in it, with their paths. Unions are left out. */
+  static Stream<CType.Field> members(CType.Record type, String path, long offsetBits) {
+    return type.fields().stream()
+        .filter(
+            it -> !type.union() && !it.name().matches("(?i)_.*|.*(reserved|private|internal).*"))
+        .flatMap(
+            it ->
+                it.type() instanceof CType.Record inner
+                    ? members(
+                        inner,
+                        it.name().isEmpty() ? path : path + it.name() + ".",
+                        offsetBits + it.offsetBits())
+                    : Stream.of(
+                        new CType.Field(
+                            path + it.name(),
+                            it.type(),
+                            offsetBits + it.offsetBits(),
+                            it.bitWidth())));
+  }
+}

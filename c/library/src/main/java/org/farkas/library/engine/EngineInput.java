@@ -1,0 +1,237 @@
+package org.farkas.library.engine;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.farkas.library.api.ApiOperation;
+import org.farkas.library.api.ApiParameter;
+import org.farkas.library.api.ApiParameter.Role;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.PoolType;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.source.CType;
+import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes what {@code model.h} reads. */
+@SuppressWarnings("EnumOrdinal") // the enumerations mirror those of the engine
+@NullMarked
+final class EngineInput {
+  /** How an argument is given. */
+  enum Mode {
+    VALUE,
+    NULL,
+    MADE,
+    ITEM,
+    UNSET
+  }
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final LibraryApi api;
+  private final Map<String, Integer> indexes = new HashMap<>();
+
+  private EngineInput(LibraryApi api) {
+    this.api = api;
+    IntStream.range(0, api.operations().size())
+        .forEach(i -> indexes.putIfAbsent(api.operations().get(i).name(), i));
+  }
+
+  static byte[] of(LibraryApi api, LibrarySearch.Request request) {
+    EngineInput input = new EngineInput(api);
+    LibrarySearch.Limits limits = request.limits();
+    input.numbers(
+        limits.seed(),
+        limits.workers(),
+        flag(limits.counted()),
+        limits.searchMillis(),
+        limits.patienceMillis(),
+        limits.polishMillis(),
+        request.slots());
+    IntStream.range(0, request.slots())
+        .forEach(i -> input.out.write(flag(request.wanted().get(i))));
+    input.list(api.types(), input::type);
+    input.list(
+        api.operations(),
+        it -> {
+          input.numbers(
+              it.purpose().ordinal(),
+              flag(
+                  it.purpose() == ApiOperation.Purpose.CALL && request.needsTest().test(it.name())),
+              it.parameters().size());
+          it.parameters().forEach(input::parameter);
+          input.parameter(it.result());
+        });
+    input.list(request.words(), input::text);
+    input.list(request.samples(), input::text);
+    input.seeds(request.seeds());
+    return input.out.toByteArray();
+  }
+
+  private static int flag(boolean value) {
+    return value ? 1 : 0;
+  }
+
+  private void numbers(long... all) {
+    for (long each : all) {
+      out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(each).array());
+    }
+  }
+
+  private void text(String text) {
+    numbers(text.length());
+    out.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  private <T> void list(Collection<T> all, Consumer<T> writer) {
+    numbers(all.size());
+    all.forEach(writer);
+  }
+
+  private void type(PoolType type) {
+    numbers(
+        api.sizeOf(type),
+        flag(type.isData()),
+        flag(type.isText()),
+        flag(type.type() instanceof CType.Floating),
+        flag(type.isState()));
+    list(
+        type.fields(),
+        field -> {
+          Role role =
+              switch (field.type()) {
+                case CType.Pointer _ -> Role.OBJECT;
+                case CType.Array _ -> Role.DATA;
+                case CType.Floating _ -> Role.REAL;
+                default -> Role.NUMBER;
+              };
+          numbers(
+              role.ordinal(),
+              field.offsetBits() / Byte.SIZE,
+              field.type().sizeBytes(),
+              flag(ApiParameter.integer(field.type()).filter(CType.Int::signed).isPresent()));
+        });
+  }
+
+  private void parameter(ApiParameter it) {
+    numbers(
+        it.role().ordinal(),
+        it.type(),
+        it.partner(),
+        it.integer().map(CType.Int::widthBits).orElse(Long.SIZE),
+        flag(it.integer().filter(CType.Int::signed).isPresent()),
+        flag(it.isConstant()),
+        flag(it.isByValue() && it.role() == Role.OBJECT),
+        it.elements(),
+        it.domain().ordinal());
+    list(it.choices(), choice -> numbers(choice.value()));
+  }
+
+  private List<Scenario.Operation> known(Scenario seed) {
+    return seed.operations().stream().filter(it -> indexes.containsKey(it.name())).toList();
+  }
+
+  private void seeds(List<Scenario> all) {
+    List<Scenario> seeds = all.stream().filter(it -> !known(it).isEmpty()).toList();
+    List<Integer> starts = new ArrayList<>(List.of(0));
+    seeds.forEach(it -> starts.add(starts.getLast() + known(it).size()));
+    numbers(starts.removeLast());
+    seeds.forEach(this::seed);
+    list(starts, it -> numbers(it));
+  }
+
+  private void seed(Scenario seed) {
+    // By name, the step and the parameter that make an object.
+    Map<String, List<Integer>> made = new HashMap<>();
+    int position = 0;
+    for (Scenario.Operation step : known(seed)) {
+      int index = indexes.getOrDefault(step.name(), 0);
+      List<ApiParameter> parameters = api.operations().get(index).parameters();
+      numbers(index, step.times());
+      for (int k = 0; k < parameters.size(); k++) {
+        ScenarioValue value =
+            step.arguments()
+                .getOrDefault(
+                    parameters.get(k).name(), step.arguments().get(String.valueOf(k + 1)));
+        String name =
+            value instanceof ScenarioValue.Address it
+                ? it.name()
+                : value instanceof ScenarioValue.Made it ? it.name() : "";
+        List<Integer> maker = name.isEmpty() ? null : made.putIfAbsent(name, List.of(position, k));
+        if (maker != null) {
+          numbers(Mode.MADE.ordinal(), 0, maker.getFirst(), maker.getLast(), 0, 0);
+        } else {
+          argument(
+              parameters.get(k),
+              name.isEmpty() ? value : seed.objects().get(name),
+              Mode.VALUE,
+              false);
+        }
+      }
+      made.put(step.result().orElse(""), List.of(position++, ApiOperation.MAX_PARAMETERS));
+    }
+  }
+
+  /** A value that does not fit its parameter is left to the search. */
+  private void argument(
+      ApiParameter parameter, @Nullable ScenarioValue value, Mode mode, boolean counted) {
+    Role role = parameter.role();
+    switch (value) {
+      case ScenarioValue.Composed it
+          when it.parts().size() == 1
+              && (role == Role.ANY || it.form().equals(LibraryTest.COUNTED)) ->
+          argument(
+              parameter,
+              it.parts().firstEntry().getValue(),
+              role == Role.ANY ? Mode.ITEM : mode,
+              it.form().equals(LibraryTest.COUNTED));
+      case ScenarioValue.Scalar it when mode == Mode.ITEM || parameter.integer().isPresent() ->
+          numbers(
+              mode.ordinal(), flag(counted), 0, 0, fitted(api.valueOf(it.text()), parameter), 0);
+      case ScenarioValue.Scalar it
+          when role == Role.REAL && it.text().matches("-?\\d+(\\.\\d+(E-?\\d+)?)?") ->
+          plain(Mode.VALUE, Double.doubleToLongBits(Double.parseDouble(it.text())), "");
+      case ScenarioValue.Null _
+          when parameter.declared() instanceof CType.Pointer && role != Role.END ->
+          plain(Mode.NULL, 0, "");
+      case ScenarioValue.Members _
+          when role == Role.VARIABLE
+              || (role == Role.OBJECT && api.sizeOf(api.types().get(parameter.type())) > 0) ->
+          plain(Mode.VALUE, 0, "");
+      case ScenarioValue.Callback it
+          when parameter.choices().stream().anyMatch(each -> each.name().equals(it.function())) ->
+          plain(Mode.VALUE, api.callbacks().indexOf(it.function()), "");
+      case ScenarioValue.Text _, ScenarioValue.Bytes _
+          when role == Role.DATA || role == Role.ANY || role == Role.STREAM -> {
+        int padding =
+            value instanceof ScenarioValue.Text
+                ? (int) api.sizeOf(api.types().get(parameter.type())) - 1
+                : 0;
+        plain(
+            Mode.VALUE,
+            LibraryTest.capacity(value),
+            LibraryTest.contents(value).replaceAll("(?s).", "$0" + "\0".repeat(padding)));
+      }
+      case null, default -> plain(Mode.UNSET, 0, "");
+    }
+  }
+
+  private static long fitted(long value, ApiParameter parameter) {
+    CType.Int type = parameter.integer().orElse(CType.Int.OCTET);
+    int unused = Long.SIZE - type.widthBits();
+    return type.signed() ? value << unused >> unused : value << unused >>> unused;
+  }
+
+  private void plain(Mode mode, long value, String data) {
+    numbers(mode.ordinal(), 0, 0, 0, value);
+    text(data);
+  }
+}

@@ -1,0 +1,88 @@
+package org.farkas.library.engine;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides what happens to the calls that leave a library. Only functions that are known to have no
+ * effect outside the process run for real, so a delivered test touches no file or socket.
+ */
+@NullMarked
+public final class Externals {
+  public static final String UNEXPECTED = "farkas_system_unexpected";
+
+  private static final Pattern ALLOCATOR =
+      Pattern.compile(
+          "malloc|calloc|realloc|reallocarray|free|strdup|strndup|aligned_alloc|posix_memalign");
+
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          String.join(
+              "|",
+              "w?mem(cpy|move|set|cmp|r?chr|mem|pcpy|ccpy)|b(cmp|copy|zero|search)|explicit_bzero|qsort(_r)?",
+              "(str|wcs)(n?(len|cmp|casecmp|cpy|cat)|r?chr|chrnul|(case)?str|c?spn|pbrk|tok(_r)?|sep|coll|lcpy|lcat)",
+              "(__isoc\\d+_)?((str|wcs)to(u?ll?|l?d|f|[iu]max)|v?[sf]scanf)|stpn?cpy|ato(i|ll?|f)|l{0,2}(abs|div)",
+              "(__xpg_)?strerror(_r)?|perror|localeconv|__errno_location|__ctype_\\w+|[hn]to[hn][ls]|inet_(ntop|pton)",
+              "isw?(alnum|alpha|ascii|blank|cntrl|x?digit|graph|lower|print|punct|space|upper)|tow?(lower|upper)",
+              "v?(f|s|sn|as|sw)?printf|f?put[sc]|putchar|f?getc|fgets|ungetc|f(read|write|flush|eof|error)",
+              "f(seek|tell)o?(64)?|rewind|clearerr|std(in|out|err)|gmtime(_r)?|timegm|difftime|strftime|ffsl{0,2}",
+              "(a?(sin|cos|tan)h?|atan2|exp(2|m1)?|log(2|10|1p|b)?|pow|sqrt|cbrt|hypot|ceil|floor|trunc)[fl]?",
+              "(l{0,2}(round|rint)|nearbyint|f(abs|mod|min|max|ma|dim|rexp)|ldexp|modf|scalbn|copysign)[fl]?",
+              "(remainder|nextafter|nan|erfc?|[lt]gamma|(__)?is(nan|inf))[fl]?",
+              "_{0,2}(sig)?(set|long)jmp|abort|exit|__assert_fail|pthread_once|sched_yield",
+              // What compilers and the instrumentation call.
+              "__(asan|sanitizer|farkas|start|stop|atomic|cpu|stack_chk)_\\w+|__[a-z]+[sdtx][ifc]\\d?",
+              "_GLOBAL_OFFSET_TABLE_|__tls_get_addr|farkas_\\w+"));
+
+  /** By the ending of the stub's name in {@code system.c}. */
+  private static final Map<String, String> STUBS =
+      Map.of(
+          "error",
+          "(open|openat|creat|[lf]?stat|lseek|p?read|p?write|fcntl)(64)?|close|access|unlink|remove|rename|mkdir|rmdir|ioctl|socket|connect|send|recv|getentropy|syscall",
+          "null",
+          "(fopen|tmpfile)(64)?|fdopen|opendir|popen|dlopen|(secure_)?getenv",
+          "zero",
+          "isatty|u?sleep|nanosleep|srand(om|48)?|clock|syslog|pthread_(mutex|mutexattr|rwlock)_\\w+",
+          "random",
+          "rand(om)?|lrand48|arc4random|getpid",
+          "entropy",
+          "getrandom|arc4random_buf",
+          "time",
+          "time",
+          "day",
+          "gettimeofday",
+          "clock",
+          "clock_gettime");
+
+  private Externals() {}
+
+  public static boolean isHarmless(String symbol) {
+    return HARMLESS.matcher(symbol).matches();
+  }
+
+  public static boolean isAllocator(String symbol) {
+    return ALLOCATOR.matcher(symbol).matches();
+  }
+
+  /** The function of the suite that replaces one of the system. */
+  public static String replacement(String symbol) {
+    return isAllocator(symbol)
+        ? "farkas_" + symbol
+        : STUBS.entrySet().stream()
+            .filter(it -> symbol.matches(it.getValue()))
+            .map(it -> "farkas_system_" + it.getKey())
+            .findFirst()
+            .orElse(UNEXPECTED);
+  }
+
+  /** Lines that make a file call other functions. Unlike macros, they rename nothing else. */
+  public static String aliases(Map<String, String> replacements) {
+    return new TreeMap<>(replacements)
+        .entrySet().stream()
+            .map(it -> "__asm__(\"%s = %s\");\n".formatted(it.getKey(), it.getValue()))
+            .collect(Collectors.joining());
+  }
+}

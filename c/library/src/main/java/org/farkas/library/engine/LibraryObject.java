@@ -1,0 +1,104 @@
+package org.farkas.library.engine;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.farkas.base.Activity;
+import org.farkas.base.ToolRun;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.frontend.clang.MeasuredSource;
+import org.farkas.frontend.clang.driver.BuildSettings;
+import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.instrument.HitMarks;
+import org.farkas.model.DecisionModel;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.run.SymbolTable;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A file of a library, compiled with sanitizers and with the marks of its decisions.
+ *
+ * @param marked empty if none of its code is measured
+ */
+@NullMarked
+public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Linkage symbols) {
+  /** Null pointers and the types of callbacks are left to the processor. */
+  private static final List<String> CHECKS =
+      List.of(
+          "-w",
+          "-Wno-everything",
+          "-fno-pic",
+          "-fno-pie",
+          "-fno-omit-frame-pointer",
+          "-fno-stack-protector",
+          "-fno-common",
+          "-fbracket-depth=100000",
+          "-fsanitize=address,undefined",
+          "-fno-sanitize=function,null",
+          "-fsanitize-trap=undefined",
+          "-fsanitize-address-use-after-return=never",
+          "-fno-sanitize-address-use-after-scope",
+          "-fno-sanitize-address-globals-dead-stripping",
+          "-fno-sanitize-address-use-odr-indicator",
+          "-fno-sanitize-ignorelist");
+
+  private static final List<String> OF_LIBRARY =
+      List.of(
+          "-gdwarf-4",
+          "-gline-tables-only",
+          "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
+          OtherFile.RENAMES_MAIN);
+
+  /** The decisions of a file. Its slots follow those of the files before it. */
+  public record Marked(DecisionModel model, HitMarks marks, int firstSlot) {
+    /** Its part of the slots of all files. */
+    public BitSet own(BitSet all) {
+      return all.get(firstSlot, firstSlot + marks.slots());
+    }
+  }
+
+  public static LibraryObject of(MeasuredSource source, Marked marked, Path scratch)
+      throws IOException {
+    String text =
+        marked.marks().stepDeclarations()
+            + "#define __farkas_step(slot) __farkas_step(%d + slot)\n".formatted(marked.firstSlot())
+            + marked.marks().instrumentSteps(source.text(), source.sites());
+    Path file = Files.writeString(scratch.resolve("marked.c"), text, StandardCharsets.ISO_8859_1);
+    LibraryObject plain =
+        of(
+            file,
+            Stream.concat(source.flags().stream(), Stream.of("-Ulinux", "-Uunix")).toList(),
+            scratch);
+    return new LibraryObject(plain.object, Optional.of(marked), plain.symbols);
+  }
+
+  /** A file without marks. */
+  public static LibraryObject of(Path file, List<String> flags, Path scratch) throws IOException {
+    return compile(
+        file,
+        Stream.concat(flags.stream(), OF_LIBRARY.stream()).toList(),
+        scratch.resolve("checked.o"));
+  }
+
+  static LibraryObject compile(Path file, List<String> flags, Path object) throws IOException {
+    List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
+    Stream.of(
+            flags,
+            BuildSettings.SEMANTICS_FLAGS,
+            CHECKS,
+            List.of("-x", "c", "-c", file.toString(), "-o", object.toString()))
+        .forEach(command::addAll);
+    try (var _ = Activity.COMPILERS.start()) {
+      LibraryProgram.require(
+          ToolRun.run(command, Path.of(object + ".log"), NativeBuild.TIMEOUT_MILLIS),
+          "it does not compile with sanitizers");
+    }
+    return new LibraryObject(object, Optional.empty(), SymbolTable.linkageOf(object));
+  }
+}

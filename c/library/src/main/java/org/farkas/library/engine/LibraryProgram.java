@@ -1,0 +1,170 @@
+package org.farkas.library.engine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.Resources;
+import org.farkas.base.ToolRun;
+import org.farkas.frontend.clang.driver.BuildToolchain;
+import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.replay.build.LinkCommand;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.build.ReplayRuntime;
+import org.jspecify.annotations.NullMarked;
+
+/** The objects of a library as one, whose calls of the system lead to checks and stubs. */
+@NullMarked
+public final class LibraryProgram {
+  /** The code of a failure that costs only the library's suite. */
+  public static final String NOT_BUILT = "library-not-built";
+
+  private static final Map<String, String> SOURCES =
+      Stream.of(
+              "engine.c",
+              "meter.c",
+              "memory.h",
+              "interceptors.h",
+              "model.h",
+              "feedback.h",
+              "objects.h",
+              "run.h",
+              "values.h",
+              "calls.h",
+              "release.h",
+              "shrink.h",
+              "corpus.h",
+              "tests.h")
+          .collect(Collectors.toMap(it -> it, it -> Resources.text(LibraryProgram.class, it)));
+
+  private static final List<String> RUNTIME_FLAGS =
+      List.of(
+          "-std=gnu11",
+          "-O2",
+          "-w",
+          "-fwrapv",
+          "-fno-strict-aliasing",
+          "-fno-delete-null-pointer-checks",
+          "-fno-omit-frame-pointer",
+          "-fno-pie",
+          "-c");
+
+  private static final List<String> INTERCEPTED =
+      Pattern.compile("\\b__wrap_(\\w+)\\(")
+          .matcher(SOURCES.getOrDefault("interceptors.h", ""))
+          .results()
+          .map(it -> it.group(1))
+          .distinct()
+          .toList();
+
+  private final Path scratch;
+  private final Path joined;
+  private final Map<String, String> replacements;
+  private final Set<String> defined = new HashSet<>();
+
+  /**
+   * Joins the objects.
+   *
+   * @param replacements by function of the system, that of the suite
+   */
+  public LibraryProgram(
+      List<LibraryObject> objects, Map<String, String> replacements, Path scratch) {
+    this.scratch = scratch;
+    this.replacements = new TreeMap<>(replacements);
+    this.joined = scratch.resolve("library.o");
+    objects.forEach(it -> defined.addAll(it.symbols().defined()));
+    List<String> command =
+        new ArrayList<>(
+            List.of(ClangTools.unpacked().linker().toString(), "-r", "-o", joined.toString()));
+    Stream.concat(INTERCEPTED.stream(), this.replacements.keySet().stream())
+        .filter(it -> !defined.contains(it))
+        .forEach(it -> command.add("--wrap=" + it));
+    objects.forEach(it -> command.add(it.object().toString()));
+    require(
+        ToolRun.run(command, scratch.resolve("join.log"), NativeBuild.TIMEOUT_MILLIS),
+        "its files cannot be linked together");
+  }
+
+  /** Throws the failure of a tool. */
+  public static void require(ToolRun run, String problem) {
+    if (!run.succeeded()) {
+      Set<String> missing = NativeBuild.undefined(run.output());
+      throw failure(
+          problem
+              + ": "
+              + (missing.isEmpty()
+                  ? NativeBuild.firstErrors(run.output())
+                      .lines()
+                      .findFirst()
+                      .orElse("exit code " + run.exitCode())
+                  : "nothing defines "
+                      + missing.stream().limit(3).collect(Collectors.joining(", "))));
+    }
+  }
+
+  public static DiagnosticException failure(String message) {
+    return DiagnosticException.user(NOT_BUILT, message, "");
+  }
+
+  /** Compiles the search, unless the cache has it. */
+  public static Path runtime(String mainFile, Path scratch) {
+    return ReplayRuntime.object(
+        new TreeMap<>(SOURCES), mainFile, ClangTools.unpacked().clang(), RUNTIME_FLAGS, scratch);
+  }
+
+  private List<String> inputs(String mainFile, UnaryOperator<String> target) {
+    List<String> all =
+        new ArrayList<>(List.of(runtime(mainFile, scratch).toString(), joined.toString()));
+    replacements.forEach(
+        (symbol, replacement) ->
+            all.add("-Wl,--defsym=__wrap_%s=%s".formatted(symbol, target.apply(replacement))));
+    return all;
+  }
+
+  /**
+   * What a suite is linked with so that it prints its slots. An older suite may lack some stubs.
+   */
+  public List<String> meter(boolean hasSystemStubs) {
+    return inputs(
+        "meter.c", it -> hasSystemStubs || !it.startsWith("farkas_system_") ? it : "__wrap_abort");
+  }
+
+  /** Links the search. Empty if an inline function of the headers would leave the library. */
+  public Optional<Path> engine(String thunks, List<String> flags, BuildToolchain toolchain)
+      throws IOException {
+    LibraryObject calls =
+        LibraryObject.compile(
+            Files.writeString(scratch.resolve("thunks.c"), thunks),
+            flags,
+            scratch.resolve("thunks.o"));
+    if (!calls.symbols().needed().stream()
+        .allMatch(it -> defined.contains(it) || Externals.isHarmless(it))) {
+      return Optional.empty();
+    }
+    // Start-up code runs in the order of the objects, so the sandbox comes first.
+    List<String> all =
+        new ArrayList<>(
+            List.of(
+                ReplayRuntime.object(
+                        ReplayRuntime.TRIAL_FILE, toolchain.clang(), List.of(), scratch)
+                    .toString(),
+                calls.object().toString()));
+    all.addAll(inputs("engine.c", it -> it));
+    Path engine = scratch.resolve("engine");
+    require(
+        new LinkCommand(toolchain, List.of()).run(all, engine, scratch.resolve("link.log")),
+        "it does not link");
+    return Optional.of(engine);
+  }
+}

@@ -1,0 +1,126 @@
+package org.farkas.library.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.farkas.base.Activity;
+import org.farkas.base.DebugLog;
+import org.farkas.base.ToolRun;
+import org.farkas.base.json.RecordJson;
+import org.farkas.library.api.LibraryApi;
+import org.farkas.library.api.PoolType;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.library.text.TestStatements;
+import org.farkas.testcase.Stop;
+import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
+import org.jspecify.annotations.NullMarked;
+
+/** One native search over the scenarios of a library, in the sandbox. */
+@NullMarked
+public final class LibrarySearch {
+  private static final long MARGIN_MILLIS = 60_000;
+
+  /** Counted work may take this many times as long as its nominal time. */
+  private static final int SLOWEST = 20;
+
+  private LibrarySearch() {}
+
+  /**
+   * How long it runs.
+   *
+   * @param counted whether times are counted work, so that one worker repeats its result
+   * @param patienceMillis the least time without progress after which it stops
+   */
+  public record Limits(
+      long seed,
+      int workers,
+      boolean counted,
+      long searchMillis,
+      long patienceMillis,
+      long polishMillis) {}
+
+  /**
+   * What it starts from. Texts have one byte in each char.
+   *
+   * @param wanted the slots that need tests
+   * @param needsTest whether a function needs tests that show each of its outputs
+   * @param words parts of inputs
+   * @param samples whole inputs
+   * @param seeds may lack arguments, and the calls that make their objects
+   */
+  public record Request(
+      Limits limits,
+      int slots,
+      BitSet wanted,
+      Predicate<String> needsTest,
+      Collection<String> words,
+      Collection<String> samples,
+      List<Scenario> seeds) {}
+
+  /** What it has found; {@code unmade} holds the types of which no test has an object. */
+  public record Result(List<LibraryTest> tests, List<PoolType> unmade) {}
+
+  public static Scenario scenario(
+      List<Scenario.Operation> steps, SequencedMap<String, ScenarioValue> objects) {
+    return new Scenario(
+        steps,
+        new LinkedHashMap<>(),
+        new LinkedHashMap<>(),
+        objects,
+        List.of(),
+        List.of(),
+        Stop.NONE);
+  }
+
+  /** Runs a program of {@link LibraryProgram#engine}. */
+  public static Result run(Path engine, LibraryApi api, Request request) throws IOException {
+    Path input = Files.write(engine.resolveSibling("input"), EngineInput.of(api, request));
+    Limits limits = request.limits();
+    ToolRun run;
+    try (var _ = Activity.SEARCH.start()) {
+      run =
+          ToolRun.run(
+              List.of(engine.toString()),
+              engine.resolveSibling(""),
+              input,
+              engine.resolveSibling("output"),
+              (limits.searchMillis() + limits.polishMillis()) * (limits.counted() ? SLOWEST : 1)
+                  + MARGIN_MILLIS);
+    }
+    LibraryProgram.require(run, "its search cannot run");
+    Result result = new Result(new ArrayList<>(), new ArrayList<>());
+    for (JsonNode line :
+        run.output()
+            .lines()
+            .map(RecordJson::tree)
+            .sorted(Comparator.comparingInt(it -> it.path("order").asInt()))
+            .toList()) {
+      if (line.has("checks")) {
+        result.tests.add(EngineOutput.test(api, line));
+      } else if (line.has("faults")) {
+        DebugLog.log(
+            "the last of these calls has undefined behaviour:%n%s",
+            TestStatements.of(api, EngineOutput.test(api, line), false));
+      } else if (line.has("statistics")) {
+        DebugLog.log("library search: %s", line.path("statistics").asText());
+        IntStream.range(0, api.types().size())
+            .filter(i -> !line.path("made").path(i).asBoolean())
+            .mapToObj(api.types()::get)
+            .filter(it -> !it.isData())
+            .forEach(result.unmade::add);
+      }
+    }
+    return result;
+  }
+}

@@ -1,0 +1,76 @@
+package org.farkas.library.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A scenario with what a caller sees after each step.
+ *
+ * @param key the index of the step that the test is about
+ * @param keepsBlocks whether the library's variables hold memory at the end
+ * @param keepsState whether it changes these variables
+ */
+@NullMarked
+public record LibraryTest(
+    Scenario scenario, List<Expectation> checks, int key, boolean keepsBlocks, boolean keepsState) {
+  /** The forms of the composed values of its scenario. */
+  public static final String ITEM = "farkas_item($0)";
+
+  public static final String COUNTED = "$0 + i";
+
+  /** The order is that of {@code objects.h}. */
+  public enum Kind {
+    NUMBER,
+    REAL,
+    NULL,
+    NOT_NULL,
+    SAME,
+    ITEM,
+    TEXT,
+    BYTES,
+    CHECKSUM,
+    CALLS,
+    DEVICE
+  }
+
+  /**
+   * One check.
+   *
+   * @param variable empty for the result of the step, and for the surroundings
+   * @param member empty for the whole
+   * @param value a number, the name of a variable, or data with one byte in each char
+   */
+  public record Expectation(
+      int step, String variable, String member, Kind kind, String value, int sizeBytes) {}
+
+  public String function() {
+    return scenario.operations().get(key).name();
+  }
+
+  /** The contents of a text or an array, with one byte in each char. */
+  public static String contents(ScenarioValue value) {
+    return switch (value) {
+      case ScenarioValue.Text it -> it.text();
+      case ScenarioValue.Bytes it ->
+          new String(HexFormat.of().parseHex(it.hexadecimal()), StandardCharsets.ISO_8859_1);
+      default -> "";
+    };
+  }
+
+  /** Its number of elements if zeros follow the contents; else 0. */
+  public static long capacity(ScenarioValue value) {
+    return switch (value) {
+      case ScenarioValue.Text it -> it.length();
+      case ScenarioValue.Bytes it -> it.length();
+      default -> 0;
+    };
+  }
+
+  public boolean checksSomething() {
+    return !checks.isEmpty();
+  }
+}

@@ -1,0 +1,70 @@
+/*
+ * The native search of a library. It reads the interface and the seeds from standard input, and
+ * prints one line of JSON for each test and fault. See docs/internals/library-search.md.
+ */
+#include "memory.h"
+#include "interceptors.h"
+#include "model.h"
+#include "feedback.h"
+#include "objects.h"
+#include "run.h"
+#include "values.h"
+#include "calls.h"
+#include "release.h"
+#include "shrink.h"
+#include "corpus.h"
+#include "tests.h"
+
+#include <sys/wait.h>
+
+enum { MAX_RESTARTS = 200 };
+
+static ssize_t refuse_input(void *cookie, char *to, size_t size) { fail(UNUSABLE, 0); }
+static ssize_t discard_output(void *cookie, const char *from, size_t size) { return size; }
+
+/* A worker that dies is replaced; the corpus is in shared memory. */
+static int on_all_workers(void (*work)(void)) {
+  int running = 0, restarts = 0, status;
+  for (int missing = settings.workers; missing + running > 0; running--) {
+    for (; missing > 0; missing--, running++) {
+      random_state = random_bits();
+      if (fork() == 0) catch_faults(), work(), _exit(0);
+    }
+    if (wait(&status) < 0) break;
+    missing = status != 0 && restarts++ < MAX_RESTARTS;
+  }
+  return restarts;
+}
+
+static void prepare(void) {
+  random_state = settings.seed;
+  counts = calloc(goal_count, sizeof *counts), touched = calloc(goal_count, sizeof *touched);
+  first_steps = calloc(goal_count, 1), needed = calloc(goal_count, sizeof *needed);
+  cheapest = share(goal_count * sizeof *cheapest), before_assertions = share(goal_count);
+  holders = share(goal_count * BUCKETS * sizeof *holders), refusals = share(goal_count * BUCKETS * sizeof *refusals);
+  for (struct variable *each = variables; each < variables + variable_count; each++) {
+    each->initial = memcpy(share(each->size), each->start, each->size);
+  }
+  prepare_items();
+  stdin = fopencookie(0, "r", (cookie_io_functions_t){refuse_input});
+  stdout = stderr = fopencookie(0, "w", (cookie_io_functions_t){0, discard_output});
+}
+
+int main(void) {
+  read_input();
+  prepare();
+  now_millis();
+  int restarts = on_all_workers(search), slots = 0;
+  long searched = now_millis();
+  choose_tests();
+  polish_end = searched + settings.polish_millis;
+  restarts += on_all_workers(polish);
+  for (int i = 0; i < slot_count; i++) slots += cheapest[i] != 0;
+  PRINT("{\"statistics\":\"%d of %d slots; %ld runs (%ld faulted, %ld leaked, %ld unstable) and %d entries in %ld ms; ",
+      slots, slot_count, shared->runs, shared->failed_runs, shared->leaking, shared->unstable, shared->entry_count, searched);
+  PRINT("%d tests in %ld ms; %d restarts\",\"made\":[", test_count, now_millis() - searched, restarts);
+  for (int i = 0; i < type_count; i++) PRINT("%s%d", i ? "," : "", types[i].was_made);
+  PRINT("]");
+  end_line();
+  _exit(0);
+}

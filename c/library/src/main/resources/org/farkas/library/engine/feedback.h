@@ -1,0 +1,172 @@
+/*
+ * What the instrumented library tells the search. A goal is a slot, or a note such as "this output
+ * is not empty". A feature is a goal with the magnitude of its count.
+ */
+#include <setjmp.h>
+#include <sys/time.h>
+#include <ucontext.h>
+
+enum { MAX_WORK = 500000, MAX_FRAMES = 8, MAX_OPERAND = 32 };
+
+/* The current or last run. */
+static struct {
+  int active, step, touched_count, oddities, failures;
+  long work;
+  enum fault fault;
+  const void *address;
+  void *frames[MAX_FRAMES];
+} run;
+
+static jmp_buf run_start;
+static unsigned *counts;
+static int *touched;
+static byte *first_steps;
+static struct entry **cheapest; /* by goal */
+
+static _Noreturn void fail_at(enum fault kind, const void *address, void *place, void **frame) {
+  if (!run.active) _exit(5);
+  run.fault = kind, run.address = address;
+  int count = 0;
+  memset(run.frames, 0, sizeof run.frames);
+  if (in_program(place)) run.frames[count++] = place;
+  for (; count < MAX_FRAMES && (size_t)(stack_top - (byte *)frame) < (1 << 20); frame = frame[0]) {
+    run.frames[count++] = frame[1] - 1;
+  }
+  __asan_handle_no_return();
+  _longjmp(run_start, 1);
+}
+
+static _Noreturn __attribute__((noinline)) void fail(enum fault kind, const void *address) {
+  fail_at(kind, address, 0, __builtin_frame_address(0));
+}
+
+/* The trap of UndefinedBehaviorSanitizer holds the number of clang's handler. */
+static enum fault trapped(const byte *code) {
+  if (memcmp(code, "\x67\x0f\xb9", 3)) return UNDEFINED;
+  switch (code[3] == 0x40 ? code[4] : 0) {
+    case 0: case 12: case 13: case 21: return OVERFLOW;
+    case 3: return DIVISION;
+    case 18: return OUT_OF_BOUNDS;
+    case 20: return SHIFT;
+    default: return UNDEFINED;
+  }
+}
+
+static long started_runs;
+
+static void on_signal(int signal, siginfo_t *cause, void *context) {
+  static long runs_at_tick;
+  if (signal == SIGVTALRM && (!run.active || runs_at_tick != started_runs)) {
+    runs_at_tick = started_runs;
+    return;
+  }
+  greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
+  byte *place = (byte *)registers[REG_RIP];
+  int null = signal == SIGSEGV && cause->si_code == SEGV_MAPERR && (uintptr_t)cause->si_addr < 4096;
+  clear_stack((byte *)registers[REG_RSP] - 256);
+  fail_at(null ? NULL_POINTER : signal == SIGILL ? trapped(place) : UNUSABLE, 0, place, (void **)registers[REG_RBP]);
+}
+
+static void catch_faults(void) {
+  static byte stack[1 << 16];
+  static const int signals[] = {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGABRT, SIGVTALRM};
+  struct sigaction action = {.sa_sigaction = on_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART};
+  sigaltstack(&(stack_t){stack, 0, sizeof stack}, 0);
+  for (int i = 0; i < COUNT(signals); i++) sigaction(signals[i], &action, 0);
+  setitimer(ITIMER_VIRTUAL, &(struct itimerval){{0, 100000}, {0, 100000}}, 0);
+}
+
+static struct comparison {
+  int id, width; /* of the step; in bytes, or 0 for memory */
+  int constant, near, seen, sizes[2];
+  union { long number; byte bytes[MAX_OPERAND]; } operands[2]; /* a constant is the second */
+} comparisons[2048], *latest, *recorded[2048];
+static int tracing, recorded_count, current_id;
+
+static inline void hit(unsigned goal) {
+  if (counts[goal]++ == 0) {
+    touched[run.touched_count++] = goal;
+    first_steps[goal] = run.step;
+  }
+}
+
+void __farkas_step(unsigned slot) {
+  if (!run.active) return;
+  hit(slot);
+  if (++run.work > MAX_WORK) fail(UNUSABLE, 0);
+  if (latest) {
+    /* The slots of a decision are neighbours. */
+    latest->near |= !cheapest[slot + 1] || !cheapest[slot - (slot > 0)];
+    latest = 0;
+  }
+}
+
+static int notes_wanted;
+
+void farkas_note(long subject) {
+  unsigned goal = slot_count + mix(subject) % NOTES;
+  if (notes_wanted && !counts[goal]) hit(goal);
+}
+
+/* Keeps a random one of the comparisons at each place. */
+static struct comparison *record(uintptr_t place) {
+  struct comparison *each = &comparisons[mix(place) % COUNT(comparisons)];
+  if (each->seen++ == 0) recorded[recorded_count++] = each, each->near = 0;
+  if (!one_in(each->seen)) return 0;
+  each->id = current_id;
+  return latest = each;
+}
+
+static __attribute__((noinline)) void compared_numbers(void *place, int width, int constant, uint64_t value, uint64_t other) {
+  int is_address = value >> 44 == 7 || other >> 44 == 7;
+  struct comparison *each = (value > 1 || other > 0) && !is_address ? record((uintptr_t)place) : 0;
+  if (each) each->width = width, each->constant = constant, each->operands[0].number = value, each->operands[1].number = other;
+}
+
+static void compared(const void *left, size_t left_size, const void *right, size_t right_size) {
+  struct comparison *each = tracing ? record(touched[MAX(run.touched_count - 1, 0)] * 8 + below(8)) : 0;
+  if (each) {
+    each->width = each->constant = 0;
+    memcpy(each->operands[0].bytes, left, each->sizes[0] = MIN(left_size, MAX_OPERAND));
+    memcpy(each->operands[1].bytes, right, each->sizes[1] = MIN(right_size, MAX_OPERAND));
+  }
+}
+
+#define COMPARES(width, type) \
+  void __sanitizer_cov_trace_cmp##width(type a, type b) { if (tracing) compared_numbers(__builtin_return_address(0), width, 0, a, b); } \
+  void __sanitizer_cov_trace_const_cmp##width(type a, type b) { if (tracing) compared_numbers(__builtin_return_address(0), width, 1, b, a); }
+COMPARES(1, uint8_t) COMPARES(2, uint16_t) COMPARES(4, uint32_t) COMPARES(8, uint64_t)
+
+void __sanitizer_cov_trace_switch(uint64_t value, uint64_t *cases) {
+  for (int i = 0; tracing && i < MIN(cases[0], 6); i++) {
+    compared_numbers(__builtin_return_address(0) + i, cases[1] / 8, 1, value, cases[2 + below(cases[0])]);
+  }
+}
+
+/* The allocation functions fail as those of a suite do. */
+static long allocations, failing_allocation;
+
+void farkas_fail_allocation(int number) { failing_allocation = allocations + number; }
+
+static int allocation_fails(void) { return ++allocations == failing_allocation && (errno = ENOMEM); }
+
+void farkas_free(void *block) { farkas_heap_free(block); }
+void *farkas_malloc(size_t size) { return allocation_fails() ? 0 : farkas_heap_malloc(size); }
+void *farkas_calloc(size_t count, size_t size) { return allocation_fails() ? 0 : farkas_heap_calloc(count, size); }
+void *farkas_realloc(void *old, size_t size) { return (size || !old) && allocation_fails() ? 0 : farkas_heap_realloc(old, size); }
+void *farkas_aligned_alloc(size_t to, size_t size) { return allocation_fails() ? 0 : farkas_heap_aligned_alloc(to, size); }
+int farkas_posix_memalign(void **block, size_t to, size_t size) { return allocation_fails() ? ENOMEM : farkas_heap_posix_memalign(block, to, size); }
+
+void *farkas_reallocarray(void *old, size_t count, size_t size) {
+  if (__builtin_mul_overflow(count, size, &size)) fail(UNUSABLE, 0);
+  return farkas_realloc(old, size);
+}
+
+char *farkas_strndup(const char *from, size_t limit) {
+  size_t length = text_length(from, limit);
+  char *to = farkas_calloc(length + 1, 1);
+  return to ? memcpy(to, from, length) : 0;
+}
+
+char *farkas_strdup(const char *from) { return farkas_strndup(from, HEAP_BYTES); }
+void farkas_unusable(void) { fail(UNUSABLE, 0); }

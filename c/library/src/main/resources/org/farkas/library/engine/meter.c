@@ -1,0 +1,45 @@
+/*
+ * Linked to the text of a library suite and the instrumented library. It prints the number of the
+ * test with each slot that the test reaches first; see LibraryTrial.java.
+ */
+#include "memory.h"
+#include "interceptors.h"
+
+static int test, output, line_size;
+static char line[2048];
+int farkas_needs_stub_header; /* here, the linker redirects the calls */
+static unsigned short printed_for[1 << 22];
+
+static _Noreturn void fail(enum fault kind, const void *address) { abort(); }
+static void compared(const void *left, size_t left_size, const void *right, size_t right_size) {}
+
+#define IGNORED(name) void __sanitizer_cov_trace_##name(void) {}
+IGNORED(cmp1) IGNORED(cmp2) IGNORED(cmp4) IGNORED(cmp8) IGNORED(switch)
+IGNORED(const_cmp1) IGNORED(const_cmp2) IGNORED(const_cmp4) IGNORED(const_cmp8)
+
+void __farkas_test(int number) {
+  test = number, line_size = 0;
+  clear_stack(stack_top - (256 << 10));
+  if (live_blocks == 0) reset_heap();
+}
+
+/* Called when a test returns. One that ends its process loses its last slots. */
+void __farkas_flush(void *unused) {
+  if (line_size > 0) {
+    int kept = errno;
+    line[line_size] = '\n';
+    write(output, line, line_size + 1);
+    line_size = 0, errno = kept;
+  }
+}
+
+void __farkas_step(unsigned slot) {
+  if (printed_for[slot] == test) return;
+  printed_for[slot] = test;
+  if (line_size == 0) line_size = sprintf(line, "\n@farkas %d", test);
+  line_size += sprintf(line + line_size, " %u", slot);
+  if (line_size > sizeof line - 32) __farkas_flush(0);
+}
+
+/* Tests and frameworks may redirect standard error. */
+__attribute__((constructor)) static void start(void) { output = dup(2); }

@@ -1,0 +1,320 @@
+/*
+ * Runs a scenario, and repairs it on the way: an argument whose object is gone gets another, a step
+ * without one is removed, and lengths are set to those of their buffers.
+ */
+
+/* A quick run observes nothing. The last variation has the zeroed objects of a printed test. */
+enum variation { QUICK, FIRST, SECOND, ZEROS };
+static const struct layout layouts[] = {{-1, 0, 0}, {0xa5, 0, 0}, {0x5b, 1, 16}, {0, 0, 48}};
+enum { STREAM_BYTES = 1024, BOUND_VOTES = 3 };
+
+int farkas_observing;
+
+/* What each step of the last run did. */
+static struct effect {
+  int allocations, callbacks, failed, changes_state;
+  long work;
+} effects[MAX_STEPS];
+
+/* The arguments of the current step. */
+static word values[MAX_PARAMETERS];
+static struct object *passed[MAX_PARAMETERS];
+static long elements[MAX_PARAMETERS];
+
+static int learns_purity;
+
+static int find_objects(struct step *step) {
+  FOR_PARAMETERS(step) {
+    struct argument *argument = &step->arguments[k];
+    struct parameter *parameter = parameter_of(step, k);
+    passed[k] = 0;
+    if (argument->mode != MADE) continue;
+    struct object *object = find_object(argument->from, argument->part);
+    for (int i = object_count; !object || !fits(operation_of(step), parameter, object); object = &objects[--i]) {
+      if (i == 0 || step->releases) return 0;
+    }
+    passed[k] = object, argument->from = object->id, argument->part = object->part;
+    for (int other = 0; other < k; other++) run.oddities += passed[other] == object;
+  }
+  return 1;
+}
+
+static byte *make_data(struct step *step, int k) {
+  struct argument *argument = &step->arguments[k];
+  struct parameter *parameter = parameter_of(step, k);
+  struct type *type = &types[parameter->type];
+  int limit = parameter->partner >= 0 && parameter_of(step, parameter->partner)->bits < 32
+      ? (1 << (parameter_of(step, parameter->partner)->bits - 1)) - 1 : MAX_CAPACITY / type->size;
+  if (parameter->elements) argument->value = limit = parameter->elements;
+  argument->size = MIN(argument->size / type->size, limit) * type->size;
+  argument->value = MIN(MAX(argument->value, 0), limit);
+  int given = argument->size / type->size;
+  if (argument->value <= given && !parameter->elements) argument->value = 0;
+  elements[k] = MAX(given, argument->value);
+  int size = (elements[k] + (type->is_text && argument->value == 0)) * type->size;
+  /* A string literal has no alignment. */
+  int skew = layout.descends && type->size == 1 && parameter->constant;
+  byte *data = allocate(size + skew, 16, 1) + skew;
+  memset(mempcpy(data, argument->bytes, argument->size), 0, size - argument->size);
+  if (!parameter->constant) passed[k] = add_object(step, k, data, size, 1);
+  return data;
+}
+
+static FILE *make_stream(struct step *step, int k) {
+  struct argument *argument = &step->arguments[k];
+  int writes = argument->value = argument->size == 0;
+  int size = writes ? STREAM_BYTES : argument->size;
+  byte *data = memcpy(memset(allocate(size, 16, 1), 0, size), argument->bytes, argument->size);
+  FILE *stream = (passed[k] = add_object(step, k, data, size, 1))->stream = fmemopen(data, size, writes ? "w" : "r");
+  setbuf(stream, 0);
+  return stream;
+}
+
+static void *make_pointer(struct step *step, int k) {
+  struct argument *argument = &step->arguments[k];
+  struct parameter *parameter = parameter_of(step, k);
+  struct object *object = passed[k];
+  int size = types[parameter->type].size;
+  elements[k] = argument->mode != NULL_VALUE;
+  if (argument->mode == NULL_VALUE || argument->mode == ITEM) return 0;
+  if (object && parameter->role == VARIABLE) return object->variable;
+  if (object && parameter->role == DATA) {
+    elements[k] = object->of_test ? (parameter->constant ? object->used : object->size) / size : terminated_length(*object->variable);
+  }
+  if (object) return *object->variable;
+  switch (parameter->role) {
+    case DATA: case ANY: return make_data(step, k);
+    case STREAM: return make_stream(step, k);
+    case CALLBACK: return farkas_callbacks[argument->value];
+    case VARIABLE:
+      object = passed[k] = add_object(step, k, 0, 0, 0);
+      return object->variable = memset(allocate(8, 16, 1), 0, 8);
+    default:
+      object = passed[k] = add_object(step, k, allocate(size, 64, 1), size, 1);
+      object->state = EMPTY;
+      return memset(object->pointer, layout.paint < 0 ? 0xa5 : layout.paint, size);
+  }
+}
+
+static void make_arguments(struct step *step) {
+  FOR_PARAMETERS(step) {
+    struct parameter *parameter = parameter_of(step, k);
+    values[k].pointer = parameter->role >= DATA && parameter->role != END ? make_pointer(step, k) : 0;
+  }
+  FOR_PARAMETERS(step) {
+    struct argument *argument = &step->arguments[k];
+    struct parameter *parameter = parameter_of(step, k);
+    int partner = parameter->partner;
+    if (step->times == 1 || parameter->domain != OPEN) argument->counted = 0;
+    if (partner >= 0 && (parameter->role == LENGTH || parameter->role == END || parameter->role == CELL)) {
+      argument->value = elements[partner];
+    }
+    if (parameter->bound_votes >= BOUND_VOTES) argument->value = MIN(MAX(argument->value, 0), elements[parameter->bound]), argument->counted = 0;
+    if (parameter->role == END) {
+      values[k].pointer = values[partner].pointer + argument->value * types[parameter->type].size;
+    } else if (parameter->role == CELL && passed[k]) {
+      word initial = {argument->value};
+      float narrow = initial.real;
+      memcpy(values[k].pointer, types[parameter->type].is_real && passed[k]->size == 4 ? (void *)&narrow : &initial, passed[k]->size);
+    } else if (parameter->role != NOTHING && parameter->role <= LENGTH) {
+      values[k].number = argument->value;
+    }
+    if (observing && passed[k] && argument->mode == VALUE) observe_object(passed[k], 1);
+  }
+}
+
+static __attribute__((noinline)) void paint_stack(void) {
+  byte area[24 << 10];
+  memset(area, layout.paint, sizeof area);
+  __asm__ volatile("" : : "r"(area) : "memory");
+}
+
+/* Returns whether all repetitions have the same result. */
+static int call(struct step *step, word *result) {
+  int same = 1;
+  for (int i = 0; i < step->times; i++) {
+    word before = *result;
+    FOR_PARAMETERS(step) {
+      struct argument *argument = &step->arguments[k];
+      if (argument->mode == ITEM) values[k].pointer = farkas_item(argument->value + i * argument->counted);
+      else if (argument->counted && parameter_of(step, k)->role == NUMBER) values[k].number = argument->value + i;
+    }
+    if (observing && i == 0) paint_stack();
+    farkas_thunks[step->operation](values, result);
+    same &= i == 0 || before.number == result->number;
+    run.work += 10;
+  }
+  return same;
+}
+
+/* A constructor is a call that succeeds, and sets much of a new object. */
+static void judge_new_object(struct object *object, struct parameter *parameter, int failed) {
+  struct type *type = &types[object->type];
+  int written = 0;
+  for (int i = 0; i < MIN(object->size, 512); i++) written += ((byte *)object->pointer)[i] != (layout.paint < 0 ? 0xa5 : layout.paint);
+  object->used = written;
+  if (!failed && (layout.paint == 0 || (written > 0 && written * 3 >= type->written))) object->state = LIVE;
+  else run.oddities += type->is_state && !parameter->initialises;
+}
+
+static void update_objects(struct step *step, word result, int failed, int freed) {
+  struct parameter *returned = parameter_of(step, RESULT);
+  FOR_PARAMETERS(step) {
+    struct object *object = passed[k];
+    struct parameter *parameter = parameter_of(step, k);
+    int is_new = step->arguments[k].mode == VALUE, shows = 0;
+    if (!object || parameter->by_value || (parameter->constant && parameter->role != VARIABLE)) continue;
+    if (parameter->role == OBJECT && object->of_test) {
+      if (is_new) judge_new_object(object, parameter, failed);
+      else if (parameter->initialises) object->state = failed ? EMPTY : LIVE;
+      if (parameter->destroys || (freed && points_to_freed(object))) object->state = CONSUMED;
+    } else if (parameter->role == DATA && object->of_test && object->size > 0) {
+      struct object *cell = parameter->partner < 0 ? 0 : passed[parameter->partner];
+      long count = cell ? extended(*(long *)cell->pointer, 8 * cell->size, 0) : returned->role == NUMBER && returned->domain == OPEN ? result.number : 0;
+      object->used = count > 1 && count < elements[k] ? count * types[parameter->type].size : object->size;
+      shows = is_new && step->arguments[k].size == 0 && *(byte *)object->pointer;
+    } else if (parameter->role == CELL) {
+      shows = step->arguments[k].value == 0 && *(byte *)object->pointer;
+    } else if (parameter->role == VARIABLE) {
+      shows = *object->variable != 0;
+    }
+    if (shows && !failed) farkas_note(step->operation << 8 | k);
+  }
+}
+
+static void take_result(struct step *step, word result, int same) {
+  struct parameter *returned = parameter_of(step, RESULT);
+  if (returned->role == OBJECT && step->times == 1) {
+    int is_known = !returned->by_value && (!result.pointer || farkas_item_number(result.pointer) >= 0 || object_at(result.pointer, returned->type));
+    if (!is_known) {
+      struct object *made = add_object(step, RESULT, result.pointer, types[returned->type].size, returned->by_value);
+      if (observing && operation_of(step)->purpose != CALL) observe_object(made, 1);
+    } else if (observing) {
+      observe_pointer(step->id, RESULT, WHOLE, result.pointer, returned->type);
+      /* C does not say whether a check reads a variable before the call that sets it. */
+      FOR_PARAMETERS(step) {
+        struct observation *last = &observing->all[MAX(observing->count - 1, 0)];
+        if (parameter_of(step, k)->role == VARIABLE && last->kind == IS_SAME) last->kind = NOT_NULL;
+      }
+    }
+  } else if (observing && same && (returned->role == NUMBER || returned->role == REAL)) {
+    observe(step->id, RESULT, WHOLE, returned->role == REAL ? IS_REAL : IS_NUMBER, result.number, 0, 0);
+  }
+}
+
+static void run_step(struct step *step) {
+  struct operation *operation = operation_of(step);
+  struct parameter *returned = &operation->parameters[RESULT];
+  int old_blocks = block_count, freed = freed_blocks;
+  long work = run.work, allocated = allocations, callbacks = farkas_callback_countdown;
+  uint64_t state = learns_purity ? state_hash(old_blocks) : 0;
+  word result = {0};
+  if (operation->purpose != CALL || returned->by_value) step->times = 1;
+  current_id = step->id, notes_wanted = operation->wanted;
+  make_arguments(step);
+  if (returned->by_value) result.pointer = allocate(types[returned->type].size, 64, 1);
+  int same = call(step, &result);
+  int failed = returned->role == NUMBER ? returned->is_signed && result.number < 0 : returned->role == OBJECT && !result.pointer;
+  int injected = failing_allocation > allocated && failing_allocation <= allocations;
+  effects[run.step] = (struct effect){allocations - allocated, callbacks - farkas_callback_countdown, failed,
+      learns_purity && state != state_hash(old_blocks), run.work - work};
+  run.failures += failed;
+  update_objects(step, result, failed || injected, freed_blocks > freed);
+  take_result(step, result, same);
+  if (!failed) farkas_note(step->operation << 8 | (RESULT + (result.number != 0 && same)));
+  if (observing) {
+    for (int i = 0; i < object_count; i++) observe_object(&objects[i], step->releases);
+    const char *calls = farkas_calls();
+    if (*calls) observe(step->id, RESULT + 1, WHOLE, CALLS, 0, (byte *)calls, strlen(calls));
+  }
+}
+
+static long unshared_work;
+
+static void reset(enum variation variation) {
+  for (int i = 0; i < run.touched_count; i++) counts[touched[i]] = 0;
+  for (int i = 0; i < object_count; i++) {
+    if (objects[i].stream) fclose(objects[i].stream);
+  }
+  memset(&run, 0, sizeof run);
+  for (struct variable *each = variables; each < variables + variable_count; each++) {
+    memcpy(each->start, each->initial, each->size);
+    run.work += each->size / 512;
+  }
+  reset_heap();
+  layout = layouts[variation];
+  observing = variation == QUICK ? 0 : &observed[variation];
+  farkas_observing = variation != QUICK;
+  observed[variation].count = object_count = allocations = failing_allocation = errno = 0;
+  latest = 0;
+  started_runs++;
+}
+
+/* Returns whether it has ended without a fault. */
+static int execute(struct scenario *scenario, enum variation variation) {
+  reset(variation);
+  if (_setjmp(run_start) == 0) {
+    run.active = 1;
+    while (run.step < scenario->count) {
+      struct step *step = &scenario->steps[run.step];
+      if (find_objects(step)) run_step(step), run.step++;
+      else remove_step(scenario, run.step);
+    }
+    long device = observing ? farkas_device_checksum() : 0;
+    if (device) run.step--, observe(0, RESULT + 2, WHOLE, DEVICE, device, 0, 0);
+  }
+  run.active = 0;
+  run.work += 100 + heap_used / (observing ? 128 : 512) + 20 * block_count + (run.fault ? 300 : 0);
+  unshared_work += run.work;
+  return !run.fault;
+}
+
+static uint64_t coverage_hash(void) {
+  uint64_t sum = 0;
+  for (int i = 0; i < run.touched_count; i++) sum += touched[i] < slot_count ? mix(touched[i] + 1) : 0;
+  return sum;
+}
+
+static int is_repeated(const struct observation *one, const struct observations *others) {
+  for (const struct observation *each = others->all; each < others->all + others->count; each++) {
+    if (!memcmp(each, one, 5)) return each->value == one->value && each->size == one->size && !memcmp(each->bytes, one->bytes, MIN(one->size, MAX_TEXT));
+  }
+  return 0;
+}
+
+/* Whether a pointer is valid in the other variations too. */
+static int is_seen_in_all(const struct observation *one) {
+  int count = 0;
+  for (const struct observations *others = &observed[SECOND]; others <= &observed[ZEROS]; others++) {
+    for (int i = 0; i < others->count; i++) count += !memcmp(&others->all[i], one, 4) && others->all[i].kind != IS_NULL;
+  }
+  return count == 2;
+}
+
+/*
+ * Whether coverage and results depend neither on addresses nor on uninitialised memory. Afterwards,
+ * the last run is the FIRST variation, and has only the observations that all of them share.
+ */
+static int is_stable(struct scenario *scenario) {
+  uint64_t coverage = 0;
+  int count = scenario->count, kept = 0;
+  for (int variation = ZEROS; variation >= FIRST; variation--) {
+    learns_purity = variation == FIRST;
+    int passes = execute(scenario, variation) && scenario->count == count && leaked_blocks() == 0;
+    learns_purity = 0;
+    if (!passes || (variation != ZEROS && coverage != coverage_hash())) return 0;
+    coverage = coverage_hash();
+  }
+  for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
+    int is_result = each->part == RESULT && each->field == WHOLE;
+    int is_zero = each->field != WHOLE && each->value == 0 && each->size == 0;
+    if (!is_repeated(each, &observed[SECOND]) || !(is_zero || is_repeated(each, &observed[ZEROS]))) {
+      if (each->kind == CALLS || (is_result && each->kind < IS_TEXT)) return 0;
+      if (!is_result || !is_seen_in_all(each)) continue;
+      each->kind = NOT_NULL, each->size = 0;
+    }
+    observing->all[kept++] = *each;
+  }
+  observing->count = kept;
+  return 1;
+}

@@ -1,0 +1,106 @@
+/* Makes a scenario short and ordinary while a condition holds. */
+
+static int (*still_holds)(struct scenario *);
+static long shrink_limit; /* of unshared_work */
+static struct scenario draft;
+
+static int may_shrink(void) { return unshared_work < shrink_limit; }
+
+static int accept_draft(struct scenario *scenario) {
+  if (!may_shrink() || !still_holds(&draft)) return 0;
+  copy(scenario, &draft);
+  return 1;
+}
+
+static void shrink_steps(struct scenario *scenario) {
+  for (int at = scenario->count - 1; at >= 0 && scenario->count > 1; at = MIN(at, scenario->count) - 1) {
+    copy(&draft, scenario);
+    remove_step(&draft, at);
+    if (accept_draft(scenario)) continue;
+    for (int less = scenario->steps[at].times - 1; less > 0 && at < scenario->count; less = MIN(less, scenario->steps[at].times - 1)) {
+      copy(&draft, scenario);
+      draft.steps[at].times -= less;
+      if (!accept_draft(scenario)) less /= 2;
+    }
+  }
+}
+
+/* The steps keep their positions. */
+static int try_argument(struct scenario *scenario, int at, int k, struct argument argument) {
+  copy(&draft, scenario);
+  draft.steps[at].arguments[k] = argument;
+  if (!may_shrink() || !still_holds(&draft) || draft.count != scenario->count) return 0;
+  copy(scenario, &draft);
+  return 1;
+}
+
+static int try_value(struct scenario *scenario, int at, int k, long value) {
+  struct argument argument = scenario->steps[at].arguments[k];
+  return argument.value == value || (argument.value = value, try_argument(scenario, at, k, argument));
+}
+
+/* Removes ever smaller parts, down to a fraction of the data. Short data stays, because it shows more in results. */
+static void shrink_data(struct scenario *scenario, int at, int k, int fraction) {
+  struct argument *now = &scenario->steps[at].arguments[k];
+  const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
+  int width = types[parameter->type].size, least = 3 * width;
+  if (!parameter->constant && now->size) try_argument(scenario, at, k, (struct argument){.value = MAX(now->value, now->size / width)});
+  if (now->value > 64 || parameter->constant) {
+    for (int size = parameter->constant ? 0 : 64; size < now->value && !try_value(scenario, at, k, size);) size = MAX(2 * size, 16);
+  }
+  for (int part = now->size / width / 2; part > 0 && part * width * fraction >= now->size; part = part == 3 ? 2 : part / 2) {
+    for (int start = now->size - part * width; start >= 0 && now->size - part * width >= least && may_shrink(); start -= part * width) {
+      struct argument shorter = *now;
+      splice(&shorter, start, part * width, 0, 0);
+      try_argument(scenario, at, k, shorter);
+    }
+  }
+}
+
+static int is_printable(byte each) { return (each >= ' ' && each < 127) || each == '\n'; }
+
+static void make_printable(struct scenario *scenario, int at, int k) {
+  struct argument *now = &scenario->steps[at].arguments[k];
+  const struct type *type = &types[parameter_of(&scenario->steps[at], k)->type];
+  for (int i = 0; i < now->size && (type->size == 1 || type->is_text) && may_shrink(); i += type->size) {
+    if (is_printable(now->bytes[i])) continue;
+    struct argument plain = *now;
+    splice(&plain, i, type->size, &(long){'a' + i / type->size % 26}, type->size);
+    try_argument(scenario, at, k, plain);
+  }
+}
+
+static void shrink_number(struct scenario *scenario, int at, int k) {
+  const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
+  long *value = &scenario->steps[at].arguments[k].value;
+  const long plain[] = {3 + k, 1, 0, 2, 8, 16, 64, 100, 256, 1000, 4096, -1, 100000};
+  for (int i = 0; i < COUNT(plain) && parameter->domain == OPEN && (*value < 0 || *value > MAX(plain[i], 16)); i++) {
+    if (fitted(parameter, plain[i]) == plain[i] && try_value(scenario, at, k, plain[i])) return;
+  }
+  for (int bit = 63; bit >= 0 && (parameter->domain == FLAGS || *value > 4096); bit--) {
+    if (is_allowed(parameter, *value & ~(1l << bit))) try_value(scenario, at, k, *value & ~(1l << bit));
+  }
+}
+
+static void shrink_numbers(struct scenario *scenario, int at) {
+  FOR_PARAMETERS(&scenario->steps[at]) {
+    if (parameter_of(&scenario->steps[at], k)->role == NUMBER && !try_value(scenario, at, k, 0) && labs(scenario->steps[at].arguments[k].value) > 1024) {
+      shrink_number(scenario, at, k);
+    }
+  }
+}
+
+static void shrink_arguments(struct scenario *scenario, int at) {
+  struct step *step = &scenario->steps[at];
+  FOR_PARAMETERS(step) {
+    const struct parameter *parameter = parameter_of(step, k);
+    int role = parameter->role, is_member = operation_of(step)->purpose == LITERAL, mode = step->arguments[k].mode;
+    if (mode == NULL_VALUE || role == LENGTH || role == END) continue;
+    if (is_member && role >= DATA && !parameter->by_value && try_argument(scenario, at, k, (struct argument){NULL_VALUE})) continue;
+    if ((role == CELL || (is_member && role <= REAL)) && try_value(scenario, at, k, 0)) continue;
+    if (role == ANY && mode != ITEM && try_argument(scenario, at, k, (struct argument){ITEM, .value = 1 + at})) continue;
+    if (is_free_number(parameter)) shrink_number(scenario, at, k);
+    if (has_bytes(step, k)) shrink_data(scenario, at, k, MAX_DATA), make_printable(scenario, at, k);
+  }
+  keep_bytes(scenario);
+}

@@ -1,0 +1,240 @@
+/* Chooses the tests from the corpus, shrinks them, adds observers, and prints them for EngineOutput.java. */
+
+/* The purpose of a test is the goals that the suite needs it for. */
+static struct test {
+  struct entry *entry;
+  int purpose_count, *purpose;
+} *tests, *current;
+static int test_count, allowed_flaws;
+static long polish_end;
+
+static int by_cost(const void *one, const void *other) {
+  const struct entry *a = ((struct test *)one)->entry, *b = ((struct test *)other)->entry;
+  return a->cost != b->cost ? a->cost - b->cost : (a > b) - (a < b);
+}
+
+/* A test with an injected failure, or a much longer one, does not replace a plain one. */
+static int stands_for(const struct entry *entry, int goal) {
+  return is_wanted(goal) && cheapest[goal] && entry->cost <= cheapest[goal]->cost + 100;
+}
+
+static void choose_tests(void) {
+  int *users = share(goal_count * sizeof(int)), count = 0;
+  tests = share(goal_count * sizeof *tests);
+  for (int goal = 0; goal < goal_count; goal++) {
+    struct entry *entry = cheapest[goal];
+    if (!entry || !is_wanted(goal) || entry->spent < 0) continue;
+    entry->spent = -1, tests[count++].entry = entry;
+    for (int i = 0; i < entry->goal_count; i++) users[entry->goals[i]] += stands_for(entry, entry->goals[i]);
+  }
+  qsort(tests, count, sizeof *tests, by_cost);
+  for (int n = 0; n < count; n++) {
+    struct entry *entry = tests[n].entry;
+    int is_needed = 0;
+    for (int i = 0; i < entry->goal_count; i++) is_needed |= stands_for(entry, entry->goals[i]) && users[entry->goals[i]] == 1;
+    struct test test = {entry, 0, share(is_needed * entry->goal_count * sizeof(int))};
+    for (int *goal = entry->goals; goal < entry->goals + entry->goal_count; goal++) {
+      if (!stands_for(entry, *goal) || users[*goal] == 0) continue;
+      if (is_needed) test.purpose[test.purpose_count++] = *goal, users[*goal] = 0;
+      else users[*goal]--;
+    }
+    if (is_needed) tests[test_count++] = test;
+  }
+}
+
+static int serves_purpose(struct scenario *scenario) {
+  if (!execute(scenario, QUICK) || run.failures + run.oddities > allowed_flaws) return 0;
+  for (int i = 0; i < current->purpose_count; i++) {
+    if (!counts[current->purpose[i]]) return 0;
+  }
+  return leaked_blocks() == 0;
+}
+
+/* The last call that the purpose needs in the last run; a release only if no other is. */
+static int key_step(const struct scenario *scenario) {
+  int body = body_size(scenario), key = -1, release = 0;
+  for (int *goal = current->purpose; goal < current->purpose + current->purpose_count; goal++) {
+    if (counts[*goal] && first_steps[*goal] < body) key = MAX(key, first_steps[*goal]);
+    else if (counts[*goal]) release = first_steps[*goal];
+  }
+  return key < 0 ? release : key;
+}
+
+/* How much a step of the last run has shown, and a hash of it. */
+static int shown_by(const struct scenario *scenario, int at, uint64_t *sum) {
+  const struct operation *called = operation_of(&scenario->steps[at]);
+  int score = 0, returns_status = called->parameters[RESULT].domain == CLOSED && called->count > 1;
+  *sum = 0;
+  for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
+    if (each->step != at || each->kind == DEVICE || (returns_status && each->part == RESULT)) continue;
+    *sum = mix(*sum + each->kind + each->value + hash(each->bytes, MIN(each->size, MAX_TEXT)));
+    score += each->size ? 8 + MIN(each->size, 40) : each->kind == NOT_NULL ? 0 : each->kind >= IS_SAME ? 5 : each->value > 0 ? 4 : 0;
+  }
+  return effects[at].failed || *sum == 0 && returns_status ? 0 : score + 1;
+}
+
+static int observer_at, observer_score;
+
+static int still_observes(struct scenario *scenario) {
+  return execute(scenario, FIRST) && leaked_blocks() == 0 && shown_by(scenario, observer_at, &(uint64_t){0}) >= MIN(observer_score, 10);
+}
+
+/* A call of a function that has never changed any state, with the object as its only one. */
+static int make_observer(const struct scenario *scenario, struct operation *operation, const struct object *object, struct step *step) {
+  int found = 0;
+  if (operation->purpose != CALL || !operation->successes[0] || operation->changes * 20 > operation->admitted) return 0;
+  copy_step(step, ANY_OF(operation->successes) ?: operation->successes[0]);
+  step->times = 1, step->releases = 0;
+  FOR_PARAMETERS(step) {
+    struct parameter *parameter = &operation->parameters[k];
+    if (!found && parameter->role == OBJECT && !parameter->initialises && takes_type(operation, parameter, object->parameter)) {
+      step->arguments[k] = (struct argument){MADE, 0, object->id, object->part}, found = 1;
+    } else if (parameter->role == DATA && !parameter->constant) {
+      step->arguments[k] = (struct argument){.value = 256};
+    } else if (step->arguments[k].mode == MADE || parameter->role == STREAM || (types[parameter->type].is_state && !types[parameter->type].field_count)) {
+      return 0;
+    } else if (parameter->role == DATA || parameter->role == ANY || (parameter->role == NUMBER && one_in(2))) {
+      repeat_value(scenario, step, k);
+    }
+  }
+  return found && below(operation->observations) < 20 + 8 * operation->best_observations;
+}
+
+/* Returns the score of an observer at the end. It has little if the key step does not change what it shows. */
+static int rate_observer(const struct scenario *scenario, int key, const struct step *step, int to_beat) {
+  int body = body_size(scenario);
+  uint64_t after, before;
+  copy(&draft, scenario);
+  draft.count = body;
+  if (!insert_step(&draft, body, step) || !execute(&draft, FIRST) || draft.count <= body) return 0;
+  int score = shown_by(&draft, body, &after);
+  if (4 * score <= to_beat) return 0;
+  draft.count = key;
+  insert_step(&draft, key, step)->releases = 1;
+  if (!execute(&draft, QUICK) || draft.count == key) return score > 1 ? 4 * score : 0;
+  draft.steps[key].releases = 0;
+  return execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after) ? 4 * score + 8 : score / 4;
+}
+
+/* Adds the call that shows most of what the key step has done. */
+static void add_observer(struct scenario *scenario, int key) {
+  static struct scenario longer;
+  struct object subjects[3];
+  struct step best, step;
+  int count = 0, best_score = 0, body = body_size(scenario);
+  copy(&longer, scenario);
+  longer.count = body;
+  if (!execute(&longer, QUICK)) return;
+  for (struct object *each = objects + object_count; each-- > objects && count < COUNT(subjects);) {
+    if (!types[each->type].is_data && !each->parameter->by_value && each->state == LIVE && is_readable(*each->variable)) subjects[count++] = *each;
+  }
+  for (int i = 0; i < count * operation_count && may_shrink(); i++) {
+    int is_called = 0;
+    for (int at = key; at < body; at++) is_called |= scenario->steps[at].operation == i / count;
+    if (is_called || !make_observer(scenario, &operations[i / count], &subjects[i % count], &step)) continue;
+    int score = rate_observer(scenario, key, &step, best_score);
+    operation_of(&step)->observations++;
+    if (score > best_score) best_score = score, best = step;
+  }
+  if (!best_score || !insert_step(&longer, body, &best) || !add_releases(&longer) || !is_stable(&longer)) return;
+  operation_of(&best)->best_observations++;
+  still_holds = still_observes, observer_at = body, observer_score = shown_by(&longer, body, &(uint64_t){0});
+  shrink_arguments(&longer, body);
+  if (serves_purpose(&longer) && is_stable(&longer)) copy(scenario, &longer);
+}
+
+static char line[1 << 20], *line_end = line;
+#define PRINT(...) (line_end += snprintf(line_end, 256, __VA_ARGS__), line_end -= line_end > line + sizeof line - 4096 ? 256 : 0)
+
+static void print_bytes(const byte *bytes, int size) {
+  PRINT("\"");
+  for (int i = 0; i < size; i++) PRINT("%02x", bytes[i]);
+  PRINT("\"]");
+}
+
+/* One write keeps the lines of several workers apart. */
+static void end_line(void) {
+  PRINT("}\n");
+  write(1, line, line_end - line);
+  line_end = line;
+}
+
+static void print_steps(const struct scenario *scenario) {
+  PRINT("{\"steps\":[");
+  for (const struct step *step = scenario->steps; step < scenario->steps + scenario->count; step++) {
+    PRINT("%s[%d,%d,%d", step > scenario->steps ? "," : "", step->operation, step->id, step->times);
+    FOR_PARAMETERS(step) {
+      const struct argument *each = &step->arguments[k];
+      PRINT(",[%d,%d,%d,%d,%ld,", each->mode, each->counted, each->from, each->part, each->value);
+      print_bytes(each->bytes, has_bytes(step, k) ? each->size : 0);
+    }
+    PRINT("]");
+  }
+  PRINT("]");
+}
+
+static void print_test(const struct scenario *scenario, int key) {
+  print_steps(scenario);
+  PRINT(",\"order\":%ld,\"key\":%d,\"keepsBlocks\":%d,\"keepsState\":%d,\"checks\":[", current - tests, key, live_blocks > 0, has_changed_variables());
+  for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
+    PRINT("%s[%d,%d,%d,%d,%d,%ld,%d,", each > observing->all ? "," : "", each->step, each->id, each->part, each->field, each->kind, each->value, each->size);
+    print_bytes(each->bytes, each->kind == HAS_CHECKSUM ? 0 : each->size);
+  }
+  PRINT("]");
+  end_line();
+}
+
+static void polish_test(long work) {
+  static struct scenario scenario, whole;
+  unpack(&whole, current->entry);
+  /* What was learnt since may have changed it. */
+  if (!is_stable(&whole) && !(add_releases(&whole) && is_stable(&whole))) return;
+  int count = 0;
+  for (int i = 0; i < current->purpose_count; i++) {
+    if (counts[current->purpose[i]]) current->purpose[count++] = current->purpose[i];
+  }
+  if ((current->purpose_count = count) == 0) return;
+  copy(&scenario, &whole);
+  still_holds = serves_purpose, allowed_flaws = run.failures + run.oddities, shrink_limit = unshared_work + work / 2;
+  shrink_steps(&scenario);
+  for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
+  shrink_steps(&scenario);
+  if (!is_stable(&scenario) && (copy(&scenario, &whole), !is_stable(&scenario))) return;
+  int key = key_step(&scenario), has_effect = effects[key].changes_state;
+  for (int i = 0; i < object_count; i++) has_effect |= objects[i].id == scenario.steps[key].id && !types[objects[i].type].is_data && *objects[i].variable;
+  shrink_limit = unshared_work + work;
+  for (int i = 0; i < 2 && has_effect && key < body_size(&scenario); i++) {
+    observer_score = 0;
+    add_observer(&scenario, key);
+    has_effect = observer_score > 0 && observer_score < 12;
+  }
+  if (is_stable(&scenario)) print_test(&scenario, key);
+}
+
+static void *wanted_place;
+
+static int still_faults(struct scenario *scenario) {
+  return !execute(scenario, ZEROS) && fault_place() == wanted_place && !run.oddities && run.step == scenario->count - 1;
+}
+
+static void polish_fault(int index) {
+  static struct scenario scenario;
+  if (!(wanted_place = shared->faults[index].place)) return;
+  unpack(&scenario, shared->faults[index].entry);
+  still_holds = still_faults, shrink_limit = unshared_work + 4 * WORK_PER_PICK;
+  shrink_steps(&scenario);
+  for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
+  if (!still_faults(&scenario)) return;
+  print_steps(&scenario);
+  PRINT(",\"faults\":true");
+  end_line();
+}
+
+static void polish(void) {
+  pid_t parent = getppid();
+  for (int next; (next = NEXT(shared->next_test)) < test_count + MAX_FAULTS && getppid() == parent;) {
+    long left = MAX(polish_end - now_millis(), 0) * settings.workers * WORK_PER_MILLI;
+    if (next < test_count) current = &tests[next], polish_test(left / (test_count - next) * 2);
+    else polish_fault(next - test_count);
+  }
+}

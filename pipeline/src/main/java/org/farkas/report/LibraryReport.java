@@ -1,0 +1,19 @@
+package org.farkas.report;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The suite that tests a library through its public interface.
+ *
+ * @param suite the test file, relative to the output folder
+ * @param passed the names of the tests that have passed
+ * @param blockingType the type that most functions need and the search could not build; may be
+ *     empty
+ */
+@NullMarked
+public record LibraryReport(
+    String suite, List<String> passed, List<ModuleReport.Change> changes, String blockingType) {
+  /** Stands for the results of such a suite in a stored run; they are in those of the modules. */
+  public static final String FOLDER = "tests";
+}
