@@ -80,6 +80,14 @@ final class NativeMutants {
   }
 
   Share killed() {
+    alive.forEach(
+        it ->
+            System.err.printf(
+                "Survives: %s:%d: '%s' as '%s'%n",
+                cloned.path().getFileName(),
+                cloned.source().line(it.start()),
+                cloned.source().text().substring(it.start(), it.end()),
+                it.replacement().strip()));
     return new Share(schema.mutants().size() - alive.size(), schema.mutants().size());
   }
 }

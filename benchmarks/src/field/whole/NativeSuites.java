@@ -39,12 +39,16 @@ final class NativeSuites {
     List<String> passing = passing(out, programs, remarks);
     Path measured = build(out, "coverage", passing, Suite.coverageSettings());
     BranchOutcomes outcomes = new BranchOutcomes();
+    long ofLibraries = 0;
     for (String name : passing) {
       if (passes(measured.resolve(name), Suite.PROFILE)) {
         LlvmCoverage coverage = LlvmCoverage.of(measured.resolve(name));
         coverage.files().stream()
             .filter(file -> file.startsWith(clone))
             .forEach(file -> outcomes.add(coverage, clone, file));
+        if (name.matches(".*_library\\d*")) {
+          ofLibraries = covered(outcomes, sources); // they come first
+        }
         for (NativeMutants each : mutants) {
           each.test(suites.get(programs.indexOf(name)), coverage);
         }
@@ -53,11 +57,16 @@ final class NativeSuites {
       }
       deleteProfiles(measured);
     }
-    long covered = outcomes.taken().stream().filter(sources.outcomes()::contains).count();
+
     return new SuiteCoverage(
-        new Share(covered, sources.branches()),
+        new Share(covered(outcomes, sources), sources.branches()),
         new Share(programs.size() - remarks.size(), programs.size()),
-        remarks);
+        remarks,
+        new Share(ofLibraries, sources.branches()));
+  }
+
+  private static long covered(BranchOutcomes outcomes, NativeSources sources) {
+    return outcomes.taken().stream().filter(sources.outcomes()::contains).count();
   }
 
   /** Runs them only as their Makefile builds them. */

@@ -84,6 +84,17 @@ record WholeTable(RunStore store, PrintStream out) {
             .map(WholeResult::java)
             .ifPresent(it -> notes.add("* " + base.repository() + ": " + it.text()));
         result
+            .map(it -> it.coverage().ofLibraries())
+            .filter(it -> it.part() > 0)
+            .ifPresent(
+                it ->
+                    notes.add(
+                        String.format(
+                            Locale.ROOT,
+                            "* %s: %.1f %% by library suites alone",
+                            base.repository(),
+                            100 * it.ratio())));
+        result
             .map(WholeResult::mutants)
             .ifPresent(
                 it ->

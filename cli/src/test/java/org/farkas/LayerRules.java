@@ -122,6 +122,7 @@ final class LayerRules {
                   "report.json",
                   "report.ci",
                   "replay.store",
+                  "library.engine",
                   "job.output",
                   "app")));
 

@@ -144,20 +144,27 @@ record CRunOptions(
         .convert(
             settings ->
                 new LibraryOptions(
-                    switch (settings.get(Options.LIBRARY)) {
-                      case "" -> LibraryOptions.Mode.KEEP;
-                      case "on" -> LibraryOptions.Mode.ON;
-                      case "off" -> LibraryOptions.Mode.OFF;
-                      default ->
-                          throw bad(
-                              "--library must be on or off, not '"
-                                  + settings.get(Options.LIBRARY)
-                                  + "'",
-                              "");
-                    },
+                    libraryMode(settings),
                     settings.all(Options.FIXTURES).stream()
                         .map(LibraryOptions.Fixture::parse)
                         .toList()));
+  }
+
+  private static LibraryOptions.Mode libraryMode(Settings settings) {
+    String mode =
+        settings
+            .find(Options.LIBRARY)
+            .orElse("off".equals(System.getenv("FARKAS_LIBRARY")) ? "" : "auto");
+    return switch (mode) {
+      case "" -> LibraryOptions.Mode.KEEP;
+      case "auto" ->
+          settings.has(Options.CALLEES) || settings.has(Options.STRATEGY)
+              ? LibraryOptions.Mode.KEEP
+              : LibraryOptions.Mode.AUTO;
+      case "on" -> LibraryOptions.Mode.ON;
+      case "off" -> LibraryOptions.Mode.OFF;
+      default -> throw bad("--library must be auto, on or off, not '" + mode + "'", "");
+    };
   }
 
   private static Callees callees(Settings settings) {

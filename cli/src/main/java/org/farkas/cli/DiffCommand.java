@@ -11,6 +11,7 @@ import org.farkas.app.diff.DiffJob;
 import org.farkas.app.diff.Versions;
 import org.farkas.app.diff.c.ProjectDiff;
 import org.farkas.app.jvm.JavaDiff;
+import org.farkas.app.project.library.LibraryOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -85,6 +86,7 @@ final class DiffCommand extends Subcommand {
               Options.PRESET,
               Options.CMAKE_ARG,
               Options.CALLEES,
+              Options.LIBRARY,
               Options.PRIVATE_ACCESS,
               Options.WRAP,
               Options.CLASS_PATH,
@@ -94,6 +96,8 @@ final class DiffCommand extends Subcommand {
               Options.JOBS,
               Options.ALLOW_UNCONTAINED),
           Map.of(
+              Options.LIBRARY,
+              "Also compare open C functions through the public interface (default: auto).",
               Options.BUDGET,
               "Time for the search of a changed function, and again for its proof (default: 5s)."
                   + " Unchanged callers get a fifth.",
@@ -176,6 +180,7 @@ final class DiffCommand extends Subcommand {
                     Settings.NONE,
                     Optional.empty())
                 .projectOptions(run.criterion(), Optional.empty()),
-        run::module);
+        run::module,
+        run.library().mode().compareTo(LibraryOptions.Mode.AUTO) >= 0);
   }
 }

@@ -181,8 +181,14 @@ public final class Ledger {
 
   /** A fresh account of the targets and pairs that existing tests do not cover. */
   public Ledger without(ExistingCoverage existing) {
+    return without(existing, Set.of());
+  }
+
+  /** The same, but library tests take no target from some functions. Reports still count them. */
+  public Ledger without(ExistingCoverage existing, Set<String> direct) {
     Observations shown =
-        existing.in(source, targets.stream().map(Target::function).collect(Collectors.toSet()));
+        existing.in(
+            source, targets.stream().map(Target::function).collect(Collectors.toSet()), direct);
     CoverageGap left = new CoverageGap(fresh(), existing, List.copyOf(shown.rows()));
     Set<Target> covered = satisfiedBy(shown);
     List<Target> rest = targets.stream().filter(target -> !covered.contains(target)).toList();

@@ -3,6 +3,7 @@ package org.farkas.trace;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
@@ -45,13 +46,20 @@ public record ExistingCoverage(List<Test> tests) {
 
   /** What all tests showed in some functions. */
   public Observations in(DecisionModel model, Set<String> functions) {
+    return in(model, functions, Set.of());
+  }
+
+  /** The same without what library tests showed in the {@code direct} ones. */
+  public Observations in(DecisionModel model, Set<String> functions, Set<String> direct) {
     Observations all = new Observations(new LinkedHashSet<>(), new LinkedHashSet<>());
     for (Test test : tests) {
+      Predicate<String> counts =
+          it -> functions.contains(it) && !(test.origin == Origin.LIBRARY && direct.contains(it));
       test.observations().rows().stream()
-          .filter(row -> functions.contains(model.decisions().get(row.decision()).function()))
+          .filter(row -> counts.test(model.decisions().get(row.decision()).function()))
           .forEach(all.rows()::add);
       test.observations().selections().stream()
-          .filter(each -> functions.contains(model.switches().get(each.switchId()).function()))
+          .filter(each -> counts.test(model.switches().get(each.switchId()).function()))
           .forEach(all.selections()::add);
     }
     return all;

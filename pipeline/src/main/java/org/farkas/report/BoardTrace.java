@@ -17,6 +17,14 @@ public record BoardTrace(
     int format, String board, BoardRun.Compiler compiler, String run, List<Suite> suites) {
   public static final int FORMAT = 1;
 
+  /** Added to the number of a test that stands in the library suite of the file. */
+  public static final int LIBRARY = 100_000;
+
+  /** What follows the word "test". */
+  public static String testName(int number) {
+    return number > LIBRARY ? (number - LIBRARY) + " of the library" : String.valueOf(number);
+  }
+
   public BoardTrace {
     suites = List.copyOf(suites);
   }

@@ -2,6 +2,7 @@ package org.farkas.report;
 
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -100,13 +101,24 @@ public record ProjectReport(
   /** The findings once per place, the most likely faults first. */
   public List<ModuleReport.RankedFinding> findings() {
     Set<String> places = new HashSet<>();
+    Map<String, Boolean> lines = new HashMap<>();
     return modules.stream()
         .flatMap(module -> module.findings().stream())
         .sorted(
             Comparator.comparing(ModuleReport.RankedFinding::rank)
                 .thenComparing(ModuleReport.RankedFinding::where))
         .filter(each -> places.add(each.kind() + " " + each.where()))
+        .filter(each -> isFirstInLine(each, lines))
         .toList();
+  }
+
+  /** Sanitizers and the machine may give one fault different columns. */
+  private static boolean isFirstInLine(
+      ModuleReport.RankedFinding finding, Map<String, Boolean> lines) {
+    boolean ofLibrary = finding.test().startsWith(ReportBuilder.LIBRARY);
+    return ofLibrary
+        == lines.computeIfAbsent(
+            finding.kind() + finding.where().file() + ":" + finding.where().line(), _ -> ofLibrary);
   }
 
   /** All that needs {@code --accept}. */

@@ -311,6 +311,34 @@ public record Report(
         effort);
   }
 
+  /** The same with findings whose tests stand elsewhere. */
+  public Report withFindings(List<ModuleReport.RankedFinding> others) {
+    List<FindingEntry> all =
+        Stream.concat(
+                findings.stream(),
+                others.stream()
+                    .map(
+                        it ->
+                            new FindingEntry(
+                                it.kind(), it.where(), it.message(), it.test(), it.rank())))
+            .toList();
+    return new Report(
+        header,
+        interrupted,
+        items,
+        conditions,
+        decisions,
+        tests,
+        paths,
+        all,
+        requiredPreconditions,
+        replayMismatches,
+        arguments,
+        minimalSuite,
+        hints,
+        effort);
+  }
+
   /** The same with one more hint. */
   public Report withHint(String hint) {
     List<String> all = Stream.concat(hints.stream(), Stream.of(hint)).toList();

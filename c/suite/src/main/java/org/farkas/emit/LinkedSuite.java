@@ -1,12 +1,16 @@
 package org.farkas.emit;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Shell;
 import org.farkas.emit.board.BoardRuntime;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmissionRequest;
@@ -41,18 +45,59 @@ public record LinkedSuite(
     List<String> resets,
     List<OtherFile> others,
     List<String> flags) {
-  private static final String HEAD =
-      """
-      /*
-       * Tests of a library through its public interface, written by Farkas.
-       *
-       * The expected values record what the code did when this file was generated.
-       * A failing test means that the behaviour has changed, not that it is wrong.
-       *
-       * Build and run in this folder: make test_%1$s && ./test_%1$s
-       */
+  private String head(String program, boolean findings) {
+    return findings
+        ?
+"""
+/*
+ * Public calls that end in a fault of the library, found by Farkas.
+ *
+ * Build and run in this folder:
+ *   %s
+ *   ./%s
+ */
+"""
+            .formatted(sanitizedBuild(program).replace("*/", "*''/"), program)
+        :
+"""
+/*
+ * Tests of a library through its public interface, written by Farkas.
+ *
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
+ *
+ * Build and run in this folder: make %1$s && ./%1$s
+ */
+"""
+            .formatted(program);
+  }
 
-      """;
+  private String sanitizedBuild(String program) {
+    String start = "cc -g -w -fsanitize=address,undefined ";
+    Map<List<String>, List<String>> groups =
+        others.stream()
+            .collect(
+                Collectors.groupingBy(
+                    OtherFile::renamings,
+                    LinkedHashMap::new,
+                    Collectors.mapping(OtherFile::path, Collectors.toList())));
+    List<String> commands = new ArrayList<>();
+    List<String> inputs = new ArrayList<>(List.of(program + ".c"));
+    groups.forEach(
+        (own, paths) -> {
+          inputs.add(program + inputs.size() + ".o");
+          commands.add(start + words(flags, own, paths) + " -r -nostdlib -o " + inputs.getLast());
+        });
+    commands.add(start + words(flags, inputs, List.of("-lm", "-o", program)));
+    return String.join("\n *   ", commands);
+  }
+
+  private static String words(List<String> first, List<String> second, List<String> third) {
+    return Stream.of(first, second, third)
+        .flatMap(List::stream)
+        .map(Shell::word)
+        .collect(Collectors.joining(" "));
+  }
 
   /**
    * One test.
@@ -93,23 +138,30 @@ public record LinkedSuite(
 
   /** The texts by their names; that with the tests comes first. */
   public SequencedMap<String, String> files(List<Body> tests) {
+    return files(
+        tests,
+        "test_",
+        framework
+            .map(SuiteStyle.class::cast)
+            .orElseGet(() -> SharedRuntimeStyle.orPlain(request())));
+  }
+
+  /** A program that runs each body in a process, and expects nothing. */
+  public String findings(List<Body> runs) {
+    return files(runs, "finding_", new FindingsStyle()).firstEntry().getValue();
+  }
+
+  private SequencedMap<String, String> files(List<Body> tests, String prefix, SuiteStyle style) {
     EmissionRequest request = request();
-    SuiteStyle style =
-        framework.map(SuiteStyle.class::cast).orElseGet(() -> SharedRuntimeStyle.orPlain(request));
     SuiteTests suite =
         new SuiteTests(
             request,
-            "test_" + unit,
+            (style instanceof FindingsStyle ? "findings_" : prefix) + unit,
             tests.stream()
                 .map(
                     it ->
                         new SuiteTests.Entry(
-                            unit,
-                            it.id,
-                            "test_" + it.id,
-                            "test_" + it.id,
-                            RunEnd.RETURNED,
-                            it.alone))
+                            unit, it.id, prefix + it.id, prefix + it.id, RunEnd.RETURNED, it.alone))
                 .toList(),
             tests.stream().anyMatch(Body::alone));
     CodeText body = new CodeText().raw(support);
@@ -139,7 +191,7 @@ public record LinkedSuite(
   }
 
   private String before(SuiteTests suite, SuiteStyle style, String body) {
-    CodeText out = new CodeText().raw(HEAD.formatted(unit));
+    CodeText out = new CodeText().raw(head(suite.name(), style instanceof FindingsStyle));
     out.raw(style.runsOnBoards() ? BoardRuntime.mode() + "\n" : "").raw(preamble).blank();
     out.raw(style.beforeExpectations(suite)).blank();
     out.raw(

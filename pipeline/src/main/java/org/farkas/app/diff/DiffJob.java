@@ -179,6 +179,10 @@ public final class DiffJob {
     add(Compared.open(place(name, file, line), reason, Map.of()));
   }
 
+  public synchronized List<Compared> rows() {
+    return List.copyOf(functions.values());
+  }
+
   public synchronized boolean hasRow(Predicate<Compared> wanted) {
     return functions.values().stream().anyMatch(wanted);
   }

@@ -91,7 +91,10 @@ final class BoardEvidence {
     for (BoardTrace.PathDifference each : trace.differences()) {
       differences.add(
           new BoardResult.Difference(
-              name(trace.file(), each.test(), each.title()),
+              name(
+                  each.test() > BoardTrace.LIBRARY ? "the library suite" : trace.file(),
+                  each.test() % BoardTrace.LIBRARY,
+                  each.title()),
               each.text(),
               List.of(each.host(), each.board())));
     }

@@ -115,7 +115,7 @@ public record MeasurementFile(
         "measurement-unusable", path + " is damaged, or from a newer Farkas", "measure again");
   }
 
-  private void addTo(Measurement into) {
+  public void addTo(Measurement into) {
     passed.forEach(into::pass);
     into.failed.addAll(List.copyOf(failed));
     skipped.forEach(into::skipTest);

@@ -60,7 +60,7 @@ public final class Options {
       text("class", "NAME", COMMON, COMMAND_LINE, JAVA, SAME_RESULTS)
           .help("Test only this class, such as com.acme.Account.");
   public static final Option<String> CLASS_PATH =
-      text("class-path", "PATH[:PATH...]", COMMON, PATHS, PROJECT, JAVA, CLASS_PATH_FLAGS)
+      text("class-path", "PATH[:...]", COMMON, PATHS, PROJECT, JAVA, CLASS_PATH_FLAGS)
           .help("Jars and class folders of the code and its dependencies.");
   public static final Option<String> CRITERION =
       text("criterion", "NAMES", COMMON)
@@ -91,10 +91,11 @@ public final class Options {
               "Link another source file instead of stubs (repeatable).",
               "It gets the same flags, and has no targets.");
   public static final Option<String> SCOPE =
-      text("scope", "function|static|all", CODE, C)
+      text("scope", "SCOPE", CODE, C)
           .help(
               "Cover the function, also its static callees (default), or all.",
-              "Only callees with source count. For test-comp, the default is all.");
+              "The values are function, static and all. Only callees with source count. For"
+                  + " test-comp, the default is all.");
   public static final Option<String> POSTCONDITION =
       text("postcondition", "FUNCTION", CODE, C, NOT_CPP)
           .help(
@@ -138,10 +139,11 @@ public final class Options {
               "With values (default), only the value classes of C++ run. With auto, only"
                   + " constructors, accessors and small helpers run. With real, all do.");
   public static final Option<String> LIBRARY =
-      text("library", "on|off", RUN, PROJECT, C, NOT_CPP, SAME_RESULTS)
+      text("library", "auto|on|off", RUN, PROJECT, C, NOT_CPP, SAME_RESULTS)
           .help(
               "First test a library through its public headers.",
-              "By default, only an output folder that has library suites keeps them.");
+              "With auto (default), a new output folder gets library suites, unless you give"
+                  + " --callees or --strategy.");
   public static final Option<String> FIXTURES =
       text("fixtures", "FILE:FUNCTION", RUN, LIST, PROJECT, C, NOT_CPP, SAME_RESULTS)
           .help("Build an object for library tests (repeatable).");

@@ -239,7 +239,8 @@ public final class ProjectJob {
   }
 
   private void noteShortBudget(long compileMillis) {
-    if (compileMillis > options.totalMillis().orElse(Long.MAX_VALUE)) {
+    if (compileMillis
+        > Math.max(options.askedMillis(), options.totalMillis().orElse(Long.MAX_VALUE))) {
       user.note(
           ("warning: compiling alone takes about %s, which is more than --total-budget. The run may"
                + " take longer, or leave files to the next run; give it more time, or choose files"

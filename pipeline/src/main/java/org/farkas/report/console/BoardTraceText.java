@@ -38,7 +38,9 @@ public final class BoardTraceText {
             each.key(), BoardVerdict.of(trace.board(), suite.file(), each), BoardVerdict::with);
       }
       for (BoardTrace.PathDifference each : suite.differences()) {
-        paths.add("%s, test %d: %s".formatted(suite.file(), each.test(), each.text()));
+        paths.add(
+            "%s, test %s: %s"
+                .formatted(suite.file(), BoardTrace.testName(each.test()), each.text()));
       }
       suite.notes().forEach(each -> notes.add(suite.file() + ": " + each));
     }

@@ -27,7 +27,7 @@ public record BoardVerdict(
         (target.tests().size() == 1 ? "test " : "tests ")
             + target.tests().stream()
                 .limit(5)
-                .map(String::valueOf)
+                .map(BoardTrace::testName)
                 .collect(Collectors.joining(", "))
             + (target.tests().size() > 5 ? ", ..." : "")
             + " of "

@@ -7,12 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.board.BoardDriver;
+import org.farkas.app.run.StoredLibrary;
 import org.farkas.app.run.StoredSuite;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -24,9 +28,12 @@ import org.farkas.frontend.clang.suite.MarkedSuite;
 import org.farkas.job.UserInterface;
 import org.farkas.job.board.Board;
 import org.farkas.job.board.StoredTraces;
+import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.BoardRun;
 import org.farkas.report.BoardTrace;
 import org.farkas.report.Outline;
+import org.farkas.report.ReportBuilder;
+import org.farkas.report.TestOutcome;
 import org.farkas.report.json.ResultJson;
 import org.farkas.report.json.ResultReader;
 import org.jspecify.annotations.NullMarked;
@@ -39,13 +46,15 @@ public final class BoardMeter {
 
   private final Path out;
   private final Path scratch;
+  private final BoardRun run;
   private final SuiteMeter.Runners runners;
   private final Budget budget;
   private final Map<Reference.Request, Optional<Reference>> last = new HashMap<>();
 
-  private BoardMeter(Path out, Board board, Path scratch, Budget budget) {
+  private BoardMeter(Path out, Board board, BoardRun run, Path scratch, Budget budget) {
     this.out = ProjectFiles.real(out);
     this.scratch = scratch;
+    this.run = run;
     this.budget = budget;
     this.runners =
         new SuiteMeter.Runners(
@@ -67,7 +76,7 @@ public final class BoardMeter {
     }
     List<BoardTrace.Suite> suites = new ArrayList<>();
     try (ScratchFolder scratch = ScratchFolder.create()) {
-      BoardMeter meter = new BoardMeter(out, board, scratch.path(), budget);
+      BoardMeter meter = new BoardMeter(out, board, run, scratch.path(), budget);
       for (StoredSuite stored : StoredSuite.in(out)) {
         for (BoardRun.Suite ran : run.suites()) {
           if (meter.isRunOf(stored, ran) && !budget.cancelled()) {
@@ -139,30 +148,101 @@ public final class BoardMeter {
       return notMeasured(ran, result, "the decisions of its file have too many rows");
     }
     TargetVerdicts verdicts = new TargetVerdicts(result, reference.get(), marked.get());
-    SuiteMeter meter =
-        new SuiteMeter(
-            runners,
-            tests,
-            stored.build().forBoard(),
-            reference.get(),
-            marked.get(),
-            verdicts,
-            budget);
-    meter.runOnBoard(ran.tests());
-    List<String> notes = new ArrayList<>();
-    try {
-      HostPaths host = new HostPaths(tests, stored.build(), folder());
-      BitSet slots =
-          host.build(reference.get(), criterion.onRequest())
-              .map(MarkedSuite::slots)
-              .orElseGet(BitSet::new);
-      meter.compare(ran.tests(), host, slots);
-    } catch (IOException | DiagnosticException e) {
-      notes.add("paths are not compared, because the host's run failed: " + message(e));
+    BoardTrace.Suite suite =
+        new BoardTrace.Suite(
+            ran.folder(),
+            ran.file(),
+            hashes,
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>());
+    Map<SuiteMeter.Subject, MarkedSuite> subjects = new LinkedHashMap<>();
+    subjects.put(new SuiteMeter.Subject(tests, stored.build(), 0, 0, ran.tests()), marked.get());
+    for (SuiteMeter.Subject library : library(tests, reference.get(), result).stream().toList()) {
+      SuiteBuild.Part part = library.build().parts().get(library.part());
+      Optional<String> text =
+          runners
+              .usual()
+              .preprocess(
+                  tests,
+                  new SuiteBuild(
+                      library.build().program(),
+                      false,
+                      library.build().flags(),
+                      List.of(part),
+                      List.of()));
+      if (text.isPresent()) {
+        MarkedSuite.write(
+                reference.get().source(),
+                criterion.onRequest(),
+                Path.of(part.source()),
+                text.get(),
+                folder())
+            .ifPresent(it -> subjects.put(library, it));
+      }
     }
-    meter.notes().forEach(notes::add);
-    return new BoardTrace.Suite(
-        ran.folder(), ran.file(), hashes, verdicts.targets(), meter.differences, notes);
+    subjects.forEach(
+        (subject, marks) -> {
+          SuiteMeter meter =
+              new SuiteMeter(runners, subject, reference.get(), marks, verdicts, budget);
+          meter.runOnBoard(subject.outcomes());
+          try {
+            HostPaths host = new HostPaths(tests, subject.build(), subject.part(), folder());
+            BitSet slots =
+                host.build(reference.get(), criterion.onRequest())
+                    .map(MarkedSuite::slots)
+                    .orElseGet(BitSet::new);
+            meter.compare(subject.outcomes(), host, slots);
+          } catch (IOException | DiagnosticException e) {
+            suite
+                .notes()
+                .add("paths are not compared, because the host's run failed: " + message(e));
+          }
+          meter.notes().forEach(suite.notes()::add);
+          suite.differences().addAll(meter.differences);
+        });
+    suite.targets().addAll(verdicts.targets());
+    return suite;
+  }
+
+  /**
+   * The library tests that a result names. Marks need an {@code #include}, so the source gets a
+   * wrapper.
+   */
+  private Optional<SuiteMeter.Subject> library(Path tests, Reference reference, JsonNode result)
+      throws IOException {
+    Path source = ProjectFiles.real(reference.model().file());
+    Set<String> named =
+        result
+            .path("tests")
+            .valueStream()
+            .map(it -> it.path("id").asText())
+            .collect(Collectors.toSet());
+    for (StoredLibrary library : StoredLibrary.in(out)) {
+      int part =
+          library.build().parts().stream()
+              .map(it -> ProjectFiles.real(tests.resolve(it.source())))
+              .toList()
+              .indexOf(source);
+      List<TestOutcome> outcomes =
+          run.suites().stream()
+              .filter(it -> it.file().equals(library.file()))
+              .flatMap(it -> it.tests().stream())
+              .filter(it -> named.contains(ReportBuilder.LIBRARY + it.title()))
+              .toList();
+      if (part >= 0 && !outcomes.isEmpty()) {
+        Path wrapper =
+            Files.writeString(folder().resolve("farkas_part.c"), "#include \"" + source + "\"\n");
+        return Optional.of(
+            new SuiteMeter.Subject(
+                tests,
+                library.build().withPart(part, wrapper),
+                part,
+                BoardTrace.LIBRARY,
+                outcomes));
+      }
+    }
+    return Optional.empty();
   }
 
   /** By path from the output folder, the hashes of the files with targets when they were tested. */

@@ -23,10 +23,11 @@ import org.jspecify.annotations.NullMarked;
  * Runs the tests of an instrumented suite on this machine, one at a time, for their paths.
  *
  * @param tests the absolute folder of the suite
+ * @param part the index of the one that includes the source
  * @param scratch an empty folder
  */
 @NullMarked
-record HostPaths(Path tests, SuiteBuild build, Path scratch) {
+record HostPaths(Path tests, SuiteBuild build, int part, Path scratch) {
   /** Longer paths are compared up to here. */
   static final int MAX_STEPS = 1 << 22;
 
@@ -36,7 +37,7 @@ record HostPaths(Path tests, SuiteBuild build, Path scratch) {
 
   /** Instruments and builds the suite; empty if it has no sites. */
   Optional<MarkedSuite> build(Reference reference, Set<Decision.Kind> marks) throws IOException {
-    SuiteBuild.Part suite = build.parts().getFirst();
+    SuiteBuild.Part suite = build.parts().get(part);
     Path expanded = scratch.resolve("suite.i");
     require(
         run(
@@ -58,7 +59,7 @@ record HostPaths(Path tests, SuiteBuild build, Path scratch) {
             Resources.text(HostPaths.class, "host_trace.c")
                 .replace("@MAX_STEPS@", Integer.toString(MAX_STEPS)));
     List<String> link = List.of("-w", "-Wl,--wrap=main", runtime.toString());
-    SuiteCompiler compiler = compilerOf(build.withTests(marked.get().file()));
+    SuiteCompiler compiler = compilerOf(build.withPart(part, marked.get().file()));
     require(compiler.program(List.of("-w", "-iquote", "."), link, program(), this::run));
     return marked;
   }

@@ -29,9 +29,22 @@ final class SuiteMeter {
   /** The runner for all tests, and one that allows for the slower instrumented code. */
   record Runners(BoardDriver usual, BoardDriver patient) {}
 
+  /**
+   * A suite that runs the measured source.
+   *
+   * @param tests its absolute folder
+   * @param part the index of the one that includes the source
+   * @param offset what is added to the numbers of its tests; see {@link BoardTrace#LIBRARY}
+   */
+  record Subject(Path tests, SuiteBuild build, int part, int offset, List<TestOutcome> outcomes) {
+    TestOutcome numbered(TestOutcome test) {
+      return new TestOutcome(
+          offset + test.number(), test.title(), test.status(), test.cause(), test.differences());
+    }
+  }
+
   private final Runners runners;
-  private final Path tests;
-  private final SuiteBuild build;
+  private final Subject subject;
   private final Reference reference;
   private final MarkedSuite marked;
   private final TargetVerdicts verdicts;
@@ -47,20 +60,17 @@ final class SuiteMeter {
   /**
    * Prepares the runs.
    *
-   * @param tests the absolute folder of the suite
    * @param verdicts gets all runs
    */
   SuiteMeter(
       Runners runners,
-      Path tests,
-      SuiteBuild build,
+      Subject subject,
       Reference reference,
       MarkedSuite marked,
       TargetVerdicts verdicts,
       Budget budget) {
     this.runners = runners;
-    this.tests = tests;
-    this.build = build;
+    this.subject = subject;
     this.reference = reference;
     this.marked = marked;
     this.verdicts = verdicts;
@@ -95,7 +105,7 @@ final class SuiteMeter {
       } else if (hasRun(plain)) {
         note(plain, "it ends in another way with instrumentation");
       }
-      verdicts.addBoardRun(plain, run == null ? plain : run.outcome(), path);
+      verdicts.addBoardRun(subject.numbered(plain), run == null ? plain : run.outcome(), path);
     }
   }
 
@@ -118,12 +128,14 @@ final class SuiteMeter {
       throw NativeBuild.scratchFailure(runtime, e);
     }
     SuiteBuild variant =
-        build
-            .withTests(marked.file())
+        subject
+            .build
+            .forBoard()
+            .withPart(subject.part, marked.file())
             .plus(
                 new SuiteBuild.Part(runtime.toString(), List.of()),
-                List.of("-w", "-iquote", tests.toString()));
-    return runner.run(tests, variant, only::contains).stream()
+                List.of("-w", "-iquote", subject.tests.toString()));
+    return runner.run(subject.tests, variant, only::contains).stream()
         .collect(Collectors.toMap(each -> each.outcome().number(), each -> each));
   }
 
@@ -140,7 +152,7 @@ final class SuiteMeter {
         return;
       }
       int[] steps = host.path(test.number());
-      verdicts.addHostRun(test.number(), slots(steps));
+      verdicts.addHostRun(subject.offset + test.number(), slots(steps));
       BoardPath board = paths.get(test.number());
       if (board != null && board.slots().intersects(onlyBoard)) {
         note(test, "the host's compiler sees other code on it");
@@ -167,7 +179,8 @@ final class SuiteMeter {
         boolean timed =
             differs.isOnlyLength() && (cut || host.path(test.number()).length != steps.length);
         if (!timed) {
-          differences.add(reference.describe(test, differs, isReordered(comparable, board)));
+          differences.add(
+              reference.describe(subject.numbered(test), differs, isReordered(comparable, board)));
         }
       }
     }
@@ -187,7 +200,7 @@ final class SuiteMeter {
   private void note(TestOutcome test, String reason) {
     notCompared
         .computeIfAbsent(reason, _ -> new ArrayList<>())
-        .add(Integer.toString(test.number()));
+        .add(BoardTrace.testName(subject.offset + test.number()));
   }
 
   Stream<String> notes() {

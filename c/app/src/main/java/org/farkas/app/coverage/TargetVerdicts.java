@@ -145,7 +145,8 @@ final class TargetVerdicts {
           test,
           new Obstacle(
               BoardTrace.Status.NOT_CONFIRMED,
-              "test %d does not pass: %s".formatted(test, BoardResult.describe(plain))));
+              "test %s does not pass: %s"
+                  .formatted(BoardTrace.testName(test), BoardResult.describe(plain))));
     } else if (!instrumented.passed() || path.end().isEmpty()) {
       String why =
           instrumented.passed() ? "its trace is incomplete" : BoardResult.describe(instrumented);
@@ -207,7 +208,8 @@ final class TargetVerdicts {
                 BoardTrace.Status.NOT_CONFIRMED,
                 onHost.isEmpty()
                     ? "no test reaches it"
-                    : "test %d reaches it only on the host".formatted(onHost.getFirst())));
+                    : "test %s reaches it only on the host"
+                        .formatted(BoardTrace.testName(onHost.getFirst()))));
   }
 
   /** Under masking MC/DC, the two targets of a condition are the rows of its pair. */

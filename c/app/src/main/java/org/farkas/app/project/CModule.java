@@ -1,5 +1,6 @@
 package org.farkas.app.project;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
@@ -358,7 +360,19 @@ final class CModule implements Project.Source {
                 claim.seen().names,
                 options.settings(),
                 read.programHash(),
-                judged().stream().toList())
+                judged().stream().toList(),
+                options
+                    .library()
+                    .map(
+                        it ->
+                            it.packed(
+                                read.files().stream()
+                                    .map(Path::of)
+                                    .map(Path::normalize)
+                                    .collect(Collectors.toSet()),
+                                claim.seen().names))
+                    .stream()
+                    .toList())
             .pack(read, layout, outcome -> write(outcome, read.program(), claim));
       }
     };

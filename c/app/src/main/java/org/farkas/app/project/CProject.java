@@ -104,7 +104,7 @@ public final class CProject implements Project, AutoCloseable {
 
   private final Optional<Measurement> measurement;
   private final List<ModuleSource> chosen;
-  private final List<ModuleSource> all;
+  final List<ModuleSource> all;
   private List<CModule> modules;
   private @Nullable StoredModules stored;
   private final Set<Path> sources;
@@ -186,7 +186,7 @@ public final class CProject implements Project, AutoCloseable {
           ModuleOptions all =
               optionsOf
                   .apply(file)
-                  .withExisting(measurement, libraries.map(Libraries.Result::coverage), calls);
+                  .withExisting(measurement, libraries.map(Libraries.Result::credit), calls);
           Set<Path> files = exclusive.get(found.root().relativize(file).normalize());
           return files == null ? all : ExclusiveHeaders.add(all, files);
         };
@@ -295,7 +295,7 @@ public final class CProject implements Project, AutoCloseable {
     ExitStatus header =
         options.writesSuites() ? new BuildFiles(this).writeHeader() : ExitStatus.DECIDED;
     long startMillis = whole.nowMillis();
-    libraries = ProjectLibraries.run(this, all, libraryOptions, given, whole);
+    libraries = ProjectLibraries.run(this, libraryOptions, given, whole);
     ProjectOptions left =
         libraries.isEmpty() ? given : given.without(whole.nowMillis() - startMillis);
     order = ModuleOrder.of(modules, layout, left);

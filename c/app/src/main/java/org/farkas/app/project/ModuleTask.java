@@ -12,6 +12,7 @@ import org.farkas.app.campaign.TaskPlace;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
 import org.farkas.app.project.kept.JudgedSuite;
+import org.farkas.app.project.module.LibraryCredit;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param settings see {@link ModuleOptions}
  * @param programHash of the program as it was read before
- * @param committed empty or one
+ * @param committed empty or one, like {@code library}
  */
 @NullMarked
 public record ModuleTask(
@@ -44,7 +45,8 @@ public record ModuleTask(
     List<String> functions,
     Map<String, List<String>> settings,
     String programHash,
-    List<JudgedSuite> committed) {
+    List<JudgedSuite> committed,
+    List<LibraryCredit.Packed> library) {
 
   /** Files that are found from the project's root travel; executors must have the others. */
   Parcel pack(
@@ -80,7 +82,13 @@ public record ModuleTask(
       if (!opened.engine().programHash(program.flags()).equals(programHash)) {
         throw TaskPlace.differs("reads %s differently than before".formatted(program.file()));
       }
-      ModuleOptions options = given.withSettings(settings);
+      ModuleOptions options =
+          given
+              .withSettings(settings)
+              .withExisting(
+                  given.existing(),
+                  library.stream().findFirst().map(it -> it.at(layout.root())),
+                  given.recorded());
       OpenModule module = checked(opened, options, functions, layout, place.user());
       QueuedFile time = place.file(project);
       ModuleRun.Result first =

@@ -1,15 +1,25 @@
 package org.farkas.app.project;
 
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.project.library.Libraries;
+import org.farkas.app.project.library.LibraryContext;
 import org.farkas.app.project.library.LibraryOptions;
+import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.Budget;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.source.language.Language;
@@ -26,56 +36,88 @@ final class ProjectLibraries {
 
   /** Empty if the run has no library suites. */
   static Optional<Libraries.Result> run(
-      CProject project,
-      List<ModuleSource> all,
-      LibraryOptions wishes,
-      ProjectOptions options,
-      Budget whole) {
+      CProject project, LibraryOptions wishes, ProjectOptions options, Budget whole) {
+    boolean wanted =
+        switch (wishes.mode()) {
+          case OFF, KEEP -> false;
+          case AUTO -> isNew(project);
+          case ON -> true;
+        };
     if (wishes.mode() == LibraryOptions.Mode.OFF
-        || (wishes.mode() == LibraryOptions.Mode.KEEP && builds(project).isEmpty())) {
-      return Optional.empty();
-    } else if (options.cluster().isPresent() || project.tree.isEmpty()) {
-      project.user.note(
-          "warning: library suites neither run nor count with --spark, or for a single file");
+        || (builds(project).isEmpty() && !(wanted && options.writesSuites()))) {
       return Optional.empty();
     }
-    List<ModuleSource> files =
-        all.stream()
-            .filter(it -> Language.of(it.file()) == Language.C && project.inventory.isLinkable(it))
-            .map(
-                it ->
-                    new ModuleSource(
-                        it.name(),
-                        it.file(),
-                        ModuleRequest.joined(
-                            it.validFlags(),
-                            project
-                                .optionsOf
-                                .apply(project.root().resolve(it.file()))
-                                .general()
-                                .source()
-                                .clangFlags(),
+    try (LibraryContext context = context(project, options, whole)) {
+      return Optional.of(Libraries.run(context, wishes)).filter(it -> !it.reports().isEmpty());
+    }
+  }
+
+  /** A folder that has only measurements counts as new. */
+  private static boolean isNew(CProject project) {
+    return ProjectFiles.below(project.layout.resolve(RecordFile.FOLDER), RecordFile.ENDING)
+            .isEmpty()
+        && ProjectFiles.below(project.layout.resolve(ResultFolders.MODULES), "inputs.json")
+            .isEmpty();
+  }
+
+  /** The C files of the project, and those that the user links them with. */
+  private static Map<Path, ModuleSource> linkable(CProject project) {
+    Map<Path, ModuleSource> all = new LinkedHashMap<>();
+    project.all.stream()
+        .filter(it -> project.tree.isEmpty() || project.inventory.isLinkable(it))
+        .forEach(it -> all.put(it.file(), it));
+    for (ModuleSource each : List.copyOf(all.values())) {
+      new ModuleRequest(project, each, project.optionsOf.apply(project.root().resolve(each.file())))
+          .namedOthers()
+          .forEach(it -> all.putIfAbsent(it, new ModuleSource("", it, each.validFlags())));
+    }
+    all.keySet().removeIf(it -> Language.of(it) != Language.C);
+    return all;
+  }
+
+  static LibraryContext context(CProject project, ProjectOptions options, Budget whole) {
+    Supplier<List<ModuleSource>> files =
+        () ->
+            linkable(project).values().stream()
+                .map(
+                    it ->
+                        new ModuleSource(
+                            it.name(),
                             it.file(),
-                            project.root())))
-            .toList();
+                            ModuleRequest.joined(
+                                it.validFlags(),
+                                project
+                                    .optionsOf
+                                    .apply(project.root().resolve(it.file()))
+                                    .general()
+                                    .source()
+                                    .clangFlags(),
+                                it.file(),
+                                project.root())))
+                .toList();
     Predicate<Path> measured =
         file -> {
           Path own = project.layout.relative(file);
           return project.filter.takes(own) || project.isOwnHeader(own);
         };
-    return Optional.of(
-        Libraries.run(
-            new Libraries.Sources(
-                files,
-                project.inventory::targetOf,
-                measured,
-                all.stream().map(ModuleSource::name).collect(Collectors.toSet())),
-            wishes,
-            project.layout,
-            options,
-            project.optionsOf,
-            project.files,
-            project.user,
-            whole));
+    Map<Path, ModuleOptions> known = new ConcurrentHashMap<>();
+    return new LibraryContext(
+        new LibraryContext.Sources(
+            files,
+            project.inventory::targetOf,
+            measured,
+            project.all.stream().map(ModuleSource::name).collect(Collectors.toSet()),
+            project.tree.isPresent(),
+            it ->
+                new ProjectModules(project)
+                    .open(linkable(project).getOrDefault(it.file(), it), List.of(), _ -> true)
+                    .engine()),
+        project.layout,
+        options,
+        it -> known.computeIfAbsent(it, project.optionsOf),
+        project.files,
+        project.user,
+        whole,
+        ScratchFolder.create());
   }
 }

@@ -11,9 +11,11 @@ import org.farkas.app.project.buildsystem.BuildDescription;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.LinkPlan;
 import org.farkas.app.project.callees.ProjectCode;
+import org.farkas.app.project.library.LibraryContext;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.Budget;
 import org.farkas.report.Untested;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -103,5 +105,10 @@ public record ProjectModules(CProject project) {
         source,
         opened.engine(),
         options.withSource(opened.program().request(root(), options), opened.engine().source()));
+  }
+
+  /** The caller closes it. */
+  public LibraryContext libraries(Budget whole) {
+    return ProjectLibraries.context(project, project.options, whole);
   }
 }

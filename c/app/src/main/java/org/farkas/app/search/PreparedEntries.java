@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,11 +38,6 @@ public final class PreparedEntries {
   /** Each number of steps has an entry, so that solvers find the short tests first. */
   private static final List<Integer> STEPS = List.of(1, 2, 4);
 
-  private static final int MAX_CONSTRUCTORS = 5;
-
-  /** Every function of a file may get automatic entries, so these are kept smaller. */
-  private static final int MAX_AUTOMATIC_CONSTRUCTORS = 2;
-
   private final SourceModel source;
   private final PublicCalls calls;
   private final List<PreparedEntry> stored;
@@ -66,7 +62,7 @@ public final class PreparedEntries {
             .optionsOf(each.name())
             .filter(
                 options ->
-                    options.automatic()
+                    !request.preparations().stored().isEmpty()
                         || !options.setup().isEmpty()
                         || !program.companions().isEmpty())
             .ifPresent(options -> units.put(each, options));
@@ -94,14 +90,23 @@ public final class PreparedEntries {
       return List.of();
     }
     Optional<Preparation> preparation = needed(unit, options);
-    boolean automatic = options.automatic() && counts.asked(unit.name()) <= 1;
-    if (preparation.isEmpty() && automatic && calls.contains(unit)) {
-      preparation = automatic(unit, options);
-    }
     if (preparation.isEmpty()) {
-      return List.of();
+      // Released versions chose automatic entries, which their tests still need.
+      return stored(unit.name(), options.precondition(), "", PreparedEntry::automatic)
+          .filter(_ -> options.automatic() && counts.asked(unit.name()) <= 1)
+          .stream()
+          .toList();
     }
-    Optional<PreparedEntry> kept = storedInsteadOf(preparation.get().entry());
+    PreparedEntry fresh = preparation.get().entry();
+    Optional<PreparedEntry> kept =
+        stored(
+            fresh.unit(),
+            fresh.precondition(),
+            fresh.setup(),
+            each ->
+                !each.automatic()
+                    && each.setup().equals(fresh.setup())
+                    && each.constructors().isEmpty() == fresh.constructors().isEmpty());
     if (kept.isPresent()) {
       preparation = Preparation.of(kept.get().withSteps(0, List.of()), source);
     }
@@ -114,9 +119,7 @@ public final class PreparedEntries {
     if (operations.isEmpty()) {
       return isEmpty(preparation.orElseThrow()) ? List.of() : List.of(first);
     }
-    if (first.automatic()) {
-      return List.of(kept.orElse(first.withSteps(automaticSteps(first), operations)));
-    }
+
     return Stream.concat(
             Stream.of(first), STEPS.stream().map(steps -> first.withSteps(steps, operations)))
         .toList();
@@ -126,12 +129,11 @@ public final class PreparedEntries {
    * An edit can change which calls seem best. Stored tests fit only their own entry, and must still
    * run to show what the edit has changed.
    */
-  private Optional<PreparedEntry> storedInsteadOf(PreparedEntry fresh) {
+  private Optional<PreparedEntry> stored(
+      String unit, String precondition, String setup, Predicate<PreparedEntry> fits) {
     return stored.stream()
-        .filter(each -> each.unit().equals(fresh.unit()) && each.automatic() == fresh.automatic())
-        .filter(each -> each.precondition().equals(fresh.precondition()))
-        .filter(each -> each.automatic() || each.setup().equals(fresh.setup()))
-        .filter(each -> each.constructors().isEmpty() == fresh.constructors().isEmpty())
+        .filter(each -> each.unit().equals(unit) && each.precondition().equals(precondition))
+        .filter(fits)
         .filter(
             each ->
                 Stream.of(List.of(each.setup()), each.constructors(), each.operations())
@@ -140,19 +142,10 @@ public final class PreparedEntries {
                     .allMatch(
                         name ->
                             source.function(name).filter(calls::contains).isPresent()
-                                || name.equals(fresh.unit())
-                                || name.equals(fresh.setup())))
+                                || name.equals(unit)
+                                || name.equals(setup)))
         .filter(each -> Preparation.of(each, source).isPresent())
         .max(Comparator.comparingInt(PreparedEntry::steps));
-  }
-
-  /** A function with more decisions tells more states apart. Variables need only a few calls. */
-  private int automaticSteps(PreparedEntry entry) {
-    Set<String> functions = calls.reach(entry.unit()).functions();
-    long decisions =
-        source.decisions().stream().filter(each -> functions.contains(each.function())).count();
-    return Math.clamp(
-        1 + decisions / 2, 1, entry.constructors().isEmpty() ? 2 : PreparedEntry.MAX_STEPS);
   }
 
   /** The calls without which no test can run: the user's setup, and those for opaque handles. */
@@ -177,27 +170,11 @@ public final class PreparedEntries {
             setup,
             options.precondition(),
             variables.stream().map(VariableInfo::irName).toList(),
-            calls.constructors(types, opaque, MAX_CONSTRUCTORS),
+            calls.constructors(types, opaque),
             List.of(),
             0,
             false);
     return Preparation.of(entry, source).filter(each -> !isEmpty(each));
-  }
-
-  /** The calls with which a user would build the structures and variables that the unit reads. */
-  private Optional<Preparation> automatic(FunctionInfo unit, Preparations.Options options) {
-    HandleTypes all = calls.handles();
-    return Preparation.of(
-        new PreparedEntry(
-            unit.name(),
-            calls.initialiserFor(unit),
-            options.precondition(),
-            List.of(),
-            calls.constructors(argumentTypes(unit, all), all, MAX_AUTOMATIC_CONSTRUCTORS),
-            List.of(),
-            0,
-            true),
-        source);
   }
 
   private static boolean isEmpty(Preparation preparation) {

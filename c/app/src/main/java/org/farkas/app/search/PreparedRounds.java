@@ -16,22 +16,13 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
-import org.farkas.schedule.OptionalStep;
-import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
-import org.farkas.search.confirm.Confirmer;
-import org.farkas.search.confirm.Faults;
-import org.farkas.search.examples.ExampleSearch;
-import org.farkas.search.portfolio.Strategy;
-import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.entries.Preparation;
-import org.farkas.strategy.calls.CallSearch;
-import org.farkas.strategy.calls.FaultProbes;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,17 +34,6 @@ final class PreparedRounds {
 
   /** A search needs about so long to get anywhere, so a short budget leaves out the last ones. */
   private static final long MIN_MILLIS = 300;
-
-  /** A shorter search has no time for sequences. In a project, they get a pass of their own. */
-  private static final long ROOMY_MILLIS = 1_000;
-
-  /** The time for sequences that only replace tests with assigned states. */
-  private static final long REPLACING_MILLIS = 200;
-
-  /** Fruitless sequences for each target: if nothing else covers it, and otherwise. */
-  private static final int PATIENCE = 300;
-
-  private static final int SHORT_PATIENCE = 20;
 
   private final UnitEntries unit;
   private final UnitTask task;
@@ -90,60 +70,14 @@ final class PreparedRounds {
     return gathered.result(account().undecided().isEmpty() || complete);
   }
 
-  /**
-   * Sequences of calls come first, because their tests are preferred. The direct search decides
-   * what is left. Sequences then repeat its faults, replace its tests, and look for the rest.
-   */
+  /** An automatic entry only runs the stored tests that need it. */
   private boolean automatic(Preparation entry) {
-    // A variable that a test assigns is as plain as a call that does so.
-    boolean preferred = !entry.handles().isEmpty();
-    if (unit.options().strategy().equals(Strategies.SEQUENCES)) {
-      return sequencesOnly(entry);
-    }
     List<InputVector> seeds = seedsOf(entry);
     if (!seeds.isEmpty()) {
       gathered.add(
           withoutFaultsOfPreparation(next.search(through(entry).with(account(), budget, seeds))));
     }
-    if (budget.remainingMillis() < ROOMY_MILLIS) {
-      return direct(budget, directSeeds(), "");
-    }
-    if (preferred) {
-      tryCalls(entry, account(), Route.share(budget, 1, 4), SHORT_PATIENCE);
-    }
-    int built = gathered.cleanTests().size();
-    boolean complete = direct(Route.share(budget, 2, 3), directSeeds(), "");
-    boolean open = !account().undecided().isEmpty();
-    if (open
-        || !assignedFindings().isEmpty()
-        || (preferred && gathered.cleanTests().size() > built)) {
-      tryCalls(
-          entry,
-          preferred ? accountOf(builtTests()) : account(),
-          open ? Route.share(budget, 1, 2) : budget.slice(REPLACING_MILLIS),
-          open ? PATIENCE : SHORT_PATIENCE);
-    }
-    if (preferred && !account().undecided().isEmpty() && budget.remainingMillis() > MIN_MILLIS) {
-      UnitTask rest = through(entry).with(account(), Route.share(budget, 1, 2), List.of());
-      gathered.add(withoutFaultsOfPreparation(next.search(rest)));
-    }
-    return complete || (!budget.exhausted() && direct(budget, List.of(), "-again"));
-  }
-
-  /** The seeds are the tests and findings of earlier searches, and do not become tests again. */
-  private boolean sequencesOnly(Preparation entry) {
-    Confirmer faults = Confirmer.ofFaults(task.withoutProgress());
-    directSeeds().forEach(faults::confirmFault);
-    gathered.add(faults);
-    tryCalls(entry, account(), Route.share(budget, 3, 4), 2 * SHORT_PATIENCE);
-    return false;
-  }
-
-  private List<Finding> assignedFindings() {
-    return gathered.findings().stream()
-        .filter(each -> !each.inputs().kind().isPrepared())
-        .filter(each -> !each.kind().equals(Faults.FAILING_ASSERTION))
-        .toList();
+    return direct(budget, directSeeds(), "");
   }
 
   private List<InputVector> directSeeds() {
@@ -152,12 +86,6 @@ final class PreparedRounds {
 
   private List<InputVector> seedsOf(Preparation entry) {
     return task.seeds().stream().filter(each -> runs(each, entry)).toList();
-  }
-
-  private List<Candidate> builtTests() {
-    return gathered.cleanTests().stream()
-        .filter(each -> each.inputs().kind().isPrepared())
-        .toList();
   }
 
   private boolean preparedFirst(List<Preparation> entries) {
@@ -181,13 +109,10 @@ final class PreparedRounds {
 
   /** An account of the targets without a proof, credited with the clean tests so far. */
   private Ledger account() {
-    return accountOf(gathered.cleanTests());
-  }
 
-  private Ledger accountOf(List<Candidate> tests) {
     return Gathered.credited(
         ledger.only(ledger.targets().stream().filter(each -> !proofs.containsKey(each)).toList()),
-        tests);
+        gathered.cleanTests());
   }
 
   private UnitTask through(Preparation entry) {
@@ -197,9 +122,7 @@ final class PreparedRounds {
   /** Returns whether nothing is left to try with this entry. */
   private boolean prepared(Preparation entry, Budget part) {
     List<InputVector> seeds = seedsOf(entry);
-    if (seeds.isEmpty()) {
-      tryCalls(entry, account(), part.slice(part.remainingMillis() / 2), PATIENCE);
-    }
+
     Ledger own = account();
     if (seeds.isEmpty() && own.undecided().isEmpty()) {
       return true;
@@ -218,43 +141,6 @@ final class PreparedRounds {
         new OpenReason.OtherBound(
             "not reached %s; other calls may reach it".formatted(after(entry))));
     return found.complete();
-  }
-
-  /** The sequences start from the tests and findings so far. */
-  private void tryCalls(Preparation entry, Ledger own, Budget part, int patience) {
-    List<Finding> assigned = assignedFindings();
-    if (unit.options().strategy().random() == Strategy.RandomUse.NEVER
-        || budget.exhausted()
-        || (own.undecided().isEmpty() && assigned.isEmpty())) {
-      return;
-    }
-    UnitTask dense = through(entry).with(own, part, List.of());
-    UnitTask sparse =
-        dense.with(dense.code().with(dense.options().withSparseArrays())).withoutProgress();
-    Confirmer confirmer = Confirmer.of(dense.withoutProgress());
-    ExampleSearch examples =
-        new ExampleSearch(dense.withoutProgress(), confirmer, new SolverStatistics());
-    OptionalStep.run(
-        "the examples", task.progress(), () -> examples.advance(Route.share(part, 1, 2)));
-    OptionalStep.run(
-        "the search for call sequences",
-        task.progress(),
-        () ->
-            new CallSearch(sparse, entry, confirmer, this::inUnit)
-                .run(
-                    Stream.of(
-                            task.seeds().stream(),
-                            gathered.cleanTests().stream().map(Candidate::inputs),
-                            assigned.stream().map(Finding::inputs))
-                        .flatMap(each -> each)
-                        .distinct()
-                        .toList(),
-                    assigned.stream().map(Finding::where).collect(Collectors.toSet()),
-                    patience));
-    OptionalStep.run(
-        "the examples", task.progress(), () -> examples.advance(Route.share(budget, 1, 2)));
-    FaultProbes.run(dense.with(budget), confirmer);
-    gathered.add(withoutFaultsOfPreparation(Gathered.resultOf(confirmer)));
   }
 
   /** A fault outside the unit shows a misuse of the API, which is no finding and no valid test. */

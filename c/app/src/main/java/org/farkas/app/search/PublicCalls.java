@@ -28,27 +28,11 @@ import org.farkas.source.entries.Constructor;
 import org.farkas.source.entries.Destructors;
 import org.farkas.source.entries.HandleTypes;
 import org.farkas.source.entries.Preparation;
-import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
 
-/** Chooses the public functions with which a test builds a state. Not thread-safe. */
+/** Chooses the calls that build an opaque handle, or follow a setup function. Not thread-safe. */
 @NullMarked
 final class PublicCalls {
-  private static final int MAX_OPERATIONS = 16;
-  private static final int MAX_AUTOMATIC_OPERATIONS = 6;
-  private static final long MAX_STRUCTURE_BYTES = 300L << 10;
-  private static final Set<String> INSERTIONS =
-      Set.of(
-          "add",
-          "insert",
-          "push",
-          "append",
-          "prepend",
-          "put",
-          "enqueue",
-          "feed",
-          "write",
-          "register");
 
   private final Program program;
   private final SourceModel source;
@@ -61,21 +45,6 @@ final class PublicCalls {
   private final List<FunctionInfo> api;
 
   private final List<Constructor> constructors;
-
-  private final Map<List<Object>, List<Changer>> changers = new HashMap<>();
-  private final List<FunctionInfo> initialisers;
-
-  /** A function that may change some state. */
-  private record Changer(String name, boolean inserts, Set<String> members, int callees) {
-    /** How many of these names of members it uses too. */
-    int sharedMembers(Set<String> others) {
-      int count = 0;
-      for (String each : members) {
-        count += others.contains(each) ? 1 : 0;
-      }
-      return count;
-    }
-  }
 
   PublicCalls(Program program) {
     this.program = program;
@@ -97,52 +66,16 @@ final class PublicCalls {
         api.stream()
             .filter(each -> !Destructors.contains(each))
             .flatMap(each -> Constructor.of(each).stream())
-            .filter(this::storesItsResult)
-            .filter(
-                each ->
-                    each.type().complete()
-                        ? !each.form().inPlace() || fitsInPlace(each.type())
-                        : !each.function().defined())
+            .filter(each -> !each.type().complete() && !each.function().defined())
             .toList();
-    this.initialisers = api.stream().filter(Constructor::initialises).toList();
-  }
-
-  /** A parameter like {@code struct item **items} may as well be an array that is only read. */
-  private boolean storesItsResult(Constructor each) {
-    return each.form() != Constructor.Form.STORES_POINTER
-        || !each.type().complete()
-        || (each.function().passedAsWritten()
-            && writes.through(each.function().name(), each.position()));
-  }
-
-  private static boolean fitsInPlace(CType.Record type) {
-    return !type.flexible() && type.sizeBytes() > 0 && type.sizeBytes() <= MAX_STRUCTURE_BYTES;
   }
 
   boolean contains(FunctionInfo function) {
     return api.contains(function);
   }
 
-  /** The handles of all types that have a constructor. */
-  HandleTypes handles() {
-    return HandleTypes.builtBy(constructors);
-  }
-
-  /** The function that seems to initialise the variables that a unit reads; empty if none does. */
-  String initialiserFor(FunctionInfo unit) {
-    Set<String> state = reach(unit.name()).variables();
-    HandleTypes all = handles();
-    return initialisers.stream()
-        .filter(each -> all.takenBy(each).isEmpty())
-        .filter(each -> Constructor.of(each).isEmpty() && writes.toAny(each.name(), state))
-        .min(Comparator.comparingInt(each -> each.parameters().size()))
-        .filter(_ -> !Constructor.initialises(unit))
-        .map(FunctionInfo::name)
-        .orElse("");
-  }
-
   /** The constructors of these types and of the handles that they take. */
-  List<String> constructors(Set<CType.Record> types, HandleTypes handles, int most) {
+  List<String> constructors(Set<CType.Record> types, HandleTypes handles) {
     List<String> names = new ArrayList<>();
     Set<CType.Record> seen = new HashSet<>(types);
     Deque<CType.Record> pending = new ArrayDeque<>(types);
@@ -151,19 +84,14 @@ final class PublicCalls {
       List<Constructor> found =
           constructors.stream().filter(each -> each.type().equals(type)).toList();
       found = preferred(found, each -> handles.takenBy(each.function()).isEmpty());
-      found =
-          preferred(found, each -> Constructor.initialises(each.function()) || !type.complete());
-      found = preferred(found, each -> !each.form().inPlace());
+
       List<Constructor> all = found;
       for (FunctionInfo each :
           found.stream()
               .map(Constructor::function)
               .sorted(
-                  // Of an opaque type the general constructor, otherwise the one with defaults.
-                  Comparator.comparing(
-                          (FunctionInfo each) -> callsAnother(each, all) != type.complete())
+                  Comparator.comparing((FunctionInfo each) -> callsAnother(each, all))
                       .thenComparingInt(each -> each.parameters().size()))
-              .limit(most)
               .toList()) {
         names.add(each.name());
         handles.takenBy(each).stream().filter(seen::add).forEach(pending::add);
@@ -188,11 +116,8 @@ final class PublicCalls {
     FunctionInfo unit = preparation.last().function();
     Set<CType.Record> built =
         preparation.handles().stream().map(Preparation.Handle::type).collect(Collectors.toSet());
-    HandleTypes handles = entry.automatic() ? handles() : new HandleTypes(Set.of());
-    Set<String> state =
-        entry.setup().isEmpty() && !entry.automatic()
-            ? Set.of()
-            : entry.automatic() ? variablesRead(unit) : reach(unit.name()).variables();
+    HandleTypes handles = new HandleTypes(Set.of());
+    Set<String> state = entry.setup().isEmpty() ? Set.of() : reach(unit.name()).variables();
     Predicate<FunctionInfo> changes =
         each ->
             !Destructors.contains(each)
@@ -201,52 +126,12 @@ final class PublicCalls {
     if (again || changes.test(unit)) {
       operations.add(unit.name());
     }
-    Set<String> own = members(unit);
-    // The functions of a module often share their state, and it may have hundreds.
-    changers
-        .computeIfAbsent(
-            List.of(built, state, entry.automatic()),
-            _ ->
-                api.stream()
-                    .filter(each -> built.containsAll(handles.takenBy(each)) && changes.test(each))
-                    .filter(each -> !entry.automatic() || !initialisesAgain(each, built))
-                    .map(
-                        each ->
-                            new Changer(
-                                each.name(),
-                                Constructor.isNamed(each, INSERTIONS),
-                                members(each),
-                                reach(each.name()).functions().size()))
-                    .toList())
-        .stream()
-        .filter(
-            each ->
-                !List.of(entry.unit(), entry.setup(), entry.precondition()).contains(each.name()))
-        .sorted(
-            Comparator.comparing((Changer each) -> !each.inserts())
-                .thenComparingInt(each -> -each.sharedMembers(own))
-                .thenComparingInt(Changer::callees))
-        .limit(entry.automatic() ? MAX_AUTOMATIC_OPERATIONS - operations.size() : MAX_OPERATIONS)
-        .forEach(each -> operations.add(each.name()));
+    api.stream()
+        .filter(each -> built.containsAll(handles.takenBy(each)) && changes.test(each))
+        .map(FunctionInfo::name)
+        .filter(each -> !List.of(entry.unit(), entry.setup(), entry.precondition()).contains(each))
+        .forEach(operations::add);
     return returns(entry.unit()) ? operations : List.of();
-  }
-
-  /** No earlier call matters to a unit that only assigns its variables. */
-  private Set<String> variablesRead(FunctionInfo unit) {
-    UnitReach reach = reach(unit.name());
-    return reach.variables().isEmpty() || reach.onlyAssigns(program.module())
-        ? Set.of()
-        : reach.variables();
-  }
-
-  private static boolean initialisesAgain(FunctionInfo function, Set<CType.Record> built) {
-    return Constructor.of(function)
-        .filter(each -> built.contains(each.type()) && each.position() >= 0 && each.startsAnew())
-        .isPresent();
-  }
-
-  private Set<String> members(FunctionInfo function) {
-    return UsedMembers.of(source, reach(function.name()).functions()).names().orElse(Set.of());
   }
 
   private boolean changesHandle(

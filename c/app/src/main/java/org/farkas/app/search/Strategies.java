@@ -32,10 +32,6 @@ public final class Strategies {
   /** What is used if the user names none. */
   public static final String DEFAULT = "portfolio";
 
-  /** Searches only the call sequences of an automatic entry, in a late pass of a project run. */
-  public static final Strategy SEQUENCES =
-      new Strategy("sequences", List.of(), Strategy.RandomUse.ON_STALL);
-
   private static final Map<String, List<Search.Factory>> SEARCHES =
       new TreeMap<>(
           Map.of(

@@ -6,14 +6,17 @@ import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -35,6 +38,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param functions the first declaration of each; of system headers, none
  * @param constants the enumerators, and the macros that were asked for and are integers
+ * @param variables with their sizes in bytes; 0 for those of the system, and of unknown size
  * @param names all that are declared at file scope, also in system headers
  * @param error the first one; the other members hold what could be read
  */
@@ -43,7 +47,7 @@ public record HeaderDeclarations(
     List<FunctionInfo> functions,
     SequencedMap<String, Long> constants,
     SequencedMap<String, CType> typedefs,
-    Set<String> variables,
+    Map<String, Long> variables,
     Set<String> names,
     Optional<String> error) {
   private static final String VALUE = "farkas_value_of_";
@@ -82,7 +86,7 @@ public record HeaderDeclarations(
             new ArrayList<>(),
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
-            new HashSet<>(),
+            new HashMap<>(),
             new HashSet<>(),
             unit.firstError().map(TranslationUnit.SyntaxError::text));
     for (AstNode node : unit.topLevel()) {
@@ -98,7 +102,11 @@ public record HeaderDeclarations(
               .ifPresent(it -> all.constants.put(name.substring(VALUE.length()), it));
         }
       } else if (node.kind() == CXCursor_VarDecl) {
-        all.variables.add(name);
+        all.variables.put(
+            name,
+            clang_Location_isInSystemHeader(node.location()) == 0
+                ? Math.max(0, clang_Type_getSizeOf(node.type()))
+                : 0);
       } else if (clang_Location_isInSystemHeader(node.location()) == 0) {
         all.add(node, isNew, types);
       }

@@ -41,6 +41,9 @@ final class ApiBuilder {
     request.missing().stream()
         .flatMap(it -> FakeFunction.stub(it).stream())
         .forEach(it -> fakes.put(it.name(), it));
+    request.systemStubs().stream()
+        .flatMap(it -> FakeFunction.ofDescriptors(it).stream())
+        .forEach(it -> fakes.put(it.name(), it));
     // The members of a structure may add further types.
     for (int i = 0; i < types.all.size(); i++) {
       addStructure(i);
@@ -232,7 +235,8 @@ final class ApiBuilder {
     if (type instanceof CType.Pointer it) {
       return isPooled(it.pointee())
           ? with("", type, Role.OBJECT, it.pointee())
-          : with("", type, Role.NOTHING, VOID);
+          : with(
+              "", type, it.pointee() instanceof CType.Pointer ? Role.OBJECT : Role.NOTHING, VOID);
     }
     ApiParameter result =
         isPassable(type) ? parameter("", type) : with("", type, Role.NOTHING, VOID);
@@ -249,7 +253,8 @@ final class ApiBuilder {
     }
     CType to = pointer.pointee();
     return switch (to) {
-      case CType.Void _ -> with(name, type, Role.ANY, to);
+      case CType.Void _ ->
+          with(name, type, name.matches("(?i).*buf(fer)?") ? Role.DATA : Role.ANY, to);
       case CType.Record _ -> with(name, type, Role.OBJECT, to);
       case CType.Pointer it when isPooled(it.pointee()) ->
           with(name, type, Role.VARIABLE, it.pointee());

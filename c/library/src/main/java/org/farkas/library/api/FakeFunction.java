@@ -91,6 +91,21 @@ public record FakeFunction(
             });
   }
 
+  /** The stub for reading or writing a descriptor, if the name is that of one. */
+  static Optional<FakeFunction> ofDescriptors(String name) {
+    boolean writes = name.equals("farkas_system_write");
+    CType size = new CType.Int("long", Long.SIZE, true, CType.Int.INT.kind(), Long.BYTES);
+    CType.Function type =
+        new CType.Function(
+            size,
+            List.of(CType.Int.INT, new CType.Pointer(new CType.Void(), writes, Long.BYTES), size),
+            false,
+            true);
+    return Optional.of(
+            new FakeFunction(name, name, type, writes ? Kind.RECORD : Kind.READ, Answer.SIZE, true))
+        .filter(_ -> writes || name.equals("farkas_system_read"));
+  }
+
   FakeFunction as(String suffix, Kind other, Answer result) {
     return new FakeFunction(name + suffix, label, type, other, result, isStub);
   }

@@ -1,10 +1,11 @@
 package org.farkas.library.api;
 
 import java.math.BigInteger;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.frontend.clang.HeaderDeclarations;
@@ -35,6 +36,7 @@ public record LibraryApi(
       List<FunctionInfo> functions,
       List<FunctionInfo> fixtures,
       List<FunctionInfo> missing,
+      Collection<String> systemStubs,
       HeaderDeclarations headers,
       UsageExamples examples,
       boolean failsAllocations) {}
@@ -102,17 +104,21 @@ public record LibraryApi(
         .map(it -> new CType.Opaque(it.getKey(), type.sizeBytes(), type.alignBytes(), ""));
   }
 
-  /** Of some types, the name of the one that most functions take. */
-  public Optional<String> mostNeeded(List<PoolType> some) {
-    List<PoolType> taken =
-        operations.stream()
-            .filter(it -> it.purpose() == ApiOperation.Purpose.CALL)
-            .flatMap(it -> it.parameters().stream())
-            .map(it -> types.get(it.type()))
-            .toList();
+  /** Of some types, the name of the one whose functions have most open targets. */
+  public Optional<String> mostNeeded(List<PoolType> some, ToIntFunction<String> openTargets) {
+    ToIntFunction<PoolType> blocked =
+        type ->
+            operations.stream()
+                .filter(
+                    it ->
+                        it.parameters().stream()
+                            .anyMatch(each -> types.get(each.type()).equals(type)))
+                .map(ApiOperation::name)
+                .mapToInt(openTargets)
+                .sum();
     return some.stream()
-        .filter(taken::contains)
-        .max(Comparator.comparingInt(it -> Collections.frequency(taken, it)))
+        .filter(it -> blocked.applyAsInt(it) > 0)
+        .max(Comparator.comparingInt(blocked))
         .map(it -> declare(it.type(), ""));
   }
 }

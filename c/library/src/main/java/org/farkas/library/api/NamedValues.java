@@ -36,6 +36,9 @@ record NamedValues(HeaderDeclarations headers, UsageExamples examples) {
             .isPresent()) {
       return number.choosing(Domain.CLOSED, constants(Stream.of("0", "1")));
     }
+    if (number.name().matches("(\\w+_|sock)?fd|fildes|socket")) {
+      return number.choosing(Domain.CLOSED, constants(Stream.of("3")));
+    }
     Set<String> prefixes =
         used.stream()
             .flatMap(it -> Stream.of(it.split(" \\| ", -1)))

@@ -87,6 +87,19 @@ final class PoolTypes {
         .count();
   }
 
+  private boolean isMostlyRead(CType.Record type) {
+    return functions.stream()
+                .flatMap(it -> it.type().parameters().stream())
+                .filter(
+                    it ->
+                        it instanceof CType.Pointer each
+                            && each.pointeeConst()
+                            && key(each.pointee()).equals(key(type)))
+                .count()
+            > 2 * writers(type, Integer.MAX_VALUE)
+        && writers(type, 1) == 0;
+  }
+
   private PoolType describe(CType.Record type) {
     List<CType.Field> members = members(type, "", 0).toList();
     long callbacks =
@@ -96,7 +109,7 @@ final class PoolTypes {
                     it.type() instanceof CType.Pointer each
                         && each.pointee() instanceof CType.Function)
             .count();
-    boolean hasMethods = writers(type, 1) > 1;
+    boolean hasMethods = writers(type, 1) > Math.max(1, writers(type, Integer.MAX_VALUE) / 3);
     boolean isShared = writers(type, Integer.MAX_VALUE) >= MANY_WRITERS;
     boolean isLinked =
         members.stream()
@@ -106,7 +119,10 @@ final class PoolTypes {
                         && each.pointee() instanceof CType.Record);
     boolean isState =
         !isDeclarable(type)
-            || (2 * callbacks < members.size() && (hasMethods || isShared || isReturned(type)));
+            || (2 * callbacks < members.size()
+                && (hasMethods
+                    || isShared
+                    || (isReturned(type) && (isLinked || !isMostlyRead(type)))));
     boolean isPrivate = hasMethods || (isShared && isLinked) || callbacks > 0;
     return new PoolType(
         type,

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.farkas.library.api.ApiOperation;
@@ -217,7 +218,7 @@ final class EngineInput {
                 : 0;
         plain(
             Mode.VALUE,
-            LibraryTest.capacity(value),
+            LibraryTest.capacity(Objects.requireNonNull(value)),
             LibraryTest.contents(value).replaceAll("(?s).", "$0" + "\0".repeat(padding)));
       }
       case null, default -> plain(Mode.UNSET, 0, "");

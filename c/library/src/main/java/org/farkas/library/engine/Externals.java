@@ -37,25 +37,25 @@ public final class Externals {
               "__(asan|sanitizer|farkas|start|stop|atomic|cpu|stack_chk)_\\w+|__[a-z]+[sdtx][ifc]\\d?",
               "_GLOBAL_OFFSET_TABLE_|__tls_get_addr|farkas_\\w+"));
 
-  /** By the ending of the stub's name in {@code system.c}. */
+  /** By the ending of the stub's name in {@code system.c}, or among the fakes. */
   private static final Map<String, String> STUBS =
-      Map.of(
-          "error",
-          "(open|openat|creat|[lf]?stat|lseek|p?read|p?write|fcntl)(64)?|close|access|unlink|remove|rename|mkdir|rmdir|ioctl|socket|connect|send|recv|getentropy|syscall",
-          "null",
-          "(fopen|tmpfile)(64)?|fdopen|opendir|popen|dlopen|(secure_)?getenv",
-          "zero",
-          "isatty|u?sleep|nanosleep|srand(om|48)?|clock|syslog|pthread_(mutex|mutexattr|rwlock)_\\w+",
-          "random",
-          "rand(om)?|lrand48|arc4random|getpid",
-          "entropy",
-          "getrandom|arc4random_buf",
-          "time",
-          "time",
-          "day",
-          "gettimeofday",
-          "clock",
-          "clock_gettime");
+      Map.ofEntries(
+          Map.entry(
+              "error",
+              "(open|openat|creat|[lf]?stat|lseek|pread|pwrite|fcntl)(64)?|close|access|unlink|remove|rename|mkdir|rmdir|ioctl|socket|connect|getentropy|syscall"),
+          Map.entry("null", "(fopen|tmpfile)(64)?|fdopen|opendir|popen|dlopen|(secure_)?getenv"),
+          Map.entry(
+              "zero",
+              "isatty|u?sleep|nanosleep|srand(om|48)?|clock|syslog|pthread_(mutex|mutexattr|rwlock)_\\w+"),
+          Map.entry("random", "rand(om)?|lrand48|arc4random|getpid"),
+          Map.entry("entropy", "getrandom|arc4random_buf"),
+          Map.entry("time", "time"),
+          Map.entry("day", "gettimeofday"),
+          Map.entry("clock", "clock_gettime"),
+          Map.entry("read", "read|recv"),
+          Map.entry("write", "write|send"),
+          Map.entry("poll", "poll"),
+          Map.entry("ready", "select"));
 
   private Externals() {}
 

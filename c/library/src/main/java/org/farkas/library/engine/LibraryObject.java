@@ -86,12 +86,31 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
         scratch.resolve("checked.o"));
   }
 
-  static LibraryObject compile(Path file, List<String> flags, Path object) throws IOException {
+  /** Compiles a text without sanitizers; it has one byte in each char. */
+  public static Path plain(String text, List<String> flags, Path scratch) throws IOException {
+    Path file = Files.writeString(scratch.resolve("plain.c"), text, StandardCharsets.ISO_8859_1);
+    return compile(
+            file,
+            flags,
+            List.of("-fno-sanitize=all", "-Ulinux", "-Uunix"),
+            scratch.resolve("plain.o"))
+        .object;
+  }
+
+  /** A file with sanitizers, but without the hooks of the search. */
+  public static LibraryObject compile(Path file, List<String> flags, Path object)
+      throws IOException {
+    return compile(file, flags, List.of(), object);
+  }
+
+  private static LibraryObject compile(
+      Path file, List<String> flags, List<String> last, Path object) throws IOException {
     List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
     Stream.of(
             flags,
             BuildSettings.SEMANTICS_FLAGS,
             CHECKS,
+            last,
             List.of("-x", "c", "-c", file.toString(), "-o", object.toString()))
         .forEach(command::addAll);
     try (var _ = Activity.COMPILERS.start()) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,9 +20,10 @@ import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
-import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
+import org.farkas.replay.trial.SuiteBuild;
+import org.farkas.replay.trial.SuiteCompiler;
 import org.jspecify.annotations.NullMarked;
 
 /** The objects of a library as one, whose calls of the system lead to checks and stubs. */
@@ -35,6 +37,7 @@ public final class LibraryProgram {
               "engine.c",
               "meter.c",
               "memory.h",
+              "faults.h",
               "interceptors.h",
               "model.h",
               "feedback.h",
@@ -135,9 +138,10 @@ public final class LibraryProgram {
   /**
    * What a suite is linked with so that it prints its slots. An older suite may lack some stubs.
    */
-  public List<String> meter(boolean hasSystemStubs) {
+  public List<String> meter(Predicate<String> hasStub) {
     return inputs(
-        "meter.c", it -> hasSystemStubs || !it.startsWith("farkas_system_") ? it : "__wrap_abort");
+        "meter.c",
+        it -> hasStub.test(it) || !it.startsWith("farkas_system_") ? it : "__wrap_abort");
   }
 
   /** Links the search. Empty if an inline function of the headers would leave the library. */
@@ -152,19 +156,22 @@ public final class LibraryProgram {
         .allMatch(it -> defined.contains(it) || Externals.isHarmless(it))) {
       return Optional.empty();
     }
-    // Start-up code runs in the order of the objects, so the sandbox comes first.
-    List<String> all =
-        new ArrayList<>(
-            List.of(
-                ReplayRuntime.object(
-                        ReplayRuntime.TRIAL_FILE, toolchain.clang(), List.of(), scratch)
-                    .toString(),
-                calls.object().toString()));
-    all.addAll(inputs("engine.c", it -> it));
-    Path engine = scratch.resolve("engine");
+    return Optional.of(link(calls.object(), inputs("engine.c", it -> it), toolchain));
+  }
+
+  /** Links a program that enters the sandbox. It lies beside its first object. */
+  public Path link(Path first, List<String> others, BuildToolchain toolchain) {
+    Path program = first.resolveSibling("program");
     require(
-        new LinkCommand(toolchain, List.of()).run(all, engine, scratch.resolve("link.log")),
+        new SuiteCompiler(
+                _ -> List.of(),
+                Optional.of(toolchain),
+                new SuiteBuild("", false, List.of(), List.of(), List.of()),
+                SuiteCompiler.Variant.PLAIN,
+                scratch,
+                scratch)
+            .link(List.of(first.toString()), others, program),
         "it does not link");
-    return Optional.of(engine);
+    return program;
   }
 }

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.farkas.base.Activity;
@@ -20,7 +22,6 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.library.api.LibraryApi;
 import org.farkas.library.api.PoolType;
 import org.farkas.library.text.LibraryTest;
-import org.farkas.library.text.TestStatements;
 import org.farkas.testcase.Stop;
 import org.farkas.testcase.scenario.Scenario;
 import org.farkas.testcase.scenario.ScenarioValue;
@@ -68,8 +69,18 @@ public final class LibrarySearch {
       Collection<String> samples,
       List<Scenario> seeds) {}
 
-  /** What it has found; {@code unmade} holds the types of which no test has an object. */
-  public record Result(List<LibraryTest> tests, List<PoolType> unmade) {}
+  /**
+   * What it has found.
+   *
+   * @param faults their last calls have undefined behaviour
+   * @param unmade the types of which no test has an object
+   * @param builders the functions that have made an object
+   */
+  public record Result(
+      List<LibraryTest> tests,
+      List<Scenario> faults,
+      List<PoolType> unmade,
+      Set<String> builders) {}
 
   public static Scenario scenario(
       List<Scenario.Operation> steps, SequencedMap<String, ScenarioValue> objects) {
@@ -99,7 +110,8 @@ public final class LibrarySearch {
                   + MARGIN_MILLIS);
     }
     LibraryProgram.require(run, "its search cannot run");
-    Result result = new Result(new ArrayList<>(), new ArrayList<>());
+    Result result =
+        new Result(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>());
     for (JsonNode line :
         run.output()
             .lines()
@@ -109,9 +121,7 @@ public final class LibrarySearch {
       if (line.has("checks")) {
         result.tests.add(EngineOutput.test(api, line));
       } else if (line.has("faults")) {
-        DebugLog.log(
-            "the last of these calls has undefined behaviour:%n%s",
-            TestStatements.of(api, EngineOutput.test(api, line), false));
+        result.faults.add(EngineOutput.test(api, line).scenario());
       } else if (line.has("statistics")) {
         DebugLog.log("library search: %s", line.path("statistics").asText());
         IntStream.range(0, api.types().size())
@@ -119,6 +129,9 @@ public final class LibrarySearch {
             .mapToObj(api.types()::get)
             .filter(it -> !it.isData())
             .forEach(result.unmade::add);
+        IntStream.range(0, api.operations().size())
+            .filter(i -> line.path("builds").path(i).asBoolean())
+            .forEach(i -> result.builders.add(api.operations().get(i).name()));
       }
     }
     return result;

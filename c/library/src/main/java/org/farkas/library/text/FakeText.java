@@ -128,7 +128,7 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
     if (result.isNumber()) {
       lines.addAll(
           List.of(
-              "if (--farkas_callback_countdown == 0) {",
+              "if (farkas_callback_countdown-- == 1) {",
               "    return farkas_callback_result;",
               "}"));
     }
@@ -157,7 +157,11 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
     List<String> lines = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     for (int i = 0; i < fake.type().parameters().size(); i++) {
-      String start = "(\"%s\", %s".formatted(lines.isEmpty() ? fake.label() + "(" : ", ", name(i));
+      String start =
+          "(\"%s\", %s"
+              .formatted(
+                  lines.isEmpty() ? fake.label().replace("farkas_system_", "") + "(" : ", ",
+                  name(i));
       CType type = fake.type().parameters().get(i);
       String shows = name(i);
       if (fake.isBuffer(i)) {

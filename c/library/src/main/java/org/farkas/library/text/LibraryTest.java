@@ -73,4 +73,9 @@ public record LibraryTest(
   public boolean checksSomething() {
     return !checks.isEmpty();
   }
+
+  /** Calls without checks; the last one is the key. */
+  public static LibraryTest unchecked(Scenario scenario) {
+    return new LibraryTest(scenario, List.of(), scenario.operations().size() - 1, true, true);
+  }
 }

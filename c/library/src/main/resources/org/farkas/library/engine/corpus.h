@@ -84,6 +84,9 @@ static void learn_from_success(const struct entry *entry) {
         types[made->type].written = MAX(types[made->type].written, made->used);
       }
     }
+    for (struct object *each = objects; each < objects + object_count; each++) {
+      operation->builds |= each->id == step->id && each->state != EMPTY && *each->variable && types[each->type].is_state;
+    }
     if (!effects[i].failed && !has_null) operation->successes[operation->successes[0] ? below(8) : 0] = step;
   }
   for (struct object *each = objects; each < objects + object_count; each++) types[each->type].was_made |= each->state != EMPTY && *each->variable;
@@ -147,19 +150,49 @@ static void learn_bound(struct scenario *scenario) {
   if (!execute(scenario, QUICK) && run.fault == BEYOND_ARGUMENT) parameter_of(step, number)->bound = buffer, parameter_of(step, number)->bound_votes++;
 }
 
-static void *fault_place(void) { return (void *)hash((byte *)run.frames, run.fault == OUT_OF_BOUNDS ? 32 : 8); }
+/* The linker puts this after the rest of the engine, and before the library. */
+__attribute__((section(".text.zz"))) void end_of_engine(void) {}
 
-static void keep_fault(struct scenario *scenario) {
-  int index = 0, cost = cost_of(scenario);
-  for (struct step *step = scenario->steps; step < scenario->steps + scenario->count; step++) {
+/* The first address in the library. */
+static void *fault_place(void) {
+  int at = 0;
+  while (at < MAX_FRAMES - 1 && run.frames[at] < (void *)end_of_engine) at++;
+  return run.frames[at];
+}
+
+/* Whether the last call has left a buffer whose end it was told. */
+static int ignores_length(const struct step *step) {
+  int found = 0, numbers = 0;
+  FOR_PARAMETERS(step) numbers += parameter_of(step, k)->role == NUMBER && parameter_of(step, k)->domain == OPEN;
+  FOR_PARAMETERS(step) {
+    const struct parameter *each = parameter_of(step, k);
+    found |= each->role == DATA && has_bytes(step, k) && elements[k] > 0
+        && (each->partner >= 0 || (each->constant && types[each->type].is_text && step->arguments[k].value == 0))
+        && (size_t)(run.address - values[k].pointer) <= (elements[k] + 1) * types[each->type].size;
+  }
+  return found && !numbers;
+}
+
+/* Whether the fault of the last run needs no misuse that the search can see. */
+static int is_ordinary_fault(const struct scenario *scenario) {
+  const struct step *last = &scenario->steps[run.step];
+  for (const struct step *step = scenario->steps; step <= last; step++) {
+    int purpose = operation_of(step)->purpose;
+    if (purpose == ZEROED || purpose == FREE || (injects_failure(step) && step + 1 != last)) return 0;
     FOR_PARAMETERS(step) {
       struct parameter *each = parameter_of(step, k);
       int mode = step->arguments[k].mode;
-      if (mode == NULL_VALUE || (each->role == ANY && mode != ITEM) || (each->role == OBJECT && mode == VALUE && !each->initialises)) return;
+      if (mode == NULL_VALUE ? run.fault == NULL_POINTER : each->role == ANY && mode != ITEM) return 0;
+      if (each->role == OBJECT && mode == VALUE && !each->initialises) return 0;
     }
   }
+  return !run.oddities && !run.failures && (run.fault <= INVALID_FREE || (run.fault == BEYOND_ARGUMENT && ignores_length(last)));
+}
+
+static void keep_fault(struct scenario *scenario) {
+  int index = 0, cost = cost_of(scenario);
   while (index < MAX_FAULTS && shared->faults[index].place && shared->faults[index].place != fault_place()) index++;
-  if (index < MAX_FAULTS && !run.oddities && (!shared->faults[index].place || cost < shared->faults[index].cost)) {
+  if (index < MAX_FAULTS && (!shared->faults[index].place || cost < shared->faults[index].cost)) {
     shared->faults[index].entry = pack(scenario), shared->faults[index].cost = cost, shared->faults[index].place = fault_place();
   }
 }
@@ -170,7 +203,9 @@ static void learn_from_fault(struct scenario *scenario) {
   if (run.step >= scenario->count) return;
   scenario->count = run.step + 1;
   count_modes(&scenario->steps[run.step], 1);
-  if (run.fault <= SHIFT) keep_fault(scenario);
+  /* After other calls, freed memory mostly means a misuse. */
+  int is_first = run.step < 1 + injects_failure(scenario->steps);
+  if ((is_first || (run.fault != USE_AFTER_FREE && run.fault != INVALID_FREE)) && is_ordinary_fault(scenario)) keep_fault(scenario);
   if (run.fault == ASSERTION && run.touched_count && !operation_of(&scenario->steps[run.step])->successes[1]) {
     int place = slot_count + hash((byte *)run.frames, 16) % NOTES;
     if (!before_assertions[place]) before_assertions[place] = 1, fresh = touched[run.touched_count - 1];

@@ -3,6 +3,7 @@
  * prints one line of JSON for each test and fault. See docs/internals/library-search.md.
  */
 #include "memory.h"
+#include "faults.h"
 #include "interceptors.h"
 #include "model.h"
 #include "feedback.h"
@@ -64,6 +65,8 @@ int main(void) {
       slots, slot_count, shared->runs, shared->failed_runs, shared->leaking, shared->unstable, shared->entry_count, searched);
   PRINT("%d tests in %ld ms; %d restarts\",\"made\":[", test_count, now_millis() - searched, restarts);
   for (int i = 0; i < type_count; i++) PRINT("%s%d", i ? "," : "", types[i].was_made);
+  PRINT("],\"builds\":[");
+  for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", operations[i].builds);
   PRINT("]");
   end_line();
   _exit(0);

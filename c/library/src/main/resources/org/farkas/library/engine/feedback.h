@@ -4,9 +4,8 @@
  */
 #include <setjmp.h>
 #include <sys/time.h>
-#include <ucontext.h>
 
-enum { MAX_WORK = 500000, MAX_FRAMES = 8, MAX_OPERAND = 32 };
+enum { MAX_WORK = 500000, MAX_OPERAND = 32 };
 
 /* The current or last run. */
 static struct {
@@ -23,33 +22,12 @@ static int *touched;
 static byte *first_steps;
 static struct entry **cheapest; /* by goal */
 
-static _Noreturn void fail_at(enum fault kind, const void *address, void *place, void **frame) {
+static _Noreturn void end_with(enum fault kind, const void *address, void **frames) {
   if (!run.active) _exit(5);
   run.fault = kind, run.address = address;
-  int count = 0;
-  memset(run.frames, 0, sizeof run.frames);
-  if (in_program(place)) run.frames[count++] = place;
-  for (; count < MAX_FRAMES && (size_t)(stack_top - (byte *)frame) < (1 << 20); frame = frame[0]) {
-    run.frames[count++] = frame[1] - 1;
-  }
+  memcpy(run.frames, frames, sizeof run.frames);
   __asan_handle_no_return();
   _longjmp(run_start, 1);
-}
-
-static _Noreturn __attribute__((noinline)) void fail(enum fault kind, const void *address) {
-  fail_at(kind, address, 0, __builtin_frame_address(0));
-}
-
-/* The trap of UndefinedBehaviorSanitizer holds the number of clang's handler. */
-static enum fault trapped(const byte *code) {
-  if (memcmp(code, "\x67\x0f\xb9", 3)) return UNDEFINED;
-  switch (code[3] == 0x40 ? code[4] : 0) {
-    case 0: case 12: case 13: case 21: return OVERFLOW;
-    case 3: return DIVISION;
-    case 18: return OUT_OF_BOUNDS;
-    case 20: return SHIFT;
-    default: return UNDEFINED;
-  }
 }
 
 static long started_runs;
@@ -60,11 +38,7 @@ static void on_signal(int signal, siginfo_t *cause, void *context) {
     runs_at_tick = started_runs;
     return;
   }
-  greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
-  byte *place = (byte *)registers[REG_RIP];
-  int null = signal == SIGSEGV && cause->si_code == SEGV_MAPERR && (uintptr_t)cause->si_addr < 4096;
-  clear_stack((byte *)registers[REG_RSP] - 256);
-  fail_at(null ? NULL_POINTER : signal == SIGILL ? trapped(place) : UNUSABLE, 0, place, (void **)registers[REG_RBP]);
+  fail_by_signal(signal, cause, context);
 }
 
 static void catch_faults(void) {

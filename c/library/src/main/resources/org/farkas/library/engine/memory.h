@@ -20,7 +20,7 @@ typedef unsigned char byte;
 #define MAX(a, b) ({ __typeof__((a) + (b)) v_ = (a), w_ = (b); v_ > w_ ? v_ : w_; })
 #define COUNT(array) (int)(sizeof(array) / sizeof *(array))
 
-/* Up to SHIFT, a fault is likely to be one of the library. */
+/* FaultRun.java has the numbers up to INVALID_FREE. */
 enum fault {
   NO_FAULT, OUT_OF_BOUNDS, NULL_POINTER, DIVISION, OVERFLOW, SHIFT, USE_AFTER_FREE, INVALID_FREE,
   ASSERTION, BEYOND_ARGUMENT, UNDEFINED, UNUSABLE

@@ -3,6 +3,7 @@
  * test with each slot that the test reaches first; see LibraryTrial.java.
  */
 #include "memory.h"
+#include "faults.h"
 #include "interceptors.h"
 
 static int test, output, line_size;
@@ -10,7 +11,14 @@ static char line[2048];
 int farkas_needs_stub_header; /* here, the linker redirects the calls */
 static unsigned short printed_for[1 << 22];
 
-static _Noreturn void fail(enum fault kind, const void *address) { abort(); }
+/* FaultRun.java reads the line. */
+static _Noreturn void end_with(enum fault kind, const void *address, void **frames) {
+  dprintf(output, "\n@fault %d", kind);
+  for (int i = 0; i < MAX_FRAMES; i++) dprintf(output, " 0x%lx", (long)frames[i]);
+  dprintf(output, "\n");
+  abort();
+}
+
 static void compared(const void *left, size_t left_size, const void *right, size_t right_size) {}
 
 #define IGNORED(name) void __sanitizer_cov_trace_##name(void) {}
@@ -42,4 +50,8 @@ void __farkas_step(unsigned slot) {
 }
 
 /* Tests and frameworks may redirect standard error. */
-__attribute__((constructor)) static void start(void) { output = dup(2); }
+__attribute__((constructor)) static void start(void) {
+  struct sigaction action = {.sa_sigaction = fail_by_signal, .sa_flags = SA_SIGINFO | SA_RESETHAND};
+  sigaction(SIGSEGV, &action, 0), sigaction(SIGILL, &action, 0);
+  output = dup(2);
+}

@@ -60,7 +60,7 @@ struct operation {
   struct parameter parameters[MAX_PARAMETERS + 1];
   int use_count, *uses; /* among the example steps */
   /* Learnt from runs. */
-  unsigned admitted, changes, observations, best_observations;
+  unsigned builds, admitted, changes, observations, best_observations;
   const struct step *successes[8];
 };
 

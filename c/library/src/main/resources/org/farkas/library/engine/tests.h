@@ -73,7 +73,7 @@ static int shown_by(const struct scenario *scenario, int at, uint64_t *sum) {
   return effects[at].failed || *sum == 0 && returns_status ? 0 : score + 1;
 }
 
-static int observer_at, observer_score;
+static int observer_at, observer_score, lacks_checks;
 
 static int still_observes(struct scenario *scenario) {
   return execute(scenario, FIRST) && leaked_blocks() == 0 && shown_by(scenario, observer_at, &(uint64_t){0}) >= MIN(observer_score, 10);
@@ -113,7 +113,7 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
   insert_step(&draft, key, step)->releases = 1;
   if (!execute(&draft, QUICK) || draft.count == key) return score > 1 ? 4 * score : 0;
   draft.steps[key].releases = 0;
-  return execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after) ? 4 * score + 8 : score / 4;
+  return execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after) ? 4 * score + 8 : MAX(score / 4, lacks_checks);
 }
 
 /* Adds the call that shows most of what the key step has done. */
@@ -202,11 +202,12 @@ static void polish_test(long work) {
   if (!is_stable(&scenario) && (copy(&scenario, &whole), !is_stable(&scenario))) return;
   int key = key_step(&scenario), has_effect = effects[key].changes_state;
   for (int i = 0; i < object_count; i++) has_effect |= objects[i].id == scenario.steps[key].id && !types[objects[i].type].is_data && *objects[i].variable;
+  has_effect |= lacks_checks = observing->count == 0;
   shrink_limit = unshared_work + work;
   for (int i = 0; i < 2 && has_effect && key < body_size(&scenario); i++) {
     observer_score = 0;
     add_observer(&scenario, key);
-    has_effect = observer_score > 0 && observer_score < 12;
+    lacks_checks = 0, has_effect = observer_score > 0 && observer_score < 12;
   }
   if (is_stable(&scenario)) print_test(&scenario, key);
 }
@@ -214,7 +215,7 @@ static void polish_test(long work) {
 static void *wanted_place;
 
 static int still_faults(struct scenario *scenario) {
-  return !execute(scenario, ZEROS) && fault_place() == wanted_place && !run.oddities && run.step == scenario->count - 1;
+  return !execute(scenario, ZEROS) && fault_place() == wanted_place && run.step == scenario->count - 1 && is_ordinary_fault(scenario);
 }
 
 static void polish_fault(int index) {

@@ -21,6 +21,24 @@ long farkas_system_zero(void)
     return 0;
 }
 
+/* Descriptors are always ready. */
+int farkas_system_ready(void)
+{
+    return 1;
+}
+
+struct farkas_descriptor { int number; short asked, ready; };
+
+int farkas_system_poll(struct farkas_descriptor *all, unsigned long count)
+{
+    unsigned long i;
+
+    for (i = 0; i < count; i++) {
+        all[i].ready = all[i].asked & 5; /* POLLIN and POLLOUT */
+    }
+    return (int)count;
+}
+
 long farkas_system_random(void)
 {
     farkas_chance = farkas_chance * 1103515245u + 12345;

@@ -28,7 +28,7 @@ public record Preparations(
    * What the user says about the tests of one function. A name is empty if it is not given.
    *
    * @param setup the function that every test calls first
-   * @param automatic whether {@linkplain PreparedEntry#automatic automatic} entries are wanted
+   * @param automatic whether stored {@linkplain PreparedEntry#automatic automatic} entries stay
    */
   public record Options(String setup, String precondition, boolean automatic) {}
 

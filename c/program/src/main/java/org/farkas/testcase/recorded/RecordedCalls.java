@@ -1,6 +1,7 @@
 package org.farkas.testcase.recorded;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,5 +31,16 @@ public final class RecordedCalls {
   /** Those of a function, in the order in which they were added. */
   public List<RecordedCall> of(SourceFunction function) {
     return calls.getOrDefault(Key.of(function), List.of());
+  }
+
+  /** The calls of one function. */
+  public record OfFunction(Key function, List<RecordedCall> calls) {}
+
+  public List<OfFunction> named(List<String> functions) {
+    return calls.entrySet().stream()
+        .filter(it -> functions.contains(it.getKey().name()))
+        .map(it -> new OfFunction(it.getKey(), it.getValue()))
+        .sorted(Comparator.comparing(it -> it.function().toString()))
+        .toList();
   }
 }

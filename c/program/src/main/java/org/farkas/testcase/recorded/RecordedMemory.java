@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Parts of the memory of a test process at one moment. What was not copied reads as zeros. */
 @NullMarked
-public final class RecordedMemory {
+public record RecordedMemory(List<Block> blocks, int pointerBytes, Map<Long, Symbol> symbols) {
   /** The function or variable at an address, and how far into it the address lies. */
   public record Symbol(String name, long offsetBytes, long sizeBytes) {}
 
@@ -30,15 +30,9 @@ public final class RecordedMemory {
 
   private static final int HEAP_ALIGNMENT = 16;
 
-  private final List<Block> blocks;
-  private final int pointerBytes;
-  private final Map<Long, Symbol> symbols;
-
   /** The blocks may overlap. The symbols are those of the addresses that they hold. */
-  public RecordedMemory(List<Block> blocks, int pointerBytes, Map<Long, Symbol> symbols) {
-    this.blocks = blocks.stream().sorted(Comparator.comparingLong(Block::address)).toList();
-    this.pointerBytes = pointerBytes;
-    this.symbols = symbols;
+  public RecordedMemory {
+    blocks = blocks.stream().sorted(Comparator.comparingLong(Block::address)).toList();
   }
 
   /** The same with more bytes, at an address that no process has. */
@@ -46,10 +40,6 @@ public final class RecordedMemory {
     Block added = new Block(address, bytes);
     return new RecordedMemory(
         Stream.concat(blocks.stream(), Stream.of(added)).toList(), pointerBytes, symbols);
-  }
-
-  public int pointerBytes() {
-    return pointerBytes;
   }
 
   byte[] read(long address, long size) {

@@ -375,8 +375,13 @@ public record SuiteBuild(
 
   /** The build with another file in place of that with the tests, and without a framework. */
   public SuiteBuild withTests(Path file) {
+    return withPart(0, file);
+  }
+
+  /** The same for any part. */
+  public SuiteBuild withPart(int index, Path file) {
     List<Part> all = new ArrayList<>(parts);
-    all.set(0, new Part(file.toString(), parts.getFirst().flags()));
+    all.set(index, new Part(file.toString(), parts.get(index).flags()));
     return new SuiteBuild(program, needsClang, flags, all, libraries);
   }
 

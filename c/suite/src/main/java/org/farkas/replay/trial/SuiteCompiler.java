@@ -186,7 +186,7 @@ public record SuiteCompiler(
   }
 
   /** Links objects with the container, the libraries of the build, and further ones. */
-  ToolRun link(List<String> objects, List<String> libraries, Path program) {
+  public ToolRun link(List<String> objects, List<String> libraries, Path program) {
     BuildToolchain toolchain = container.orElseThrow();
     String entry =
         variant == Variant.FRAMEWORK

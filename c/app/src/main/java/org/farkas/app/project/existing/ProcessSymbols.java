@@ -1,6 +1,7 @@
 package org.farkas.app.project.existing;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -34,6 +35,12 @@ final class ProcessSymbols {
         .matcher(maps)
         .results()
         .forEach(line -> files.put(Long.parseUnsignedLong(line.group(1), 16), line.group(2)));
+  }
+
+  /** Only the symbols of a program with fixed addresses. */
+  ProcessSymbols(Path program) {
+    this("", new HashMap<>());
+    files.put(0L, program.toString());
   }
 
   Optional<RecordedMemory.Symbol> at(long address) {

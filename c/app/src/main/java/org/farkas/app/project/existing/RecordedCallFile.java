@@ -44,7 +44,7 @@ final class RecordedCallFile {
   /** The sizes of the structures in {@code recorder.c} and {@code snapshot.h}. */
   private static final int ID_BYTES = 48;
 
-  private static final int FLAG_BITS = 2048;
+  static final int FLAG_BITS = 2048;
   private static final int HEAD_BYTES = 16 + ID_BYTES + FLAG_BITS / Byte.SIZE;
 
   /** The record of a call, which is not parsed yet. */
@@ -80,11 +80,26 @@ final class RecordedCallFile {
       each.addHitsTo(hits);
       passed.add(each.process().id());
     }
+    read(folder.resolve(NAME), passed, new HashMap<>(), hits, units, into);
+  }
+
+  /** The same from one file. The symbols of some processes may be known already. */
+  static void read(
+      Path path,
+      Set<String> passed,
+      Map<String, ProcessSymbols> processes,
+      BitSet hits,
+      List<InstrumentedBuild.Unit> units,
+      RecordedCalls into)
+      throws IOException {
     RecordedCallFile file = new RecordedCallFile();
-    try (FileChannel channel = FileChannel.open(folder.resolve(NAME));
+    try (FileChannel channel = FileChannel.open(path);
         Arena arena = Arena.ofConfined()) {
       long size = Math.min(channel.size(), Integer.MAX_VALUE);
-      file.index(channel.map(FileChannel.MapMode.READ_ONLY, 0, size, arena).asByteBuffer(), passed);
+      file.index(
+          channel.map(FileChannel.MapMode.READ_ONLY, 0, size, arena).asByteBuffer(),
+          passed,
+          processes);
       for (InstrumentedBuild.Unit unit : units) {
         int start = unit.offsetBytes();
         file.choose(unit, hits.get(start, start + unit.marks().sizeBytes()), into);
@@ -94,9 +109,9 @@ final class RecordedCallFile {
     }
   }
 
-  private void index(ByteBuffer file, Set<String> passed) {
+  private void index(ByteBuffer file, Set<String> passed, Map<String, ProcessSymbols> processes) {
     Map<String, Optional<SymbolTable>> tables = new HashMap<>();
-    Map<String, ProcessSymbols> processes = new HashMap<>();
+
     for (file.order(ByteOrder.LITTLE_ENDIAN); file.remaining() >= HEAD_BYTES; ) {
       int size = file.getInt(file.position());
       if (size < HEAD_BYTES || size > file.remaining()) {

@@ -11,7 +11,7 @@ public enum Stage {
   /** Runs the tests of earlier runs. */
   RESTORE,
   SEARCH,
-  /** Looks for call sequences that replace assigned states. */
+  /** Does nothing; stored states name it. */
   SEQUENCES,
   /** Tries proofs for any state of an object. */
   PROOFS,

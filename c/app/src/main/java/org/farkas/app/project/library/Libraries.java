@@ -1,32 +1,28 @@
 package org.farkas.app.project.library;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.farkas.app.ScratchFolder;
 import org.farkas.app.committed.RecordFile;
-import org.farkas.app.project.module.ModuleOptions;
-import org.farkas.app.project.sources.BuildTarget;
+import org.farkas.app.project.module.LibraryCredit;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
-import org.farkas.job.UserInterface;
 import org.farkas.job.existing.Measurement;
-import org.farkas.job.output.EditableFiles;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.library.api.ApiOperation;
+import org.farkas.library.api.ApiParameter;
 import org.farkas.library.engine.LibraryProgram;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,67 +35,41 @@ public final class Libraries {
   private static final double SHARE = 0.3;
 
   private static final long DEFAULT_MILLIS = 60_000;
+  private static final long LEAST_COMPILE_MILLIS = 20_000;
 
   private final LibraryContext context;
-  private final Sources sources;
-  private final List<LibraryOptions.Fixture> fixtures;
+  private final LibraryOptions wishes;
+  private final Set<String> taken;
   private final List<StoredLibrary> unjudged;
   private final Result result;
 
-  /**
-   * The C files of a project that may be linked, with all their flags.
-   *
-   * @param measured whether a file with an absolute path is in scope
-   * @param taken the names of the project's modules and their suites
-   */
-  public record Sources(
-      List<ModuleSource> files,
-      Function<ModuleSource, BuildTarget> targets,
-      Predicate<Path> measured,
-      Set<String> taken) {}
+  /** The suites, and what they show. */
+  public record Result(List<LibraryReport> reports, LibraryCredit credit) {}
 
-  /** The suites, and what their passing tests cover. */
-  public record Result(List<LibraryReport> reports, Measurement coverage) {}
-
-  private Libraries(
-      LibraryContext context, Sources sources, List<LibraryOptions.Fixture> fixtures) {
+  private Libraries(LibraryContext context, LibraryOptions wishes) {
     this.context = context;
-    this.sources = sources;
-    this.fixtures = fixtures;
+    this.wishes = wishes;
     this.unjudged = new ArrayList<>(StoredLibrary.in(context.layout().resolve("")));
-    this.result = new Result(new ArrayList<>(), new Measurement(context.root()));
+    this.taken = new HashSet<>(context.sources().taken());
+    this.result =
+        new Result(
+            new ArrayList<>(),
+            new LibraryCredit(
+                new Measurement(context.root()), new ArrayList<>(), new RecordedCalls()));
+    unjudged.forEach(it -> taken.add(it.unit()));
   }
 
-  public static Result run(
-      Sources sources,
-      LibraryOptions wishes,
-      ProjectLayout layout,
-      ProjectOptions options,
-      Function<Path, ModuleOptions> optionsOf,
-      EditableFiles files,
-      UserInterface user,
-      Budget whole) {
-    Map<Path, ModuleOptions> known = new ConcurrentHashMap<>();
-    try (ScratchFolder scratch = ScratchFolder.create()) {
-      Libraries all =
-          new Libraries(
-              new LibraryContext(
-                  layout,
-                  options,
-                  it -> known.computeIfAbsent(it, optionsOf),
-                  files,
-                  user,
-                  whole,
-                  scratch.path()),
-              sources,
-              wishes.fixtures());
-      user.status("library", "testing through the public interface");
+  public static Result run(LibraryContext context, LibraryOptions wishes) {
+    long startMillis = context.whole().nowMillis();
+    try {
+      Libraries all = new Libraries(context, wishes);
       String problem =
           all.attempt("the project", all::runAll).orElse("its files no longer make a library");
       all.unjudged.forEach(it -> all.notCompared(it, problem));
       return all.result;
     } finally {
-      user.finished("library");
+      context.user().finished("library");
+      DebugLog.log("the libraries took %d ms", context.whole().nowMillis() - startMillis);
     }
   }
 
@@ -118,6 +88,13 @@ public final class Libraries {
                     .formatted(subject, problem));
       }
       return Optional.of(problem);
+    } catch (RuntimeException | StackOverflowError e) {
+      // The suites of the files do not depend on this stage.
+      DebugLog.failure("the library search", e);
+      context
+          .user()
+          .note("warning: the library search of %s failed: %s [step-failed]".formatted(subject, e));
+      return Optional.of("an internal error");
     }
   }
 
@@ -155,72 +132,90 @@ public final class Libraries {
             : DEFAULT_MILLIS;
     Budget time =
         options.deterministic() ? context.whole().ofWork(millis) : context.whole().slice(millis);
-    List<ModuleSource> candidates = LibraryGroups.candidates(sources.files, sources.targets);
-    if (candidates.stream()
-        .map(it -> LibraryFile.flags(it, context))
-        .anyMatch(
-            it ->
-                it.target().isPresent()
-                    || it.toolchain().cross()
-                    || it.original().contains("-m32"))) {
-      throw LibraryProgram.failure("it is built for another processor");
+    List<ModuleSource> candidates = context.candidates();
+    if (!context.isForThisMachine(candidates)) {
+      if (isAsked()) {
+        throw LibraryProgram.failure("it is built for another processor");
+      }
+      return;
+    } else if (candidates.stream().noneMatch(context::isMeasured) && unjudged.isEmpty()) {
+      return;
     }
-    List<LibraryFile> files = LibraryFile.of(candidates, sources.measured, context);
-    ProjectTexts texts = new ProjectTexts(context.root(), context.layout().resolve(""));
-    Set<String> taken = new HashSet<>(sources.taken);
-    unjudged.forEach(it -> taken.add(it.unit()));
+    context.user().status("library", "testing through the public interface");
+    boolean hurries =
+        unjudged.isEmpty() && options.totalMillis().isPresent() && !options.deterministic();
+    List<LibraryFile> files =
+        LibraryFile.of(
+            candidates,
+            context,
+            hurries
+                ? context.whole().slice(Math.max(millis, LEAST_COMPILE_MILLIS))
+                : context.whole());
+    ProjectTexts texts = new ProjectTexts(context);
     long left = Math.max(millis / 3, time.remainingMillis());
-    LibraryGroups.of(files, sources.targets)
+    LibraryGroups.of(files, context.sources().targets())
         .forEach(
-            (target, group) -> {
-              Optional<StoredLibrary> stored =
-                  unjudged.stream()
-                      .filter(
-                          it ->
-                              group.stream()
-                                  .anyMatch(
-                                      file ->
-                                          it.header()
-                                              .sources()
-                                              .contains(file.source().file().toString())))
-                      .findFirst();
-              if (stored.isEmpty() && (slots(group) == 0 || !options.writesSuites())) {
-                return;
+            (target, group) ->
+                runOne(target, group, texts, left * slots(group) / Math.max(1, slots(files))));
+  }
+
+  private boolean isAsked() {
+    return wishes.mode() == LibraryOptions.Mode.ON || !unjudged.isEmpty();
+  }
+
+  private void runOne(String target, List<LibraryFile> group, ProjectTexts texts, long millis) {
+    List<String> names = group.stream().map(it -> it.source().file().toString()).toList();
+    Optional<StoredLibrary> stored =
+        unjudged.stream()
+            .filter(it -> !Collections.disjoint(it.header().sources(), names))
+            .findFirst();
+    if (stored.isEmpty() && (slots(group) == 0 || !context.options().writesSuites())) {
+      return;
+    }
+    stored.ifPresent(unjudged::remove);
+    String unit = stored.map(StoredLibrary::unit).orElseGet(() -> newName(target, group));
+    attempt(
+            unit,
+            () -> {
+              OpenLibrary library =
+                  context.run(
+                      it -> new OpenLibrary(unit, it, wishes.fixtures(), texts, context), group);
+              if (stored.isPresent() || isWorthSearching(library)) {
+                result.reports.add(
+                    context.run(
+                        it ->
+                            new LibraryRun(it, stored)
+                                .run(new LibrarySeeds(it, texts), millis, result.credit),
+                        library));
               }
-              stored.ifPresent(unjudged::remove);
-              String stem =
-                  (target.isEmpty()
-                          ? (group.size() == 1 ? group.getFirst().source().name() : "project")
-                          : target
-                              .replaceFirst("^lib(.+?)\\.(so|l?a)\\b.*", "$1")
-                              .replaceAll("\\W", "_"))
-                      + "_library";
-              String unit =
-                  stored
-                      .map(StoredLibrary::unit)
-                      .orElseGet(
-                          () ->
-                              IntStream.iterate(1, i -> i + 1)
-                                  .mapToObj(i -> i == 1 ? stem : stem + i)
-                                  .filter(taken::add)
-                                  .findFirst()
-                                  .orElseThrow());
-              attempt(
-                      unit,
-                      () ->
-                          result.reports.add(
-                              context.run(
-                                  own -> {
-                                    OpenLibrary library =
-                                        new OpenLibrary(unit, own, fixtures, texts, context);
-                                    return new LibraryRun(library, stored)
-                                        .run(
-                                            new LibrarySeeds(library, texts),
-                                            left * slots(own) / Math.max(1, slots(files)),
-                                            result.coverage);
-                                  },
-                                  group)))
-                  .ifPresent(problem -> stored.ifPresent(it -> notCompared(it, problem)));
-            });
+            })
+        .ifPresent(problem -> stored.ifPresent(it -> notCompared(it, problem)));
+  }
+
+  /** A single file needs a second suite only if its callers pass objects or callbacks. */
+  private boolean isWorthSearching(OpenLibrary library) {
+    return library.api.operations().stream()
+            .anyMatch(it -> it.purpose() == ApiOperation.Purpose.CALL)
+        && (context.sources().isTree()
+            || isAsked()
+            || library.api.has(ApiParameter.Role.OBJECT)
+            || library.api.has(ApiParameter.Role.CALLBACK));
+  }
+
+  private String newName(String target, List<LibraryFile> group) {
+    String plain =
+        group.size() == 1 || !context.sources().isTree()
+            ? group.getFirst().source().name()
+            : "project";
+    String stem =
+        (target.isEmpty()
+                ? plain
+                : target.replaceFirst("^lib(.+?)\\.(so|l?a)\\b.*", "$1").replaceAll("\\W", "_"))
+            + "_library";
+    return IntStream.iterate(1, i -> i + 1)
+        .mapToObj(i -> i == 1 ? stem : stem + i)
+        .filter(taken::add)
+        .findFirst()
+        .orElseThrow();
   }
 }

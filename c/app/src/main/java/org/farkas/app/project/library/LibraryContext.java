@@ -4,12 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.sources.BuildTarget;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
@@ -22,14 +28,58 @@ import org.jspecify.annotations.NullMarked;
 
 /** What all libraries of a run share. */
 @NullMarked
-record LibraryContext(
+public record LibraryContext(
+    Sources sources,
     ProjectLayout layout,
     ProjectOptions options,
     Function<Path, ModuleOptions> optionsOf,
     EditableFiles files,
     UserInterface user,
     Budget whole,
-    Path scratch) {
+    ScratchFolder folder)
+    implements AutoCloseable {
+  /**
+   * The C files of a project that may be linked, with all their flags.
+   *
+   * @param measured whether a file with an absolute path is in scope
+   * @param taken the names of the project's modules and their suites
+   * @param isTree false if the user names a single file
+   * @param engines opens a file for the solvers
+   */
+  public record Sources(
+      Supplier<List<ModuleSource>> files,
+      Function<ModuleSource, BuildTarget> targets,
+      Predicate<Path> measured,
+      Set<String> taken,
+      boolean isTree,
+      Function<ModuleSource, ClangEngine> engines) {}
+
+  @Override
+  public void close() {
+    folder.close();
+  }
+
+  Path scratch() {
+    return folder.path();
+  }
+
+  List<ModuleSource> candidates() {
+    return LibraryGroups.candidates(sources.files.get(), sources.targets);
+  }
+
+  boolean isForThisMachine(List<ModuleSource> all) {
+    return all.stream()
+        .map(it -> LibraryFile.flags(it, this))
+        .noneMatch(
+            it ->
+                it.target().isPresent()
+                    || it.toolchain().cross()
+                    || it.original().contains("-m32"));
+  }
+
+  boolean isMeasured(ModuleSource source) {
+    return sources.measured.test(root().resolve(source.file()));
+  }
 
   /** Work in the scratch folder. */
   interface Task<T, R> {
@@ -45,7 +95,7 @@ record LibraryContext(
   }
 
   Path newFolder() throws IOException {
-    return Files.createTempDirectory(scratch, "library");
+    return Files.createTempDirectory(scratch(), "library");
   }
 
   ModuleOptions of(ModuleSource source) {
@@ -72,7 +122,7 @@ record LibraryContext(
       }
       return task.run(input);
     } catch (IOException e) {
-      throw NativeBuild.scratchFailure(scratch, e);
+      throw NativeBuild.scratchFailure(scratch(), e);
     }
   }
 }

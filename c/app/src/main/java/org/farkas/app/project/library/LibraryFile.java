@@ -7,19 +7,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.base.Activity;
+import org.farkas.base.Budget;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.frontend.clang.text.LineMarkers;
 import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.engine.LibraryProgram;
 import org.farkas.replay.run.SymbolTable;
 import org.farkas.source.language.Language;
 import org.jspecify.annotations.NullMarked;
@@ -32,15 +33,19 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record LibraryFile(
-    ModuleSource source, ClangFlags flags, Set<Path> headers, LibraryObject compiled) {
+    ModuleSource source,
+    ClangFlags flags,
+    Set<Path> headers,
+    Optional<MeasuredSource> measured,
+    LibraryObject compiled) {
 
   /** Compiles each file once. */
-  static List<LibraryFile> of(
-      List<ModuleSource> sources, Predicate<Path> measured, LibraryContext context) {
+  static List<LibraryFile> of(List<ModuleSource> sources, LibraryContext context, Budget time) {
     List<Optional<MeasuredSource>> read =
         context.map(
             sources,
             it -> {
+              requireTime(time);
               try (var _ = Activity.READING.start()) {
                 return MeasuredSource.read(
                     new MeasuredSource.Request(
@@ -48,8 +53,8 @@ record LibraryFile(
                         Language.C,
                         absoluteFlags(it, context),
                         context.of(it).general().criterion().onRequest(),
-                        measured,
-                        false),
+                        context.sources().measured(),
+                        context.options().writesSuites()),
                     context.newFolder());
               }
             });
@@ -61,17 +66,26 @@ record LibraryFile(
     }
     return context.map(
         IntStream.range(0, sources.size()).boxed().toList(),
-        i ->
-            read.get(i).isEmpty()
-                ? unmarked(sources.get(i), context)
-                : new LibraryFile(
-                    sources.get(i),
-                    flags(sources.get(i), context),
-                    headersIn(read.get(i).orElseThrow().text()),
-                    LibraryObject.of(
-                        read.get(i).orElseThrow(),
-                        marks.get(i).orElseThrow(),
-                        context.newFolder())));
+        i -> {
+          requireTime(time);
+          if (read.get(i).isEmpty()) {
+            return unmarked(sources.get(i), context);
+          }
+          MeasuredSource text = read.get(i).orElseThrow();
+          return new LibraryFile(
+              sources.get(i),
+              flags(sources.get(i), context),
+              headersIn(text.text()),
+              read.get(i),
+              LibraryObject.of(text, marks.get(i).orElseThrow(), context.newFolder()));
+        });
+  }
+
+  private static void requireTime(Budget time) {
+    if (time.over()) {
+      throw LibraryProgram.failure(
+          "compiling it takes too much of --total-budget; give it more, with --library on");
+    }
   }
 
   static LibraryFile unmarked(ModuleSource source, LibraryContext context) throws IOException {
@@ -80,6 +94,7 @@ record LibraryFile(
         source,
         flags,
         Set.of(),
+        Optional.empty(),
         LibraryObject.of(
             context.root().resolve(source.file()), flags.original(), context.newFolder()));
   }

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.app.committed.Ownership;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
 final class LibraryRecord {
   private final OpenLibrary library;
   private final SuiteRecord before;
-  private final SortedMap<String, SuiteRecord.Section> sections = new TreeMap<>();
+  private final NavigableMap<String, SuiteRecord.Section> sections = new TreeMap<>();
 
   LibraryRecord(OpenLibrary library, SuiteRecord before) {
     this.library = library;
@@ -41,7 +41,15 @@ final class LibraryRecord {
       copy.entries().addAll(each.entries());
       each.all(SuiteRecord.Fact.DELETED).forEach(it -> copy.add(SuiteRecord.Fact.DELETED, it));
     }
-    library.exposed.functions().forEach(it -> section(it.spelling()));
+    library.exposed.functions().stream()
+        .filter(
+            it ->
+                library.files.stream()
+                    .noneMatch(
+                        file ->
+                            file.symbols().defined().contains(it.name())
+                                && !library.context.isMeasured(file.source())))
+        .forEach(it -> section(it.spelling()));
     library
         .marks()
         .map(LibraryObject.Marked::model)

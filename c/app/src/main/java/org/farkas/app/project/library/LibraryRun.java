@@ -6,27 +6,35 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.committed.Ownership;
 import org.farkas.app.committed.SuiteRecord;
 import org.farkas.app.committed.text.SuiteMerge;
 import org.farkas.app.committed.text.SuiteText;
 import org.farkas.app.project.kept.Draft;
+import org.farkas.app.project.module.LibraryCredit;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.requirements.TestLink;
 import org.farkas.app.run.StoredLibrary;
+import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFile;
@@ -38,6 +46,7 @@ import org.farkas.library.text.TestTitles;
 import org.farkas.replay.trial.SuiteBuild;
 import org.farkas.report.LibraryReport;
 import org.farkas.report.ModuleReport;
+import org.farkas.testcase.scenario.Scenario;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;
 
@@ -51,8 +60,13 @@ final class LibraryRun {
   private final Ownership team;
   private final LibraryTrial trial;
   private final List<ModuleReport.Change> changes = new ArrayList<>();
+  private final List<Scenario> faults = new ArrayList<>();
+
+  /** The tests of this run, by their names. */
+  private final Map<String, LibraryTest> added = new HashMap<>();
+
   private Draft suite;
-  private SortedMap<String, BitSet> slots = new TreeMap<>();
+  private NavigableMap<String, BitSet> slots = new TreeMap<>();
   private String blockingType = "";
 
   LibraryRun(OpenLibrary library, Optional<StoredLibrary> stored) {
@@ -75,7 +89,8 @@ final class LibraryRun {
   }
 
   /** Credits the passing tests of the suite as it stands afterwards. */
-  LibraryReport run(LibrarySeeds seeds, long millis, Measurement into) throws IOException {
+  LibraryReport run(LibrarySeeds seeds, long millis, LibraryCredit credit) throws IOException {
+    Measurement into = credit.coverage();
     Set<String> dropped = judge();
     if (changes.isEmpty() && context.options().writesSuites()) {
       record.remove(team.deleted(), true);
@@ -85,17 +100,11 @@ final class LibraryRun {
       dropped.forEach(it -> record.functionOf(it).ifPresent(changed::add));
       if (!changed.isEmpty()) {
         BitSet wanted = seeds.slotsOf(it -> changed.contains(it) || !dropped.isEmpty());
-        slots.values().forEach(wanted::andNot);
-        Path engine = library.engine();
-        add(
-            LibrarySearch.run(
-                engine,
-                library.api,
-                seeds.request(
-                    wanted,
-                    it -> changed.contains(it) && context.options().existing().isEmpty(),
-                    record.scenarios(),
-                    millis)));
+        search(
+            seeds,
+            wanted,
+            it -> changed.contains(it) && context.options().existing().isEmpty(),
+            millis);
       }
       write();
     } else {
@@ -106,6 +115,11 @@ final class LibraryRun {
           .keySet()
           .forEach(it -> context.files().adopt(ProjectLayout.TESTS + "/" + it));
     }
+    context.map(
+        List.<LibraryContext.Task<LibraryCredit, Boolean>>of(
+            it -> it.findings().addAll(new LibraryFaults(library).confirm(faults)),
+            it -> new ReachedStates(library, trial.plainObjects).record(added, slots, it.calls())),
+        task -> optional(task, credit));
     slots.keySet().forEach(into::pass);
     into.alwaysName(
         _ ->
@@ -132,6 +146,66 @@ final class LibraryRun {
         List.copyOf(slots.keySet()),
         changes,
         blockingType);
+  }
+
+  /** A step whose failure must not cost the suite its credit. */
+  private <T> boolean optional(LibraryContext.Task<T, Boolean> step, T input) {
+    try {
+      return context.run(step, input);
+    } catch (DiagnosticException e) {
+      DebugLog.failure("a step after the library search", e);
+      return false;
+    }
+  }
+
+  private BitSet open(BitSet some) {
+    slots.values().forEach(some::andNot);
+    return some;
+  }
+
+  /**
+   * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
+   */
+  private void search(LibrarySeeds seeds, BitSet wanted, Predicate<String> needsTest, long millis)
+      throws IOException {
+    Budget time =
+        context.options().deterministic()
+            ? context.whole().ofWork(millis)
+            : context.whole().slice(millis);
+    Path engine = library.engine();
+    LibrarySearch.Result found =
+        LibrarySearch.run(
+            engine,
+            library.api,
+            seeds.request(open(wanted), needsTest, record.scenarios(), millis));
+    add(found);
+    Set<String> builders = found.builders();
+    ToIntFunction<String> openSlots = name -> open(seeds.slotsOf(name::equals)).cardinality();
+    List<Scenario> solved =
+        new ConstructorSolver(library)
+            .solve(
+                name ->
+                    needsTest.test(name)
+                        && (!builders.contains(name)
+                            || 4 * openSlots.applyAsInt(name)
+                                > seeds.slotsOf(name::equals).cardinality()),
+                time.slice(open(wanted).isEmpty() ? 0 : time.remainingMillis() / 3));
+    if (!solved.isEmpty()) {
+      Set<String> tested =
+          added.values().stream().map(LibraryTest::function).collect(Collectors.toSet());
+      found =
+          LibrarySearch.run(
+              engine,
+              library.api,
+              seeds.request(
+                  wanted,
+                  needsTest.and(it -> !tested.contains(it)),
+                  Stream.concat(
+                      solved.stream(), added.values().stream().map(LibraryTest::scenario)),
+                  time.remainingMillis()));
+      add(found);
+    }
+    blockingType = library.api.mostNeeded(found.unmade(), openSlots).orElse("");
   }
 
   /** Returns the failing tests that the user lets it drop. */
@@ -197,22 +271,23 @@ final class LibraryRun {
       String title = TestTitles.of(each, it -> taken.contains("test_" + it));
       if (taken.add("test_" + title) && record.add("test_" + title, each)) {
         tests.put(title, each);
+        added.put("test_" + title, each);
       }
     }
-    blockingType = library.api.mostNeeded(found.unmade()).orElse("");
+    faults.addAll(found.faults());
     if (tests.isEmpty()) {
       return;
     }
     Draft printed = library.print(tests);
     Set<String> lost = new HashSet<>(printed.text().tests());
     Draft merged =
-        stored.isEmpty()
+        suite.text().texts().isEmpty()
             ? printed
             : suite.merged(
                 printed,
                 new SuiteMerge.Request(
                     Set.copyOf(lost), Set.of(), Map.of(), team.code(), SuiteMerge.Support.UPDATE));
-    SortedMap<String, BitSet> passed = trial.run(merged).slots();
+    NavigableMap<String, BitSet> passed = trial.run(merged).slots();
     if (passed.keySet().containsAll(slots.keySet())) {
       lost.removeAll(passed.keySet());
       suite = merged.with(merged.text().without(lost));

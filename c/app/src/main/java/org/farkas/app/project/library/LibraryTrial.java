@@ -4,8 +4,8 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,14 +36,16 @@ import org.jspecify.annotations.NullMarked;
 final class LibraryTrial {
   private static final int MAX_ROUNDS = 6;
   private static final Pattern SLOTS = Pattern.compile("@farkas(?: \\d{1,7}){2,}+");
-  private static final String CHECKED_HEAP =
+  static final String CHECKED_HEAP =
       Externals.aliases(
           Stream.of("malloc", "calloc", "realloc", "free", "aligned_alloc", "posix_memalign")
               .collect(Collectors.toMap(it -> it, "farkas_heap_"::concat)));
 
   private final OpenLibrary library;
   private final LibraryContext context;
-  private final List<String> plainObjects;
+
+  /** In the order of the files. */
+  final List<String> plainObjects;
 
   /**
    * What became of the tests, by their names.
@@ -51,7 +53,9 @@ final class LibraryTrial {
    * @param slots of those that have passed in both runs
    */
   record Result(
-      Map<String, String> failed, Map<String, String> notBuilt, SortedMap<String, BitSet> slots) {
+      Map<String, String> failed,
+      Map<String, String> notBuilt,
+      NavigableMap<String, BitSet> slots) {
     static Result empty() {
       return new Result(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
@@ -126,10 +130,10 @@ final class LibraryTrial {
                       .build()
                       .withObjects(
                           instrumented
-                              ? library.program.meter(left.words().contains(Externals.UNEXPECTED))
+                              ? library.program.meter(left.words()::contains)
                               : plainObjects,
                           instrumented),
-                  List.of())
+                  suite.others())
               .run(context.layout(), context.whole(), line -> take(line, slots));
       BuildErrors.in(text, outcome.output())
           .forEach(

@@ -2,6 +2,7 @@ package org.farkas.app.project.library;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,7 +59,8 @@ final class OpenLibrary {
 
   private final List<FunctionInfo> fixtures = new ArrayList<>();
   private final List<FunctionInfo> missing = new ArrayList<>();
-  private final Map<String, String> replacements = new TreeMap<>();
+  final Map<String, String> replacements = new TreeMap<>();
+  private final StringBuilder variables = new StringBuilder();
   private final Optional<TestFramework> framework;
 
   /**
@@ -121,7 +123,7 @@ final class OpenLibrary {
                             .formatted(fixture.file(), fixture.function()))));
   }
 
-  /** A function that the project declares gets a stub. Variables are left to the linker. */
+  /** A function that the project declares gets a stub, and such a variable is zero. */
   private void findExternals() throws IOException {
     Set<String> known =
         files.stream()
@@ -149,7 +151,15 @@ final class OpenLibrary {
                         && Externals.replacement(it.name()).equals(Externals.UNEXPECTED)
                         && PlainTypes.of(it.type(), false).isPresent())
             .forEach(missing::add);
-        symbols.stream().filter(declared.variables()::contains).forEach(replacements::remove);
+        for (String name : symbols.stream().filter(declared.variables()::containsKey).toList()) {
+          replacements.remove(name);
+          long bytes = declared.variables().getOrDefault(name, 0L);
+          if (bytes > 0) {
+            variables.append(
+                "char stub_%1$s[%2$d] __asm__(\"%1$s\") __attribute__((aligned(16)));\n"
+                    .formatted(name, bytes));
+          }
+        }
       }
     }
     missing.forEach(it -> replacements.remove(it.name()));
@@ -163,6 +173,7 @@ final class OpenLibrary {
         .allMatch(
             it ->
                 it.precondition().isEmpty()
+                    && it.strategy().name().equals(options.strategy().name())
                     && it.shapes().equals(ShapeOptions.DEFAULT)
                     && it.source().entries().preparations().optionsOf(function.name()).stream()
                         .allMatch(each -> each.setup().isEmpty()));
@@ -176,6 +187,7 @@ final class OpenLibrary {
                 .toList(),
             fixtures,
             missing,
+            replacements.values(),
             exposed.declared(),
             examples,
             redirects));
@@ -184,7 +196,7 @@ final class OpenLibrary {
   private SupportText support(UnaryOperator<Path> spelling) {
     return new SupportText(
         api,
-        exposed.preamble(spelling, fixtures),
+        exposed.preamble(spelling, fixtures) + variables,
         !replacements.keySet().stream().allMatch(Externals::isAllocator));
   }
 
@@ -229,10 +241,13 @@ final class OpenLibrary {
         .toList();
   }
 
-  /** Prints tests, which are given by their names without {@code test_}. */
-  Draft print(SequencedMap<String, LibraryTest> tests) {
+  private boolean hasEqualFlags() {
+    return files.stream().map(this::suiteFlags).distinct().count() == 1;
+  }
+
+  private LinkedSuite suite(SequencedMap<String, LibraryTest> tests) {
     List<String> first = suiteFlags(files.getFirst());
-    boolean alike = files.stream().map(this::suiteFlags).allMatch(first::equals);
+    boolean alike = hasEqualFlags();
     List<OtherFile> others = new ArrayList<>();
     for (LibraryFile file : files) {
       List<String> flags = new ArrayList<>(alike ? List.of() : suiteFlags(file));
@@ -252,15 +267,68 @@ final class OpenLibrary {
                     "/* Without %s, the library would call the real system. */\nextern int farkas_needs_stub_header;\nint *farkas_stub_header = &farkas_needs_stub_header;\n\n"
                         .formatted(Draft.name(it)))
             .orElse("");
-    LinkedSuite suite =
-        new LinkedSuite(
-            unit,
-            framework,
-            support.preamble(),
-            guard + support.forSuite(List.copyOf(tests.values())),
-            support.resets(),
-            others,
-            first);
+    return new LinkedSuite(
+        unit,
+        framework,
+        support.preamble(),
+        guard + support.forSuite(List.copyOf(tests.values())),
+        support.resets(),
+        others,
+        first);
+  }
+
+  /** A program that makes the calls of some tests without any check, with one byte in each char. */
+  String printCalls(SequencedMap<String, LibraryTest> tests) {
+    return asBytes(
+        suite(tests)
+            .findings(
+                tests.entrySet().stream()
+                    .map(
+                        it ->
+                            new LinkedSuite.Body(
+                                it.getKey(),
+                                TestStatements.of(
+                                    api, LibraryTest.unchecked(it.getValue().scenario()), false),
+                                true))
+                    .toList()));
+  }
+
+  /** Builds such a program with some form of the library. */
+  Path build(String calls, List<String> objects) throws IOException {
+    return program.link(
+        LibraryObject.plain(calls, flagsOfCalls(), context.newFolder()), objects, toolchain);
+  }
+
+  /** The same with sanitizers, which also guard the arguments. */
+  Path buildChecked(String calls) throws IOException {
+    Path file =
+        Files.writeString(
+            context.newFolder().resolve("calls.c"), calls, StandardCharsets.ISO_8859_1);
+    return program.link(
+        LibraryObject.compile(file, flagsOfCalls(), file.resolveSibling("calls.o")).object(),
+        program.meter(_ -> true),
+        toolchain);
+  }
+
+  private List<String> flagsOfCalls() {
+    return Stream.concat(
+            files.getFirst().flags().original().stream(),
+            Stream.of("-iquote", context.tests().toString(), "-DFARKAS_SECONDS=2"))
+        .toList();
+  }
+
+  /** Whether no function or variable of the project is a stub. */
+  boolean hasAllItsCode() {
+    return missing.isEmpty() && variables.isEmpty();
+  }
+
+  private static String asBytes(String text) {
+    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Prints tests, which are given by their names without {@code test_}. */
+  Draft print(SequencedMap<String, LibraryTest> tests) {
+    LinkedSuite suite = suite(tests);
     boolean checksLeaks =
         redirects
             && (replacements.keySet().stream().anyMatch(Externals::isAllocator)
@@ -275,9 +343,7 @@ final class OpenLibrary {
                             TestStatements.of(api, it.getValue(), checksLeaks),
                             it.getValue().keepsState()))
                 .toList());
-    texts.replaceAll(
-        (_, text) ->
-            new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    texts.replaceAll((_, text) -> asBytes(text));
     SuiteBuild build =
         SuiteBuild.of(
                 suite.request(),
@@ -288,7 +354,7 @@ final class OpenLibrary {
             .with(toolchain);
     return new Draft(
         new SuiteText(texts),
-        alike
+        hasEqualFlags()
             ? build
             : build.withParts(
                 build.parts().stream()

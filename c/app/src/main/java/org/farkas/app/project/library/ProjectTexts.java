@@ -41,8 +41,12 @@ final class ProjectTexts {
   private final Path root;
   private final List<Path> files = new ArrayList<>();
 
-  ProjectTexts(Path root, Path out) {
-    this.root = root;
+  ProjectTexts(LibraryContext context) {
+    this.root = context.root();
+    Path out = context.layout().resolve("");
+    if (!context.sources().isTree()) {
+      return;
+    }
     ProjectFiles.walk(
         root,
         it ->

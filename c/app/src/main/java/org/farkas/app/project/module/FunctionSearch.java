@@ -14,7 +14,6 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.project.function.FunctionSteps;
 import org.farkas.app.project.function.Stage;
-import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
 import org.farkas.base.Budget;
@@ -411,31 +410,8 @@ final class FunctionSearch implements SearchPasses.Unit {
     return !result.equals(before);
   }
 
-  /** The targets that a {@link SequencePass} would search for. */
-  List<Target> wantedSequences() {
-    return isDue(Stage.SEQUENCES) && takesLatePasses()
-        ? PreparedUnits.searched(name, module.engine.source(), options.shapes()).stream()
-            .filter(each -> each.entry().automatic())
-            .flatMap(entry -> SequencePass.targets(entry, result, scope, wantedTargets()).stream())
-            .toList()
-        : List.of();
-  }
-
   private boolean takesLatePasses() {
     return status == ExitStatus.DECIDED && options.strategy().name().equals(Strategies.DEFAULT);
-  }
-
-  /** Searches call sequences alone. Open targets keep their reasons. */
-  void searchSequences(Budget budget) {
-    module.status(time, name + ", call sequences");
-    guarded(
-        () ->
-            pass(
-                scope.only(wantedSequences()),
-                Strategies.SEQUENCES,
-                budget,
-                1,
-                PassMerge.Kind.EXTRA));
   }
 
   /** The targets that an {@link AnyStatePass} would try to prove. */
@@ -491,12 +467,9 @@ final class FunctionSearch implements SearchPasses.Unit {
     UnitEngine.Task task =
         task(ledger, options.with(strategy), budget, workers)
             .then(UnitEngine.Simplification.later(budget));
-    task =
-        strategy.equals(Strategies.SEQUENCES)
-            ? task.with(before.asStrategyResult().inputs().toList())
-            : task.with(UnitTask.KnownInputs.after(before.tests(), module.corpus));
+    task = task.with(UnitTask.KnownInputs.after(before.tests(), module.corpus));
     List<RecordedCall> calls =
-        module.options.recorded().of(module.engine.source().function(name).orElseThrow());
+        module.options.callsOf(module.engine.source().function(name).orElseThrow());
     if (!calls.isEmpty() && kind != PassMerge.Kind.EXTRA) {
       task = task.withExamples(new RecordedInputs(name, calls));
     }

@@ -12,6 +12,7 @@ import org.farkas.criteria.Scope;
 import org.farkas.job.existing.Measurement;
 import org.farkas.model.DecisionModel;
 import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.recorded.RecordedCall;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
@@ -35,11 +36,11 @@ public record ModuleOptions(
     List<String> formerSettings,
     Map<String, Boolean> fixedBudgets,
     Optional<Measurement> existing,
-    Optional<Measurement> library,
+    Optional<LibraryCredit> library,
     RecordedCalls recorded) {
 
   public ModuleOptions withExisting(
-      Optional<Measurement> measurement, Optional<Measurement> ofLibrary, RecordedCalls calls) {
+      Optional<Measurement> measurement, Optional<LibraryCredit> ofLibrary, RecordedCalls calls) {
     return new ModuleOptions(
         general, sections, settings, formerSettings, fixedBudgets, measurement, ofLibrary, calls);
   }
@@ -120,6 +121,7 @@ public record ModuleOptions(
                 Stream.concat(
                         existing.stream().flatMap(it -> it.of(model).tests().stream()),
                         library.stream()
+                            .map(LibraryCredit::coverage)
                             .flatMap(it -> it.of(model).tests().stream())
                             .map(
                                 it ->
@@ -129,5 +131,12 @@ public record ModuleOptions(
                                         ExistingCoverage.Origin.LIBRARY)))
                     .toList()))
         .filter(_ -> hasOtherTests());
+  }
+
+  /** The recorded calls of a function, by any of those tests. */
+  List<RecordedCall> callsOf(FunctionInfo function) {
+    return Stream.concat(Stream.of(recorded), library.map(LibraryCredit::calls).stream())
+        .flatMap(it -> it.of(function).stream())
+        .toList();
   }
 }

@@ -57,7 +57,7 @@ final class ModuleReports {
               Totals.of(items.getOrDefault(name, List.of())),
               reused.test(name)));
     }
-    List<ModuleReport.RankedFinding> findings = new ArrayList<>();
+    List<ModuleReport.RankedFinding> findings = new ArrayList<>(module.libraryFindings());
     for (int i = 0; i < outcome.result().findings().size(); i++) {
       Finding each = outcome.result().findings().get(i);
       findings.add(

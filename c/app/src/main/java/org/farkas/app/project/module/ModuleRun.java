@@ -52,11 +52,10 @@ public final class ModuleRun {
   private static final int FIRST_TESTS = 40;
 
   /** The parts of the time for polishing. */
-  private static final double SEQUENCES_PART = 0.28;
+  private static final double PROOFS_PART = 0.1;
 
-  private static final double PROOFS_PART = 0.07;
-  private static final double SHRINKING_PART = 0.33;
-  private static final double STRENGTHENING_PART = 0.32;
+  private static final double SHRINKING_PART = 0.4;
+  private static final double STRENGTHENING_PART = 0.5;
 
   private final OpenModule module;
   private final ProjectOptions options;
@@ -182,7 +181,7 @@ public final class ModuleRun {
     switch (stage) {
       case RESTORE -> restore(all);
       case SEARCH -> search(all);
-      case SEQUENCES -> SequencePass.run(all, time, SEQUENCES_PART);
+      case SEQUENCES -> {}
       case PROOFS -> AnyStatePass.run(all, time, PROOFS_PART);
       case SHRINKING -> shrink(due(stage));
       case RANKING ->
@@ -411,7 +410,8 @@ public final class ModuleRun {
         update.isEmpty(),
         files,
         outcome.build().stream().toList(),
-        module.layout.portableJson(ResultJson.write(suite.report())),
+        module.layout.portableJson(
+            ResultJson.write(suite.report().withFindings(module.libraryFindings()))),
         module.layout.portableJson(RecordJson.write(outline())),
         complete && status == ExitStatus.DECIDED && changes.isEmpty(),
         status);

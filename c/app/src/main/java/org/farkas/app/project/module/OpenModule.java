@@ -2,12 +2,15 @@ package org.farkas.app.project.module;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.StoredPaths;
@@ -27,11 +30,13 @@ import org.farkas.criteria.Target;
 import org.farkas.job.UserInterface;
 import org.farkas.job.queue.QueuedFile;
 import org.farkas.model.Mutant;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.TargetKeys;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Corpus;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.language.Language.Trait;
 import org.farkas.testcase.InputVector;
@@ -86,6 +91,7 @@ public final class OpenModule implements ModuleCode {
   private Optional<ExistingCoverage> existing;
   private @Nullable KeptSuite suite;
   private final TargetKeys keys;
+  private final Set<String> direct;
   private @Nullable StoredRoles roles;
   private @Nullable String programHash;
 
@@ -120,12 +126,52 @@ public final class OpenModule implements ModuleCode {
 
     this.existing = options.otherTests(engine.source());
     this.helpers = StaticHelpers.of(engine.program());
+    this.direct = followsLibrary() ? testedDirectly() : Set.of();
     this.coverage =
         new ModuleCoverage(
             ledger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
     this.keys = new TargetKeys(engine.source());
     Path root = layout.resolve(ProjectLayout.function(name, "f")).relativize(layout.root());
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
+  }
+
+  private boolean followsLibrary() {
+    return options.library().isPresent() && options.existing().isEmpty();
+  }
+
+  /**
+   * The functions that get direct tests even if library tests cover them: those of numbers, whose
+   * limits and faults a solver finds best, and the smallest one, so that each file has its suite.
+   */
+  private Set<String> testedDirectly() {
+    Map<String, Long> sizes =
+        targets().targets().stream()
+            .collect(Collectors.groupingBy(Target::function, Collectors.counting()));
+    List<String> all = functions.stream().filter(sizes::containsKey).toList();
+    return Stream.concat(
+            all.stream().filter(it -> !helpers.isHelper(it) && takesNumbers(it)),
+            all.stream()
+                .min(
+                    Comparator.comparing(helpers::isHelper)
+                        .thenComparing(it -> sizes.getOrDefault(it, 0L)))
+                .stream())
+        .collect(Collectors.toSet());
+  }
+
+  private boolean takesNumbers(String function) {
+    List<CType> types = engine.source().function(function).orElseThrow().type().parameters();
+    return !types.isEmpty() && types.stream().allMatch(CType::isNumber);
+  }
+
+  /** The faults that library tests reach in the files of its functions. */
+  List<ModuleReport.RankedFinding> libraryFindings() {
+    return options.library().stream()
+        .flatMap(it -> it.findings().stream())
+        .filter(
+            it ->
+                it.where().file().equals(source.file().toString())
+                    || header().headers().contains(it.where().file()))
+        .toList();
   }
 
   /** Takes the reviewed suite, before any search is made. */
@@ -272,6 +318,7 @@ public final class OpenModule implements ModuleCode {
   /** Whether a function has targets that existing tests leave, or results of an earlier run. */
   boolean hasWork(String function) {
     return existing.isEmpty()
+        || followsLibrary()
         || !ledger(scopeOf(function)).targets().isEmpty()
         || hasStoredResult(function)
         || suite().hasTestsOf(function);
@@ -307,7 +354,7 @@ public final class OpenModule implements ModuleCode {
   /** The targets of some functions, without those that existing tests cover. */
   Ledger ledger(Set<String> scope) {
     Ledger all = Ledger.of(engine.source(), options.general().criterion(), scope);
-    return existing.map(all::without).orElse(all);
+    return existing.map(it -> all.without(it, direct)).orElse(all);
   }
 
   @Override

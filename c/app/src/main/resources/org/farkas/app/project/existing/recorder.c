@@ -106,6 +106,7 @@ static void collect_flags(struct __farkas_unit *unit) {
   }
 }
 
+#ifndef IN_SANDBOX
 static void write_record(struct record *record) {
   unsigned long limit[2];
   /* Beyond a limit on the size of files, a write would kill the process. */
@@ -134,6 +135,7 @@ static void write_maps(void) {
   write_record(&maps.record);
   written++; /* also after a failure */
 }
+#endif
 
 static void keep_if_new(struct frame *frame) {
   struct __farkas_function *function = &frame->unit->functions[frame->record.function];

@@ -59,6 +59,11 @@ public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
     }
   }
 
+  /** Unpacks {@code llvm-symbolizer}. */
+  public Path symbolizer() throws IOException {
+    return executable(resource("llvm-symbolizer"));
+  }
+
   private static synchronized void prepareCacheOnce() {
     if (tools == null) {
       prepareCache();

@@ -15,6 +15,7 @@ import org.farkas.app.diff.DiffJob;
 import org.farkas.app.diff.runs.Example;
 import org.farkas.app.project.ProjectModules.Open;
 import org.farkas.app.project.build.Makefile;
+import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.DebugLog;
@@ -84,6 +85,15 @@ final class DifferenceTests {
         .filter(it -> !it.predicted())
         .forEach(it -> confirmed.putIfAbsent(it.id(), it.difference()));
     return confirmed;
+  }
+
+  /** Writes a suite that is confirmed already, and returns its file. */
+  String add(Draft suite) {
+    suite.text().texts().forEach((name, text) -> store(Draft.file(name, text)));
+    suite.others().forEach(this::store);
+    builds.add(suite.build());
+    job.store(FOLDER + Makefile.FILE_NAME, Makefile.of(builds, true));
+    return FOLDER + suite.build().parts().getFirst().source();
   }
 
   private Path in(boolean old, Path path) {

@@ -68,7 +68,8 @@ public final class ProjectDiff {
       DiffJob job,
       CProject.Selection selection,
       Function<Path, ProjectOptions> options,
-      Function<Path, ModuleOptions> modules) {
+      Function<Path, ModuleOptions> modules,
+      boolean withLibrary) {
     Path out = job.out.path().resolve(DiffJob.EVIDENCE);
     OldBuild build = new OldBuild(job, selection);
     try (Background<CProject> old =
@@ -85,7 +86,7 @@ public final class ProjectDiff {
             new CProject(build.current(), options.apply(out), modules, job.user, job.whole);
         CProject earlier = old.result()) {
       new ProjectDiff(job, earlier, current)
-          .compare(selection.includes().isEmpty() && !selection.isOneFile());
+          .compare(selection.includes().isEmpty() && !selection.isOneFile(), withLibrary);
     }
   }
 
@@ -120,7 +121,7 @@ public final class ProjectDiff {
     }
   }
 
-  private void compare(boolean wholeProject) {
+  private void compare(boolean wholeProject, boolean withLibrary) {
     long start = job.whole.nowMillis();
     exported(before, after, it -> job.add(Compared.removed(it)));
     exported(after, before, job::added);
@@ -150,6 +151,9 @@ public final class ProjectDiff {
       if (each.callsChangedCode()) {
         job.attempt(job.root.relativize(each.file).toString(), () -> each.run(rest));
       }
+    }
+    if (withLibrary) {
+      job.attempt("the library", new LibraryDiff(this)::run);
     }
     if (!job.whole.cancelled()) {
       List<Path> touched =

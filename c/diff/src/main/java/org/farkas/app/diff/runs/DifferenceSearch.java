@@ -138,9 +138,7 @@ public final class DifferenceSearch implements AutoCloseable {
     if (!hasFound()) {
       cover(Strategies.review(Strategies.named(Strategies.DEFAULT), true), whole.slice(millis / 6));
     }
-    if (!hasFound() && after.hidesData()) {
-      cover(Strategies.SEQUENCES, budget.slice(millis / 4));
-    }
+
     // The searches for coverage may overrun their time.
     Budget rest = whole.slice(Math.max(millis / 3, budget.remainingMillis()));
     for (int idle = 0; idle < BATCH && !rest.exhausted() && !hasFound(); ) {

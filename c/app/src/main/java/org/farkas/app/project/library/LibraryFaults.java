@@ -1,0 +1,180 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.DebugLog;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.SourceSpan;
+import org.farkas.base.json.RecordJson;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.job.output.EditableFiles;
+import org.farkas.job.output.OutputFile;
+import org.farkas.library.api.ApiOperation;
+import org.farkas.library.api.ApiOperation.Purpose;
+import org.farkas.library.api.ApiParameter;
+import org.farkas.library.engine.FaultRun;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.replay.store.CompactScenario;
+import org.farkas.report.ModuleReport.Rank;
+import org.farkas.report.ModuleReport.RankedFinding;
+import org.farkas.report.ReportBuilder;
+import org.farkas.testcase.scenario.Scenario;
+import org.farkas.testcase.scenario.ScenarioValue;
+import org.jspecify.annotations.NullMarked;
+
+/** Confirms faults by running their printed calls, ranks them, and keeps them for later runs. */
+@NullMarked
+record LibraryFaults(OpenLibrary library) {
+  private static final double EXTREME = 1 << 16;
+
+  /** Such a file has other code for a build with sanitizers, which would not show the fault. */
+  private static final Pattern KNOWS_SANITIZERS =
+      Pattern.compile("__SANITIZE_ADDRESS__|address_sanitizer");
+
+  private String path(String ending) {
+    return ProjectLayout.TESTS + "/findings_" + library.unit + ending;
+  }
+
+  /** The findings among some new faults and those of earlier runs, one for each line. */
+  List<RankedFinding> confirm(List<Scenario> fresh) throws IOException {
+    LibraryContext context = library.context;
+    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    Stream.concat(
+            RecordJson.tree(context.layout().resolve(path(".json")))
+                .valueStream()
+                .flatMap(it -> CompactScenario.read(it, "").stream()),
+            fresh.stream())
+        .filter(it -> !it.operations().isEmpty() && it.operations().stream().allMatch(this::fits))
+        .map(LibraryTest::unchecked)
+        .forEach(
+            it ->
+                tests.put(
+                    it.function().replace(' ', '_') + "_" + it.scenario().id().substring(0, 6),
+                    it));
+    if (tests.isEmpty()) {
+      return List.of();
+    }
+    String text = library.printCalls(tests);
+    Map<String, FaultRun> runs =
+        FaultRun.of(library.buildChecked(LibraryTrial.CHECKED_HEAP + text));
+    Map<SourceSpan, RankedFinding> best = new TreeMap<>();
+    tests.forEach(
+        (name, test) ->
+            Optional.ofNullable(runs.get("finding_" + name))
+                .flatMap(it -> finding("finding_" + name, test, it))
+                .ifPresent(
+                    it ->
+                        best.merge(
+                            it.where(),
+                            it,
+                            BinaryOperator.minBy(Comparator.comparing(RankedFinding::rank)))));
+    tests
+        .keySet()
+        .removeIf(
+            name -> best.values().stream().noneMatch(it -> it.test().endsWith(" finding_" + name)));
+    best.values().forEach(it -> DebugLog.log("library fault: %s", it));
+    store(tests);
+    return List.copyOf(best.values());
+  }
+
+  private boolean fits(Scenario.Operation step) {
+    return library
+        .api
+        .operation(step.name())
+        .filter(
+            it ->
+                it.parameters().stream()
+                    .map(ApiParameter::name)
+                    .collect(Collectors.toSet())
+                    .equals(step.arguments().keySet()))
+        .isPresent();
+  }
+
+  private void store(SequencedMap<String, LibraryTest> tests) {
+    EditableFiles files = library.context.files();
+    if (tests.isEmpty()) {
+      Stream.of(".c", ".json").map(this::path).forEach(files::discard);
+      return;
+    }
+    files.replace(
+        new OutputFile(
+            path(".c"), library.printCalls(tests).getBytes(StandardCharsets.ISO_8859_1), false));
+    files.replace(
+        OutputFile.text(
+            path(".json"),
+            tests.values().stream()
+                .map(it -> CompactScenario.write(it.scenario(), "").toString())
+                .collect(Collectors.joining(",\n", "[", "]\n")),
+            false));
+  }
+
+  private Optional<RankedFinding> finding(String name, LibraryTest test, FaultRun run) {
+    return run.frames().stream()
+        .filter(it -> Path.of(it.file()).startsWith(library.context.root()))
+        .findFirst()
+        .filter(
+            it ->
+                !KNOWS_SANITIZERS
+                    .matcher(ProjectFiles.text(Path.of(it.file()), StandardCharsets.ISO_8859_1))
+                    .find())
+        .map(
+            it ->
+                new RankedFinding(
+                    run.kind().label(),
+                    library.context.layout().portable(it),
+                    "in a call of %s; see %s".formatted(test.function(), path(".c")),
+                    rank(test.scenario().operations(), run.kind()),
+                    test.function(),
+                    ReportBuilder.LIBRARY + name));
+  }
+
+  /** The calls are shrunk, so the fault needs whatever is unusual in them. */
+  private Rank rank(List<Scenario.Operation> steps, UndefinedKind kind) {
+    List<ScenarioValue> values =
+        steps.stream().flatMap(it -> it.arguments().values().stream()).toList();
+    DoubleSummaryStatistics numbers =
+        values.stream()
+            .mapToDouble(
+                it ->
+                    it instanceof ScenarioValue.Scalar(String text)
+                            && text.matches("-?\\d[\\d.E-]*")
+                        ? Double.parseDouble(text)
+                        : 1)
+            .summaryStatistics();
+    List<Purpose> purposes =
+        steps.stream()
+            .flatMap(it -> library.api.operation(it.name()).stream())
+            .map(ApiOperation::purpose)
+            .toList();
+    if (Math.max(numbers.getMax(), -numbers.getMin()) >= EXTREME) {
+      return Rank.EXTREME;
+    } else if (purposes.contains(Purpose.FAIL_CALLBACK) || !library.hasAllItsCode()) {
+      return Rank.STUB;
+    } else if (purposes.contains(Purpose.FAIL_ALLOCATION)) {
+      return Rank.FAULT;
+    } else if (numbers.getMin() < 0
+        || purposes.contains(Purpose.LITERAL)
+        || kind == UndefinedKind.SHIFT_AMOUNT) {
+      return Rank.INPUT;
+    }
+    boolean concernsLifetime =
+        kind == UndefinedKind.NULL_DEREFERENCE
+            || kind == UndefinedKind.USE_AFTER_FREE
+            || kind == UndefinedKind.INVALID_FREE;
+    return concernsLifetime ? Rank.ORDER : Rank.FAULT;
+  }
+}

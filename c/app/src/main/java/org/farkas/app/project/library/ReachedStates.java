@@ -1,0 +1,110 @@
+package org.farkas.app.project.library;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import org.farkas.app.project.existing.SandboxedCalls;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.library.engine.LibraryObject;
+import org.farkas.library.text.LibraryTest;
+import org.farkas.testcase.recorded.RecordedCalls;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Records the states in which new library tests call the functions with open targets. The searches
+ * of these functions start from them.
+ *
+ * @param plainObjects in the order of the files
+ */
+@NullMarked
+record ReachedStates(OpenLibrary library, List<String> plainObjects) {
+  private static final int MAX_TESTS = 100;
+
+  /** Returns whether there was anything to record. The slots are those of all passing tests. */
+  boolean record(Map<String, LibraryTest> tests, Map<String, BitSet> slots, RecordedCalls into)
+      throws IOException {
+    BitSet covered = new BitSet();
+    slots.values().forEach(covered::or);
+    SequencedMap<String, LibraryTest> chosen = choose(tests, slots, covered);
+    if (chosen.isEmpty()) {
+      return false;
+    }
+    LibraryContext context = library.context;
+    SandboxedCalls recorder = new SandboxedCalls();
+    List<Optional<String>> texts =
+        library.files.stream()
+            .map(
+                file ->
+                    file.compiled()
+                        .marked()
+                        .flatMap(
+                            it ->
+                                recorder.instrument(
+                                    file.measured().orElseThrow(), it.marks(), it.own(covered))))
+            .toList();
+    List<String> objects =
+        new ArrayList<>(
+            context.map(
+                IntStream.range(0, texts.size()).boxed().toList(),
+                i ->
+                    texts.get(i).isEmpty()
+                        ? plainObjects.get(i)
+                        : compile(texts.get(i).orElseThrow(), i)));
+    objects.add(SandboxedCalls.runtime(context.newFolder()).toString());
+    recorder.run(library.build(library.printCalls(chosen), objects), into);
+    return true;
+  }
+
+  private String compile(String text, int index) throws IOException {
+    String stubs =
+        library
+            .stubHeader()
+            .map(it -> new String(it.content(), StandardCharsets.ISO_8859_1))
+            .orElse("");
+    List<String> flags = new ArrayList<>(library.files.get(index).measured().orElseThrow().flags());
+    flags.add(OtherFile.RENAMES_MAIN);
+    return LibraryObject.plain(stubs + text, flags, library.context.newFolder()).toString();
+  }
+
+  /** A few tests that reach the decisions with open targets. */
+  private SequencedMap<String, LibraryTest> choose(
+      Map<String, LibraryTest> tests, Map<String, BitSet> slots, BitSet covered) {
+    BitSet left = new BitSet();
+    library
+        .marks()
+        .forEach(
+            file ->
+                file.marks()
+                    .frontier(file.own(covered))
+                    .keySet()
+                    .forEach(it -> left.set(file.firstSlot() + it)));
+    SequencedMap<String, LibraryTest> chosen = new LinkedHashMap<>();
+    while (chosen.size() < MAX_TESTS) {
+      Optional<Map.Entry<String, BitSet>> best =
+          slots.entrySet().stream()
+              .filter(it -> tests.containsKey(it.getKey()) && it.getValue().intersects(left))
+              .max(Comparator.comparingInt(it -> shared(it.getValue(), left)));
+      if (best.isEmpty()) {
+        break;
+      }
+      left.andNot(best.get().getValue());
+      chosen.put(best.get().getKey(), Objects.requireNonNull(tests.get(best.get().getKey())));
+    }
+    return chosen;
+  }
+
+  private static int shared(BitSet one, BitSet other) {
+    BitSet both = (BitSet) one.clone();
+    both.and(other);
+    return both.cardinality();
+  }
+}

@@ -1,0 +1,44 @@
+package org.farkas.app.project.module;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.farkas.job.existing.Measurement;
+import org.farkas.job.existing.MeasurementFile;
+import org.farkas.report.ModuleReport;
+import org.farkas.testcase.recorded.RecordedCalls;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the library suites give to the modules.
+ *
+ * @param calls the states that their tests reach near open targets
+ */
+@NullMarked
+public record LibraryCredit(
+    Measurement coverage, List<ModuleReport.RankedFinding> findings, RecordedCalls calls) {
+  /** The part that an executor needs for one module. */
+  public record Packed(
+      MeasurementFile coverage,
+      List<ModuleReport.RankedFinding> findings,
+      List<RecordedCalls.OfFunction> calls) {
+    public LibraryCredit at(Path root) {
+      LibraryCredit credit =
+          new LibraryCredit(new Measurement(root), findings, new RecordedCalls());
+      coverage.addTo(credit.coverage);
+      calls.forEach(it -> it.calls().forEach(call -> credit.calls.add(it.function(), call)));
+      return credit;
+    }
+  }
+
+  /** Packs what is about some files, which have absolute paths. */
+  public Packed packed(Set<Path> files, List<String> functions) {
+    MeasurementFile file = MeasurementFile.of(coverage, Set.of());
+    file.files().keySet().removeIf(it -> !files.contains(coverage.root().resolve(it)));
+    return new Packed(file, findings, calls.named(functions));
+  }
+
+  public String fingerprint() {
+    return coverage.fingerprint() + findings;
+  }
+}

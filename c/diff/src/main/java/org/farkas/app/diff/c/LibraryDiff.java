@@ -1,0 +1,92 @@
+package org.farkas.app.diff.c;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.app.diff.DiffJob;
+import org.farkas.app.project.library.LibraryComparison;
+import org.farkas.app.project.library.LibraryContext;
+import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
+import org.farkas.report.DiffReport;
+import org.farkas.report.DiffReport.Compared;
+import org.farkas.report.TestOutcome;
+import org.jspecify.annotations.NullMarked;
+
+/** Compares the C functions that are still open through the public interface of their library. */
+@NullMarked
+record LibraryDiff(ProjectDiff project) {
+  /** Both builds and the search together may take the time of so many functions. */
+  private static final int FUNCTIONS = 12;
+
+  void run() {
+    DiffJob job = project.job;
+    Set<String> open =
+        job.rows().stream()
+            .filter(LibraryDiff::isOpen)
+            .map(Compared::name)
+            .filter(it -> !project.after.exporters(it).isEmpty())
+            .collect(Collectors.toSet());
+    if (open.isEmpty() || job.whole.exhausted() || !job.wants("")) {
+      return;
+    }
+    Budget time = job.whole.slice(FUNCTIONS * job.millis(true));
+    try (LibraryContext before = project.before.project.libraries(time);
+        LibraryContext after = project.after.project.libraries(time)) {
+      LibraryComparison.of(before, after, open, job.millis(true)).ifPresent(this::report);
+    } catch (DiagnosticException e) {
+      DebugLog.failure("comparing through the public interface", e);
+    }
+  }
+
+  private static boolean isOpen(Compared row) {
+    return row.verdict() == DiffReport.Verdict.OPEN && row.place().file().endsWith(".c");
+  }
+
+  private List<Compared> changed(LibraryComparison.Failure failure) {
+    return project.job.rows().stream()
+        .filter(
+            it -> it.verdict() != DiffReport.Verdict.SAME && failure.called().contains(it.name()))
+        .toList();
+  }
+
+  /** A test counts for a function only if no other one explains its difference. */
+  private void report(LibraryComparison comparison) {
+    String file = project.tests.add(comparison.suite());
+    for (LibraryComparison.Failure failure :
+        comparison.failures().stream()
+            .sorted(
+                Comparator.comparingInt((LibraryComparison.Failure it) -> changed(it).size())
+                    .thenComparingInt(it -> it.input().length()))
+            .toList()) {
+      List<Compared> rows = changed(failure);
+      if (rows.isEmpty() || !rows.stream().allMatch(LibraryDiff::isOpen)) {
+        continue;
+      }
+      Compared row =
+          rows.stream()
+              .filter(it -> it.name().equals(failure.function()))
+              .findFirst()
+              .orElse(rows.getFirst());
+      TestOutcome.Difference shown = failure.difference();
+      boolean calls = shown.what().contains("farkas_calls");
+      project.job.add(
+          Compared.after(
+              row.place(),
+              rows.stream().filter(it -> !it.equals(row)).map(Compared::name).toList(),
+              false,
+              List.of(
+                  new DiffReport.Difference(
+                      calls ? DiffReport.Kind.CALLS : DiffReport.Kind.RESULT,
+                      failure.input(),
+                      calls
+                          ? "the log of callbacks"
+                          : shown.what().replaceFirst("^[^:]*:?\\d+: ", ""),
+                      shown.expected(),
+                      shown.actual(),
+                      file))));
+    }
+  }
+}
