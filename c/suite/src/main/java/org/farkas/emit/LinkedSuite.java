@@ -199,7 +199,11 @@ public record LinkedSuite(
             .helper("allocations.c")
             .orElseGet(() -> AllocationWrappers.of(ReplacedFunctions.ALLOCATORS)));
     Stream.of(Helper.values())
-        .filter(it -> it.resource().startsWith("expect_") && it.usedBy(body))
+        .filter(
+            it ->
+                it.resource().startsWith("expect_")
+                    && !(style instanceof FindingsStyle)
+                    && it.usedBy(body))
         .map(it -> style.helper(it.resource()).orElseGet(it::text))
         .filter(it -> !it.isEmpty())
         .forEach(it -> out.raw(it).blank());

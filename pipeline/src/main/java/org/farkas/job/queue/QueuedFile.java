@@ -170,6 +170,11 @@ public final class QueuedFile {
     if (!mayWait || !queue.hasDeadline()) {
       return Optional.empty();
     }
+    if (rank == Rank.COMPILING && earlyMillis.get() == 0) {
+      // Its builds take at least as long as its reading, and the other files wait for it.
+      return Optional.of(
+          whole().slice(Math.min(spareMillis(), spareMillis() / 2) + queue.toleranceMillis()));
+    }
     return rank == Rank.COMPILING
         ? untilDeliveries()
         : Optional.of(whole().slice(queue.untilLastMillis()));

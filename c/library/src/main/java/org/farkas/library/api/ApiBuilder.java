@@ -31,7 +31,7 @@ final class ApiBuilder {
 
   ApiBuilder(LibraryApi.Request request) {
     this.request = request;
-    this.types = new PoolTypes(request.functions());
+    this.types = new PoolTypes(request.functions(), request.examples().members);
     this.values = new NamedValues(request.headers(), request.examples());
   }
 

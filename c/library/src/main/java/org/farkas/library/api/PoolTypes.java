@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
@@ -18,11 +19,17 @@ final class PoolTypes {
   /** A structure that so many functions may change is state. */
   private static final int MANY_WRITERS = 5;
 
+  /** Of a small state, tests check the members that the project's examples use. */
+  private static final int FEW_MEMBERS = 6;
+
   final List<PoolType> all = new ArrayList<>();
   private final Map<Object, Integer> indexes = new HashMap<>();
   private final List<FunctionInfo> functions;
 
-  PoolTypes(List<FunctionInfo> functions) {
+  private final Set<String> usedMembers;
+
+  PoolTypes(List<FunctionInfo> functions, Set<String> usedMembers) {
+    this.usedMembers = usedMembers;
     this.functions = functions;
     // model.h knows the first three.
     Stream.of(CType.Int.CHAR, CType.Int.OCTET, new CType.Void()).forEach(this::indexOf);
@@ -127,7 +134,16 @@ final class PoolTypes {
     return new PoolType(
         type,
         isState,
-        members.stream().filter(it -> !isPrivate && isCheckable(it)).limit(MAX_FIELDS).toList());
+        members.stream()
+            .filter(
+                it ->
+                    (!isPrivate
+                            || (members.size() <= FEW_MEMBERS
+                                && usedMembers.contains(it.name())
+                                && !it.name().matches("(?i).*(ref|alloc|capacity).*")))
+                        && isCheckable(it))
+            .limit(MAX_FIELDS)
+            .toList());
   }
 
   private static boolean isCheckable(CType.Field field) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class UsageExamples {
   /** The constants of a parameter, as {@code function:position}, or of a member by its name. */
   private final Map<String, Set<String>> values = new HashMap<>();
 
+  /** The names that follow a dot or an arrow. */
+  final Set<String> members = new HashSet<>();
+
   private final Set<String> functions;
   private final Set<String> constants;
 
@@ -80,6 +84,9 @@ public final class UsageExamples {
           && !isString(words.get(i - 1))
           && !words.get(i - 1).equals("include")) {
         strings.add(string(words.subList(i, words.size())));
+      }
+      if (".>".contains(words.get(i - 1))) {
+        members.add(word);
       }
       boolean endsBlock = "}[".contains(word) && text.charAt(tokens.get(i).start() - 1) == '\n';
       if (!order.isEmpty()

@@ -131,7 +131,9 @@ final class EngineInput {
         flag(it.integer().filter(CType.Int::signed).isPresent()),
         flag(it.isConstant()),
         flag(it.isByValue() && it.role() == Role.OBJECT),
-        it.elements(),
+        it.role() == Role.OBJECT || it.role() == Role.VARIABLE
+            ? flag(it.role() == Role.OBJECT && it.pointee() instanceof CType.Pointer)
+            : it.elements(),
         it.domain().ordinal());
     list(it.choices(), choice -> numbers(choice.value()));
   }

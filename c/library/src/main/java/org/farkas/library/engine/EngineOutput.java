@@ -31,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class EngineOutput {
   private static final int WHOLE = 255;
+  private static final int FIRST_ELEMENT = 100;
   private static final int FIRST_ARGUMENT = 3;
   private static final Pattern RESERVED =
       Pattern.compile(
@@ -219,7 +220,12 @@ final class EngineOutput {
     Optional<CType.Field> member =
         Optional.of(check.path(3).asInt())
             .filter(it -> it != WHOLE)
-            .map(it -> api.types().get(parameter.type()).fields().get(it));
+            .map(
+                it ->
+                    it < FIRST_ELEMENT
+                        ? api.types().get(parameter.type()).fields().get(it)
+                        : new CType.Field(
+                            "[" + (it - FIRST_ELEMENT) + "]", parameter.pointee(), 0, 0));
     String expected =
         switch (kind(check)) {
           case NUMBER ->

@@ -235,7 +235,9 @@ public final class TestStatements {
     if (name.isEmpty()) {
       return check.kind() == LibraryTest.Kind.CALLS ? "farkas_calls()" : "farkas_device_checksum()";
     } else if (!check.member().isEmpty()) {
-      return name + (values.contains(name) ? "." : "->") + check.member();
+      return name
+          + (check.member().startsWith("[") ? "" : values.contains(name) ? "." : "->")
+          + check.member();
     }
     return maker(name).role() == Role.STREAM ? name + "_data" : name;
   }

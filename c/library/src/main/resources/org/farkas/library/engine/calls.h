@@ -124,7 +124,7 @@ static int new_argument(struct scenario *scenario, int at, struct step *step, in
       /* falls through */
     case DATA:
       if (one_in(parameter->constant ? 3 : 8) && choose_object(scenario, at, step, k)) break;
-      if (!parameter->constant && !one_in(4)) {
+      if (!parameter->constant && one_in(4) == is_input(parameter)) {
         argument->value = new_capacity();
         break;
       } /* falls through */

@@ -23,7 +23,7 @@ static int feature_of(int goal) {
   return goal * BUCKETS + (count > 1) + (count > 2) + (count > 4) + (count > 12) + (count > 60);
 }
 
-static int is_wanted(int goal) { return goal >= slot_count || wanted[goal]; }
+static int is_wanted(int goal) { return goal < slot_count ? wanted[goal] : !is_detail(goal); }
 
 /* What the scenario of the last run costs a reader. */
 static int cost_of(const struct scenario *scenario) {
@@ -32,7 +32,7 @@ static int cost_of(const struct scenario *scenario) {
     cost += 20 + (step->times > 1) * 30 + injects_failure(step) * FAILURE_COST;
     FOR_PARAMETERS(step) {
       const struct argument *each = &step->arguments[k];
-      if (has_bytes(step, k)) cost += each->size / types[parameter_of(step, k)->type].size + each->value / 256;
+      if (has_bytes(step, k)) cost += each->size / types[parameter_of(step, k)->type].size + each->value / 256 + (each->value && is_input(parameter_of(step, k))) * 40;
       if (parameter_of(step, k)->role == NUMBER && parameter_of(step, k)->domain == OPEN && labs(each->value) > 1024) cost += 60;
       if (each->mode == NULL_VALUE && operation_of(step)->purpose == CALL) cost += k == 0 ? 120 : 30;
     }
@@ -114,9 +114,9 @@ static int store(struct scenario *scenario, int cost) {
       holders[feature] = entry, entry->owned++;
     }
     if (counts[goal] && (!best || cost < best->cost)) {
-      if (best) best->owned_goals--;
+      if (best) best->owned_goals -= !is_detail(goal);
       else gained += is_wanted(goal);
-      cheapest[goal] = entry, entry->owned_goals++;
+      cheapest[goal] = entry, entry->owned_goals += !is_detail(goal);
     }
   }
   learn_from_success(entry);
@@ -226,6 +226,7 @@ static int consider(struct scenario *scenario) {
   needed_count = 0;
   for (int i = 0; i < run.touched_count; i++) {
     int goal = touched[i], feature = feature_of(goal);
+    if (is_detail(goal) && (cheapest[goal] || cost >= FAILURE_COST)) continue;
     int is_better = !cheapest[goal] || cost * 4 < cheapest[goal]->cost * 3;
     if ((is_better || (!holders[feature] && cost < FAILURE_COST)) && one_in(1 << MIN(refusals[feature], 16))) needed[needed_count++] = is_better ? goal * BUCKETS : feature;
   }

@@ -46,6 +46,7 @@ static void prepare(void) {
   for (struct variable *each = variables; each < variables + variable_count; each++) {
     each->initial = memcpy(share(each->size), each->start, each->size);
   }
+  in_call = calloc(slot_count, sizeof *in_call);
   prepare_items();
   stdin = fopencookie(0, "r", (cookie_io_functions_t){refuse_input});
   stdout = stderr = fopencookie(0, "w", (cookie_io_functions_t){0, discard_output});

@@ -1,6 +1,7 @@
 /*
  * What the instrumented library tells the search. A goal is a slot, or a note such as "this output
  * is not empty". A feature is a goal with the magnitude of its count.
+ * Details are goals that get only a few more tests: loops, and comparisons of equal numbers.
  */
 #include <setjmp.h>
 #include <sys/time.h>
@@ -64,8 +65,21 @@ static inline void hit(unsigned goal) {
   }
 }
 
+static int notes_wanted, current_operation;
+static unsigned started_calls;
+static struct { unsigned call, count; } *in_call; /* by slot */
+
+static int is_detail(int goal) { return goal >= slot_count + NOTES; }
+
+static inline void note_detail(uint64_t subject) {
+  unsigned goal = slot_count + NOTES + (subject * 0x9e3779b97f4a7c15 >> 40) % NOTES;
+  if (notes_wanted && !counts[goal]) hit(goal);
+}
+
 void __farkas_step(unsigned slot) {
   if (!run.active) return;
+  if (in_call[slot].call != started_calls) in_call[slot].call = started_calls, in_call[slot].count = 0;
+  if (++in_call[slot].count == 3) note_detail(slot);
   hit(slot);
   if (++run.work > MAX_WORK) fail(UNUSABLE, 0);
   if (latest) {
@@ -75,10 +89,8 @@ void __farkas_step(unsigned slot) {
   }
 }
 
-static int notes_wanted;
-
 void farkas_note(long subject) {
-  unsigned goal = slot_count + mix(subject) % NOTES;
+  unsigned goal = slot_count + mix(subject * 4099 + current_operation) % NOTES;
   if (notes_wanted && !counts[goal]) hit(goal);
 }
 
@@ -106,9 +118,12 @@ static void compared(const void *left, size_t left_size, const void *right, size
   }
 }
 
+#define COMPARED(width, constant, value, other) \
+  if (a == b && a - 2ul < 1ul << 32) note_detail((uintptr_t)__builtin_return_address(0)); \
+  if (tracing) compared_numbers(__builtin_return_address(0), width, constant, value, other);
 #define COMPARES(width, type) \
-  void __sanitizer_cov_trace_cmp##width(type a, type b) { if (tracing) compared_numbers(__builtin_return_address(0), width, 0, a, b); } \
-  void __sanitizer_cov_trace_const_cmp##width(type a, type b) { if (tracing) compared_numbers(__builtin_return_address(0), width, 1, b, a); }
+  void __sanitizer_cov_trace_cmp##width(type a, type b) { COMPARED(width, 0, a, b) } \
+  void __sanitizer_cov_trace_const_cmp##width(type a, type b) { COMPARED(width, 1, b, a) }
 COMPARES(1, uint8_t) COMPARES(2, uint16_t) COMPARES(4, uint32_t) COMPARES(8, uint64_t)
 
 void __sanitizer_cov_trace_switch(uint64_t value, uint64_t *cases) {

@@ -36,7 +36,7 @@ struct parameter {
   long *choices;
   /* Learnt from runs. */
   unsigned tries[UNSET], faults[UNSET];
-  int initialises, destroys;
+  int initialises, destroys, is_written;
   int bound, bound_votes; /* the buffer whose size a number must not exceed */
 };
 
@@ -233,7 +233,7 @@ static void read_input(void) {
   share(sizeof *shared);
   for (int i = 0; i < sizeof settings / sizeof(long); i++) ((long *)&settings)[i] = read_number();
   text slots = read_text();
-  wanted = slots.bytes, slot_count = slots.size, goal_count = slot_count + NOTES;
+  wanted = slots.bytes, slot_count = slots.size, goal_count = slot_count + 2 * NOTES;
   READ_ARRAY(types, type_count) {
     read_numbers(&each->size, &each->field_count);
     for (int i = 0; i < each->field_count; i++) read_numbers(&each->fields[i].role, &each->fields[i].is_signed);

@@ -15,7 +15,7 @@ static int object_count;
 
 /* As org.farkas.library.text.LibraryTest.Kind. */
 enum check { IS_NUMBER, IS_REAL, IS_NULL, NOT_NULL, IS_SAME, IS_ITEM, IS_TEXT, HAS_BYTES, HAS_CHECKSUM, CALLS, DEVICE };
-enum { MAX_TEXT = 400, MAX_BYTES = 48, WHOLE = 255 };
+enum { MAX_TEXT = 400, MAX_BYTES = 48, FIRST_ELEMENT = 100, MAX_ELEMENTS = 4, WHOLE = 255 };
 
 static struct observations {
   int count;
@@ -183,6 +183,10 @@ static void observe_object(struct object *object, int quietly) {
   } else {
     if (!object->of_test && has_changed(object, MAX_FIELDS - 1, &at, sizeof at) && !quietly) {
       observe_pointer(object->id, object->part, WHOLE, at, object->type);
+      for (int i = 0; object->parameter->elements && i < MAX_ELEMENTS && is_readable(at + 8 * i + 7); i++) {
+        long item = farkas_item_number(((void **)at)[i]);
+        if (item >= 0) observe(object->id, object->part, FIRST_ELEMENT + i, IS_ITEM, item, 0, 0);
+      }
     }
     for (int i = 0; i < type->field_count && is_readable(at) && is_readable(at + type->size - 1); i++) {
       struct field field = type->fields[i];

@@ -140,6 +140,7 @@ static int call(struct step *step, word *result) {
       else if (argument->counted && parameter_of(step, k)->role == NUMBER) values[k].number = argument->value + i;
     }
     if (observing && i == 0) paint_stack();
+    started_calls++;
     farkas_thunks[step->operation](values, result);
     same &= i == 0 || before.number == result->number;
     run.work += 10;
@@ -173,6 +174,7 @@ static void update_objects(struct step *step, word result, int failed, int freed
       long count = cell ? extended(*(long *)cell->pointer, 8 * cell->size, 0) : returned->role == NUMBER && returned->domain == OPEN ? result.number : 0;
       object->used = count > 1 && count < elements[k] ? count * types[parameter->type].size : object->size;
       shows = is_new && step->arguments[k].size == 0 && *(byte *)object->pointer;
+      if (shows || !types[parameter->type].is_text && parameter->partner < 0) parameter->is_written = 1;
     } else if (parameter->role == CELL) {
       shows = step->arguments[k].value == 0 && *(byte *)object->pointer;
     } else if (parameter->role == VARIABLE) {
@@ -210,7 +212,7 @@ static void run_step(struct step *step) {
   uint64_t state = learns_purity ? state_hash(old_blocks) : 0;
   word result = {0};
   if (operation->purpose != CALL || returned->by_value) step->times = 1;
-  current_id = step->id, notes_wanted = operation->wanted;
+  current_id = step->id, current_operation = step->operation, notes_wanted = operation->wanted;
   make_arguments(step);
   if (returned->by_value) result.pointer = allocate(types[returned->type].size, 64, 1);
   int same = call(step, &result);

@@ -44,7 +44,7 @@ static void shrink_data(struct scenario *scenario, int at, int k, int fraction) 
   struct argument *now = &scenario->steps[at].arguments[k];
   const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
   int width = types[parameter->type].size, least = 3 * width;
-  if (!parameter->constant && now->size) try_argument(scenario, at, k, (struct argument){.value = MAX(now->value, now->size / width)});
+  if (!is_input(parameter) && now->size) try_argument(scenario, at, k, (struct argument){.value = MAX(now->value, now->size / width)});
   if (now->value > 64 || parameter->constant) {
     for (int size = parameter->constant ? 0 : 64; size < now->value && !try_value(scenario, at, k, size);) size = MAX(2 * size, 16);
   }

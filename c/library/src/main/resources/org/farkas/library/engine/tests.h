@@ -18,6 +18,30 @@ static int stands_for(const struct entry *entry, int goal) {
   return is_wanted(goal) && cheapest[goal] && entry->cost <= cheapest[goal]->cost + 100;
 }
 
+/* Gives a test the details of its entry that no other has. */
+static void take_details(struct test *test, byte *taken) {
+  for (int *goal = test->entry->goals; goal < test->entry->goals + test->entry->goal_count; goal++) {
+    if (is_detail(*goal) && !taken[*goal]) taken[*goal] = 1, test->purpose[test->purpose_count++] = *goal;
+  }
+}
+
+/* The shortest inputs hide many mistakes, so a third more tests have the most details for their cost. */
+static void add_detailed_tests(void) {
+  byte *taken = share(goal_count);
+  int most = test_count + test_count / 3 + MIN(test_count, 20);
+  for (int i = 0; i < test_count && tests[i].entry->cost < FAILURE_COST; i++) take_details(&tests[i], taken);
+  for (int price = 4; price < 600; price += price / 2) {
+    for (int i = 0; i < MIN(shared->entry_count, MAX_ENTRIES) && test_count < MIN(most, goal_count); i++) {
+      struct entry *entry = shared->entries[i];
+      int gain = 0;
+      for (int n = 0; entry && n < entry->goal_count; n++) gain += is_detail(entry->goals[n]) && !taken[entry->goals[n]];
+      if (!gain || entry->cost >= FAILURE_COST || entry->cost + 60 > gain * price) continue;
+      tests[test_count] = (struct test){entry, 0, share(gain * sizeof(int))};
+      take_details(&tests[test_count++], taken);
+    }
+  }
+}
+
 static void choose_tests(void) {
   int *users = share(goal_count * sizeof(int)), count = 0;
   tests = share(goal_count * sizeof *tests);
@@ -40,6 +64,7 @@ static void choose_tests(void) {
     }
     if (is_needed) tests[test_count++] = test;
   }
+  add_detailed_tests();
 }
 
 static int serves_purpose(struct scenario *scenario) {
@@ -67,22 +92,31 @@ static int shown_by(const struct scenario *scenario, int at, uint64_t *sum) {
   *sum = 0;
   for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
     if (each->step != at || each->kind == DEVICE || (returns_status && each->part == RESULT)) continue;
-    *sum = mix(*sum + each->kind + each->value + hash(each->bytes, MIN(each->size, MAX_TEXT)));
+    *sum = mix(*sum + 1 + 1000 * each->kind + each->value + hash(each->bytes, MIN(each->size, MAX_TEXT)));
     score += each->size ? 8 + MIN(each->size, 40) : each->kind == NOT_NULL ? 0 : each->kind >= IS_SAME ? 5 : each->value > 0 ? 4 : 0;
   }
   return effects[at].failed || *sum == 0 && returns_status ? 0 : score + 1;
 }
 
+enum { OBSERVER_TRIES = 3, MAX_OBSERVERS = 4 };
 static int observer_at, observer_score, lacks_checks;
 
 static int still_observes(struct scenario *scenario) {
   return execute(scenario, FIRST) && leaked_blocks() == 0 && shown_by(scenario, observer_at, &(uint64_t){0}) >= MIN(observer_score, 10);
 }
 
-/* A call of a function that has never changed any state, with the object as its only one. */
+static int is_pure(const struct operation *operation) { return operation->changes * 20 <= operation->admitted; }
+
+/* Whether it takes only an object, and hands out an item, as a heap or a queue does. */
+static int gives_item(const struct operation *operation) {
+  const struct parameter *output = &operation->parameters[operation->count == 1 ? RESULT : 1];
+  return operation->count <= 2 && output->type == VOID_TYPE && output->role == (operation->count == 1 ? OBJECT : VARIABLE);
+}
+
+/* A call of such a function, with the object as its only one. */
 static int make_observer(const struct scenario *scenario, struct operation *operation, const struct object *object, struct step *step) {
   int found = 0;
-  if (operation->purpose != CALL || !operation->successes[0] || operation->changes * 20 > operation->admitted) return 0;
+  if (operation->purpose != CALL || !operation->successes[0] || !(is_pure(operation) || gives_item(operation))) return 0;
   copy_step(step, ANY_OF(operation->successes) ?: operation->successes[0]);
   step->times = 1, step->releases = 0;
   FOR_PARAMETERS(step) {
@@ -95,9 +129,12 @@ static int make_observer(const struct scenario *scenario, struct operation *oper
       return 0;
     } else if (parameter->role == DATA || parameter->role == ANY || (parameter->role == NUMBER && one_in(2))) {
       repeat_value(scenario, step, k);
+      if (step->arguments[k].counted) step->arguments[k].value += below(3);
+    } else if (parameter->role == NUMBER && parameter->domain == OPEN && step->arguments[k].value < 8) {
+      step->arguments[k].value = below(4);
     }
   }
-  return found && below(operation->observations) < 20 + 8 * operation->best_observations;
+  return found && below(operation->observations) < 60 + 24 * operation->best_observations;
 }
 
 /* Returns the score of an observer at the end. It has little if the key step does not change what it shows. */
@@ -108,7 +145,11 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
   draft.count = body;
   if (!insert_step(&draft, body, step) || !execute(&draft, FIRST) || draft.count <= body) return 0;
   int score = shown_by(&draft, body, &after);
-  if (4 * score <= to_beat) return 0;
+  if (!is_pure(operation_of(step))) score -= score > 1;
+  if (4 * score + 8 <= to_beat) return 0;
+  for (int at = key; at < body; at++) {
+    if (shown_by(&draft, at, &before) && before == after && (at > key || draft.steps[at].operation == step->operation)) return 0;
+  }
   draft.count = key;
   insert_step(&draft, key, step)->releases = 1;
   if (!execute(&draft, QUICK) || draft.count == key) return score > 1 ? 4 * score : 0;
@@ -128,10 +169,9 @@ static void add_observer(struct scenario *scenario, int key) {
   for (struct object *each = objects + object_count; each-- > objects && count < COUNT(subjects);) {
     if (!types[each->type].is_data && !each->parameter->by_value && each->state == LIVE && is_readable(*each->variable)) subjects[count++] = *each;
   }
-  for (int i = 0; i < count * operation_count && may_shrink(); i++) {
-    int is_called = 0;
-    for (int at = key; at < body; at++) is_called |= scenario->steps[at].operation == i / count;
-    if (is_called || !make_observer(scenario, &operations[i / count], &subjects[i % count], &step)) continue;
+  for (int i = 0; i < OBSERVER_TRIES * count * operation_count && may_shrink(); i++) {
+    struct operation *called = &operations[i / count % operation_count];
+    if ((called->count == 1 && i >= count * operation_count) || !make_observer(scenario, called, &subjects[i % count], &step)) continue;
     int score = rate_observer(scenario, key, &step, best_score);
     operation_of(&step)->observations++;
     if (score > best_score) best_score = score, best = step;
@@ -139,7 +179,7 @@ static void add_observer(struct scenario *scenario, int key) {
   if (!best_score || !insert_step(&longer, body, &best) || !add_releases(&longer) || !is_stable(&longer)) return;
   operation_of(&best)->best_observations++;
   still_holds = still_observes, observer_at = body, observer_score = shown_by(&longer, body, &(uint64_t){0});
-  shrink_arguments(&longer, body);
+  if (observer_score > 8) shrink_arguments(&longer, body);
   if (serves_purpose(&longer) && is_stable(&longer)) copy(scenario, &longer);
 }
 
@@ -204,7 +244,7 @@ static void polish_test(long work) {
   for (int i = 0; i < object_count; i++) has_effect |= objects[i].id == scenario.steps[key].id && !types[objects[i].type].is_data && *objects[i].variable;
   has_effect |= lacks_checks = observing->count == 0;
   shrink_limit = unshared_work + work;
-  for (int i = 0; i < 2 && has_effect && key < body_size(&scenario); i++) {
+  for (int i = 0; i < MAX_OBSERVERS && has_effect && key < body_size(&scenario); i++) {
     observer_score = 0;
     add_observer(&scenario, key);
     lacks_checks = 0, has_effect = observer_score > 0 && observer_score < 12;

@@ -16,6 +16,11 @@ static int has_bytes(const struct step *step, int k) {
   return (role == DATA || role == ANY || role == STREAM) && step->arguments[k].mode == VALUE;
 }
 
+/* Many functions take their input without const. */
+static int is_input(const struct parameter *parameter) {
+  return parameter->constant || (!parameter->is_written && parameter->tries[VALUE] >= 500);
+}
+
 static int is_allowed(const struct parameter *parameter, long value) {
   long flags = 0;
   for (int i = 0; i < parameter->choice_count; i++) {

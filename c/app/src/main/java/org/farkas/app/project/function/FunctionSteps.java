@@ -54,12 +54,22 @@ public final class FunctionSteps {
 
   /** Runs one pass, and keeps the proofs that the checker confirms. */
   public UnitEngine.Outcome search(UnitEngine.Task task) {
+    return search(task, () -> Long.MAX_VALUE);
+  }
+
+  /** The same in a run with a deadline, which tells how long a check may take. */
+  public UnitEngine.Outcome search(UnitEngine.Task task, LongSupplier mostCheckMillis) {
     long millis = task.budget().remainingMillis();
     long start = task.budget().nowMillis();
     UnitEngine.Outcome found = engine.search(task);
     StrategyResult admitted =
         PlayedSearch.run(
-            engine, task, admission.admitted(found.result(), task.ledger(), millis), millis, whole);
+            engine,
+            task,
+            admission.admitted(
+                found.result(), task.ledger(), Math.min(millis, mostCheckMillis.getAsLong())),
+            Math.clamp(mostCheckMillis.getAsLong(), 0, Math.max(0, millis)),
+            whole);
     searchedMillis += task.budget().nowMillis() - start;
     return new UnitEngine.Outcome(admitted, found.paths());
   }

@@ -473,7 +473,11 @@ final class FunctionSearch implements SearchPasses.Unit {
     if (!calls.isEmpty() && kind != PassMerge.Kind.EXTRA) {
       task = task.withExamples(new RecordedInputs(name, calls));
     }
-    StrategyResult found = steps.search(task).result();
+    StrategyResult found =
+        steps
+            .search(
+                task, () -> kind == PassMerge.Kind.EXTRA ? Long.MAX_VALUE : time.spareMillis() / 4)
+            .result();
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
