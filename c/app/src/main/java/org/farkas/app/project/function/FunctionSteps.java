@@ -3,6 +3,7 @@ package org.farkas.app.project.function;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.certify.ProofAdmission;
 import org.farkas.app.search.PlayedSearch;
