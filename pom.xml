@@ -34,6 +34,7 @@
     <module>c/library</module>
     <module>c/app</module>
     <module>c/diff</module>
+    <module>c/evidence</module>
     <module>agent</module>
     <module>bytecode</module>
     <module>jvm</module>

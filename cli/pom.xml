@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>org.farkas</groupId>
+      <artifactId>farkas-c-evidence</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.farkas</groupId>
       <artifactId>farkas-jvm</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -68,7 +68,7 @@ class RepeatedWorkTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.GATE)
-  void aCFileWithPreparedEntriesAndAWarningPassesSixFrontEnds() throws IOException {
+  void aCFileWithAWarningPassesSixFrontEnds() throws IOException {
     Path file =
         source(
             """
@@ -80,7 +80,7 @@ class RepeatedWorkTest extends CommandLineFixture {
             """);
 
     assertThat(passes(file)).isEqualTo("{PARSE=2, BITCODE=1, MUTANTS=1, TRIAL=1, LISTING=1}");
-    assertThat(processes("farkas-entries\\.c")).hasSize(1);
+    assertThat(processes("farkas-entries\\.c")).isEmpty();
     // No process has escaped the count.
     assertThat(processes(" -x c "))
         .filteredOn(line -> !line.matches(".*( -E |farkas-entries|harness\\.c|/models/).*"))
@@ -107,21 +107,6 @@ class RepeatedWorkTest extends CommandLineFixture {
 
     assertThat(passes(file))
         .isEqualTo("{PARSE=2, HEADER=1, BITCODE=1, MUTANTS=1, TRIAL=1, LISTING=1}");
-  }
-
-  @Test
-  @InTier(Tier.GATE)
-  void functionsThatOnlyAssignAVariableGetNoPreparedEntries() throws IOException {
-    Path file =
-        source(
-            """
-            static int last;
-            void store(int n) { if (n > 2) last = n; }
-            void forget(void) { last = 0; }
-            """);
-
-    assertThat(passes(file)).contains("TRIAL=1");
-    assertThat(processes("farkas-entries\\.c")).isEmpty();
   }
 
   @ParameterizedTest

@@ -29,6 +29,7 @@ public final class Modules {
           "c/library",
           "c/app",
           "c/diff",
+          "c/evidence",
           "agent",
           "bytecode",
           "jvm",

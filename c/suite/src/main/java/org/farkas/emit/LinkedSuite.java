@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Shell;
 import org.farkas.emit.board.BoardRuntime;
-import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.QuietWarnings;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record LinkedSuite(
     String unit,
-    Optional<TestFramework> framework,
+    Optional<? extends SuiteStyle> framework,
     String preamble,
     String support,
     List<String> resets,

@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.cli.cases.CaseArchive;
 import org.farkas.cli.fixtures.Programs;
 import org.farkas.cli.fixtures.ProjectFixture;
 import org.farkas.testing.InTier;
@@ -212,6 +213,18 @@ class CampaignTest extends ProjectFixture {
   }
 
   /** The Spark module is on no class path of ours. */
+  @Test
+  void executorsGetWhatTheLibraryTestsHaveReached() throws Exception {
+    CaseArchive.parse(
+            Files.readString(Path.of("src/test/resources/project-cases/library/reached-state.txt")))
+        .writeTo(root());
+    file("farkas.yaml", "library: auto\nstrengthen: off\n");
+    String said =
+        output("'%s/farkas' generate .%s --spark 'local[1]'".formatted(CHECKOUT, OPTIONS));
+    assertThat(said).startsWith("exit 0").contains("Through the public interface");
+    assertEqualToALocalRun(said, "exit 0");
+  }
+
   @Test
   void onlyShortTasksArePackedAndNotTheLastOnes() throws Exception {
     URL jar = CHECKOUT.resolve("spark/target/farkas-spark.jar").toUri().toURL();

@@ -60,7 +60,7 @@ public final class Options {
       text("class", "NAME", COMMON, COMMAND_LINE, JAVA, SAME_RESULTS)
           .help("Test only this class, such as com.acme.Account.");
   public static final Option<String> CLASS_PATH =
-      text("class-path", "PATH[:...]", COMMON, PATHS, PROJECT, JAVA, CLASS_PATH_FLAGS)
+      text("class-path", "PATH[:PATH...]", COMMON, PATHS, PROJECT, JAVA, CLASS_PATH_FLAGS)
           .help("Jars and class folders of the code and its dependencies.");
   public static final Option<String> CRITERION =
       text("criterion", "NAMES", COMMON)
@@ -133,9 +133,9 @@ public final class Options {
           .help("Give CMake an argument, such as -DWITH_TLS=OFF (repeatable).");
 
   public static final Option<String> CALLEES =
-      text("callees", "values|stub|auto|real", RUN, PROJECT, C, new Default("values"))
+      text("callees", "MODE", RUN, PROJECT, C, new Default("values"))
           .help(
-              "Stub the functions of other files, or run them.",
+              "Stub the functions of other files: values, stub, auto or real.",
               "With values (default), only the value classes of C++ run. With auto, only"
                   + " constructors, accessors and small helpers run. With real, all do.");
   public static final Option<String> LIBRARY =

@@ -1,7 +1,6 @@
 package org.farkas.app.search;
 
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -89,14 +88,6 @@ record UnitReach(Set<String> functions, Set<String> variables) {
     return new UnitReach(functions, variables);
   }
 
-  /** Whether its code names variables only as the destinations of plain stores. */
-  boolean onlyAssigns(Module module) {
-    Set<String> assigned = new HashSet<>();
-    Set<String> used = new HashSet<>();
-    functions.forEach(name -> collect(module.functions().get(name), used, assigned));
-    return assigned.containsAll(variables) && Collections.disjoint(closed(used, module), variables);
-  }
-
   /** Variables at file scope are inputs even then: tests set them. */
   private static boolean keepsItsValue(
       VariableInfo variable, WrittenVariables written, Module module) {
@@ -109,23 +100,15 @@ record UnitReach(Set<String> functions, Set<String> variables) {
 
   private static Set<String> named(Function function) {
     Set<String> names = new LinkedHashSet<>();
-    collect(function, names, names);
-    return names;
-  }
 
-  private static void collect(Function function, Set<String> names, Set<String> assigned) {
     for (Block block : function.blocks()) {
       block.phis().forEach(phi -> phi.incoming().values().forEach(value -> add(value, names)));
       for (Instruction instruction : block.instructions()) {
-        if (instruction instanceof Instruction.Store store) {
-          add(store.value(), names);
-          add(store.address(), assigned);
-        } else {
-          Operands.of(instruction).forEach(value -> add(value, names));
-        }
+        Operands.of(instruction).forEach(value -> add(value, names));
       }
       Operands.of(block.terminator()).forEach(value -> add(value, names));
     }
+    return names;
   }
 
   private static void add(Value value, Set<String> names) {

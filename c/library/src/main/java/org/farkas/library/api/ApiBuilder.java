@@ -72,6 +72,9 @@ final class ApiBuilder {
           parameter("data", new CType.Pointer(CType.Int.CHAR, true, Long.BYTES)),
           parameter("size", CType.Int.INT));
     }
+    if (fakes.values().stream().anyMatch(it -> it.isStub() && !it.outputs().isEmpty())) {
+      addStep("farkas_set_reading", Purpose.FEED, parameter("value", CType.Int.INT));
+    }
     return new LibraryApi(
         operations, types.all, List.copyOf(fakes.values()), callbacks, request.headers());
   }

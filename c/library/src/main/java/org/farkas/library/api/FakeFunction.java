@@ -182,4 +182,15 @@ public record FakeFunction(
         .filter(it -> it != buffer() + 1)
         .toList();
   }
+
+  /** The pointers to one number or pointer that it sets. */
+  public List<Integer> outputs() {
+    return positions(
+        each ->
+            each instanceof CType.Pointer it
+                && !it.pointeeConst()
+                && !it.pointee().isByte()
+                && (it.pointee().isNumber()
+                    || (it.pointee() instanceof CType.Pointer to && !to.pointeeConst())));
+  }
 }

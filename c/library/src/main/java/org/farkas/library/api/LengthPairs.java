@@ -27,6 +27,7 @@ final class LengthPairs {
       if (each.role() == Role.DATA
           && all.get(i - 1).role() == Role.DATA
           && each.type() == all.get(i - 1).type()
+          && each.isConstant() == all.get(i - 1).isConstant()
           && END.matcher(each.name()).matches()) {
         all.set(i, each.pairedWith(i - 1, Role.END));
         all.set(i - 1, all.get(i - 1).pairedWith(i, Role.DATA));

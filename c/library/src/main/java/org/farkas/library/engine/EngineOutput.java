@@ -59,7 +59,9 @@ final class EngineOutput {
       if (kind(check) == LibraryTest.Kind.SAME) {
         used.add(check.path(5).asInt());
       }
-      if (check.path(3).asInt() != WHOLE) {
+      if (check.path(3).asInt() != WHOLE
+          || kind(check) == LibraryTest.Kind.BYTES
+          || kind(check) == LibraryTest.Kind.CHECKSUM) {
         used.add(place(check.path(1).asInt(), check.path(2).asInt()));
       }
     }
@@ -132,8 +134,11 @@ final class EngineOutput {
             names.getOrDefault(place(argument.path(2).asInt(), argument.path(3).asInt()), "");
         yield objects.containsKey(name) ? address(name) : new ScenarioValue.Made(name, false);
       }
+      // The search marks a cell that has turned out to be an array.
       case VALUE ->
-          switch (parameter.role()) {
+          switch (parameter.role() == Role.CELL && argument.path(1).asBoolean()
+              ? Role.DATA
+              : parameter.role()) {
             case NOTHING -> new ScenarioValue.Null();
             case NUMBER -> counted.apply(new ScenarioValue.Scalar(number(value, parameter)));
             case REAL -> new ScenarioValue.Scalar(number(value, parameter));

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -75,12 +76,14 @@ public final class LibrarySearch {
    * @param faults their last calls have undefined behaviour
    * @param unmade the types of which no test has an object
    * @param builders the functions that have made an object
+   * @param unseen the functions that change a state which no test sees
    */
   public record Result(
       List<LibraryTest> tests,
       List<Scenario> faults,
       List<PoolType> unmade,
-      Set<String> builders) {}
+      Set<String> builders,
+      Set<String> unseen) {}
 
   public static Scenario scenario(
       List<Scenario.Operation> steps, SequencedMap<String, ScenarioValue> objects) {
@@ -111,7 +114,12 @@ public final class LibrarySearch {
     }
     LibraryProgram.require(run, "its search cannot run");
     Result result =
-        new Result(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>());
+        new Result(
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new HashSet<>(),
+            new HashSet<>());
     for (JsonNode line :
         run.output()
             .lines()
@@ -129,9 +137,12 @@ public final class LibrarySearch {
             .mapToObj(api.types()::get)
             .filter(it -> !it.isData())
             .forEach(result.unmade::add);
-        IntStream.range(0, api.operations().size())
-            .filter(i -> line.path("builds").path(i).asBoolean())
-            .forEach(i -> result.builders.add(api.operations().get(i).name()));
+        Map.of("builds", result.builders, "unseen", result.unseen)
+            .forEach(
+                (member, names) ->
+                    IntStream.range(0, api.operations().size())
+                        .filter(i -> line.path(member).path(i).asBoolean())
+                        .forEach(i -> names.add(api.operations().get(i).name())));
       }
     }
     return result;

@@ -70,7 +70,7 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
       case READ -> answering(reading());
       case RECORD ->
           Stream.concat(
-                  logging().stream(),
+                  Stream.concat(logging().stream(), outputs()),
                   answering(
                       fake.buffer() >= 0 && api.has(FakeFunction.Kind.READ)
                           ? "farkas_feed(%s, %s);"
@@ -79,6 +79,19 @@ record FakeText(FakeFunction fake, LibraryApi api, boolean forSearch) {
                       .stream())
               .toList();
     };
+  }
+
+  /** The caller may not have initialised them. */
+  private Stream<String> outputs() {
+    return fake.outputs().stream()
+        .map(
+            at ->
+                "if (%1$s != NULL) {\n        *%1$s = %2$s;\n    }"
+                    .formatted(
+                        name(at),
+                        fake.isStub() && fake.pointer(at).pointee().isNumber()
+                            ? "farkas_reading"
+                            : "0"));
   }
 
   /** Two sizes are a count and a size, or for a block that grows, the old and the new size. */

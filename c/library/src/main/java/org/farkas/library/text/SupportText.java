@@ -49,6 +49,7 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
         + part("callbacks", forSearch || !api.fakes().isEmpty())
         + part("device", api.has(FakeFunction.Kind.DEVICE))
         + part("pipe", api.has(FakeFunction.Kind.READ))
+        + part("readings", api.operation("farkas_set_reading").isPresent())
         + part("system", hasSystemStubs)
         + api.fakes().stream()
             .filter(it -> it.isStub() || used.test(it.name()))
@@ -81,6 +82,7 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
     if (api.has(FakeFunction.Kind.READ)) {
       all.add("farkas_pipe_start = farkas_pipe_end = 0;");
     }
+    api.operation("farkas_set_reading").ifPresent(_ -> all.add("farkas_reading = 0;"));
     if (hasSystemStubs) {
       all.add("farkas_chance = 0;");
     }

@@ -180,7 +180,9 @@ public final class TestStatements {
   private void declare(String name, ApiParameter parameter, ScenarioValue value) {
     CType type = parameter.pointee().voidAsBytes();
     String data = LibraryTest.contents(value);
-    switch (parameter.role()) {
+    switch (parameter.role() == Role.CELL && value instanceof ScenarioValue.Bytes
+        ? Role.DATA
+        : parameter.role()) {
       case VARIABLE -> out.line(api.declare(type, name) + " = NULL;");
       case CELL, OBJECT -> {
         values.add(name);

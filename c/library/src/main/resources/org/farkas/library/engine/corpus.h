@@ -133,6 +133,16 @@ static void count_modes(const struct step *step, int faults) {
   }
 }
 
+/* A pointer to one number leads to an array if the call goes on after it. */
+static void learn_array(const struct step *step) {
+  FOR_PARAMETERS(step) {
+    struct parameter *each = parameter_of(step, k);
+    if (each->role == CELL && each->partner < 0 && each->domain == OPEN && run.address == values[k].pointer + types[each->type].size) {
+      each->was_cell = each->is_written = 1, each->role = DATA;
+    }
+  }
+}
+
 /* A number is the length of a buffer if the call stays inside with that length, and not with one more. */
 static void learn_bound(struct scenario *scenario) {
   int at = run.step, buffer = -1, number = -1, found = 0;
@@ -153,11 +163,11 @@ static void learn_bound(struct scenario *scenario) {
 /* The linker puts this after the rest of the engine, and before the library. */
 __attribute__((section(".text.zz"))) void end_of_engine(void) {}
 
-/* The first address in the library. */
+/* The first address in the library. All faults after one unchecked allocation count as one. */
 static void *fault_place(void) {
   int at = 0;
   while (at < MAX_FRAMES - 1 && run.frames[at] < (void *)end_of_engine) at++;
-  return run.frames[at];
+  return run.failed_allocation ?: run.frames[at];
 }
 
 /* Whether the last call has left a buffer whose end it was told. */
@@ -215,6 +225,7 @@ static void learn_from_fault(struct scenario *scenario) {
     entry->faults = 1, entry->goals = share(sizeof(int)), entry->goals[0] = fresh;
     add_entry(entry);
   } else if (run.fault == BEYOND_ARGUMENT && one_in(8)) {
+    learn_array(&scenario->steps[run.step]);
     learn_bound(scenario);
   }
 }

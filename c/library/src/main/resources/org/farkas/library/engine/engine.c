@@ -68,6 +68,8 @@ int main(void) {
   for (int i = 0; i < type_count; i++) PRINT("%s%d", i ? "," : "", types[i].was_made);
   PRINT("],\"builds\":[");
   for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", operations[i].builds);
+  PRINT("],\"unseen\":[");
+  for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", operations[i].hides_effect && !operations[i].shows_effect);
   PRINT("]");
   end_line();
   _exit(0);

@@ -14,7 +14,7 @@ static struct {
   long work;
   enum fault fault;
   const void *address;
-  void *frames[MAX_FRAMES];
+  void *frames[MAX_FRAMES], *failed_allocation;
 } run;
 
 static jmp_buf run_start;
@@ -137,7 +137,12 @@ static long allocations, failing_allocation;
 
 void farkas_fail_allocation(int number) { failing_allocation = allocations + number; }
 
-static int allocation_fails(void) { return ++allocations == failing_allocation && (errno = ENOMEM); }
+static inline __attribute__((always_inline)) int allocation_fails(void) {
+  if (++allocations != failing_allocation) return 0;
+  void **caller = __builtin_frame_address(1);
+  run.failed_allocation = __builtin_return_address(0) + ((size_t)(stack_top - (byte *)caller) < STACK_BYTES ? (long)caller[1] << 24 : 0);
+  return errno = ENOMEM;
+}
 
 void farkas_free(void *block) { farkas_heap_free(block); }
 void *farkas_malloc(size_t size) { return allocation_fails() ? 0 : farkas_heap_malloc(size); }

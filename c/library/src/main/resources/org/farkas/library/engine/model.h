@@ -36,7 +36,7 @@ struct parameter {
   long *choices;
   /* Learnt from runs. */
   unsigned tries[UNSET], faults[UNSET];
-  int initialises, destroys, is_written;
+  int initialises, destroys, is_written, was_cell;
   int bound, bound_votes; /* the buffer whose size a number must not exceed */
 };
 
@@ -60,7 +60,7 @@ struct operation {
   struct parameter parameters[MAX_PARAMETERS + 1];
   int use_count, *uses; /* among the example steps */
   /* Learnt from runs. */
-  unsigned builds, admitted, changes, observations, best_observations;
+  unsigned builds, hides_effect, shows_effect, admitted, changes, observations, best_observations;
   const struct step *successes[8];
 };
 

@@ -78,6 +78,7 @@ static int takes_type(const struct operation *operation, const struct parameter 
     case ANY: return from->type == VOID_TYPE || (operation->count == 1 && !is_buffer && from->type < VOID_TYPE);
     case DATA:
       if (is_buffer) return !from->constant && (to->type == from->type || MAX(to->type, from->type) <= VOID_TYPE);
+      if (to->constant && to->partner >= 0 && MAX(to->type, from->type) <= VOID_TYPE) return 1;
       return to->type == from->type && (operation->count == 1 || (to->constant && to->type == TEXT_TYPE));
     default: return 0;
   }
@@ -85,6 +86,7 @@ static int takes_type(const struct operation *operation, const struct parameter 
 
 static int fits(const struct operation *operation, const struct parameter *to, const struct object *object) {
   if (!takes_type(operation, to, object->parameter)) return 0;
+  if (to->role == DATA && to->partner >= 0 && !object->of_test && object->type != TEXT_TYPE && object->used <= 1) return 0;
   if (to->role == VARIABLE) return !object->of_test && (!*object->variable || is_readable(*object->variable));
   return is_readable(*object->variable) && (object->state == LIVE || to->initialises);
 }
@@ -183,6 +185,7 @@ static void observe_object(struct object *object, int quietly) {
   } else {
     if (!object->of_test && has_changed(object, MAX_FIELDS - 1, &at, sizeof at) && !quietly) {
       observe_pointer(object->id, object->part, WHOLE, at, object->type);
+      if (object->type <= VOID_TYPE && object->used > 1 && object->id == current_id) observe(object->id, object->part, WHOLE, HAS_BYTES, 0, at, object->used);
       for (int i = 0; object->parameter->elements && i < MAX_ELEMENTS && is_readable(at + 8 * i + 7); i++) {
         long item = farkas_item_number(((void **)at)[i]);
         if (item >= 0) observe(object->id, object->part, FIRST_ELEMENT + i, IS_ITEM, item, 0, 0);

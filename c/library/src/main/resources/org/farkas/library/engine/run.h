@@ -12,7 +12,7 @@ int farkas_observing;
 
 /* What each step of the last run did. */
 static struct effect {
-  int allocations, callbacks, failed, changes_state;
+  int allocations, callbacks, failed, frees, changes_state;
   long work;
 } effects[MAX_STEPS];
 
@@ -22,6 +22,13 @@ static struct object *passed[MAX_PARAMETERS];
 static long elements[MAX_PARAMETERS];
 
 static int learns_purity;
+
+/* Whether the types allow an argument that is unlikely to be meant for the parameter. */
+static int is_misread(const struct step *step, const struct parameter *to, const struct object *object) {
+  if (step->releases || !*object->variable || object->type > VOID_TYPE) return 0;
+  if (to->role == VARIABLE && object->part == RESULT) return 1;
+  return to->type == TEXT_TYPE && to->partner < 0 && !(object->of_test && to->is_written) && terminated_length(*object->variable) < 0;
+}
 
 static int find_objects(struct step *step) {
   FOR_PARAMETERS(step) {
@@ -34,6 +41,7 @@ static int find_objects(struct step *step) {
       if (i == 0 || step->releases) return 0;
     }
     passed[k] = object, argument->from = object->id, argument->part = object->part;
+    run.oddities += is_misread(step, parameter, object);
     for (int other = 0; other < k; other++) run.oddities += passed[other] == object;
   }
   return 1;
@@ -45,6 +53,7 @@ static byte *make_data(struct step *step, int k) {
   struct type *type = &types[parameter->type];
   int limit = parameter->partner >= 0 && parameter_of(step, parameter->partner)->bits < 32
       ? (1 << (parameter_of(step, parameter->partner)->bits - 1)) - 1 : MAX_CAPACITY / type->size;
+  if (parameter->was_cell) argument->value = MAX(argument->value, 16);
   if (parameter->elements) argument->value = limit = parameter->elements;
   argument->size = MIN(argument->size / type->size, limit) * type->size;
   argument->value = MIN(MAX(argument->value, 0), limit);
@@ -79,7 +88,7 @@ static void *make_pointer(struct step *step, int k) {
   if (argument->mode == NULL_VALUE || argument->mode == ITEM) return 0;
   if (object && parameter->role == VARIABLE) return object->variable;
   if (object && parameter->role == DATA) {
-    elements[k] = object->of_test ? (parameter->constant ? object->used : object->size) / size : terminated_length(*object->variable);
+    elements[k] = object->of_test ? (parameter->constant ? object->used : object->size) / size : object->used > 1 ? object->used : MAX(terminated_length(*object->variable), 0);
   }
   if (object) return *object->variable;
   switch (parameter->role) {
@@ -204,10 +213,24 @@ static void take_result(struct step *step, word result, int same) {
   }
 }
 
+/* Bytes that the library hands out mostly come with their number. */
+static void measure_outputs(const struct step *step, struct object *first) {
+  FOR_PARAMETERS(step) {
+    long size = passed[k] && passed[k]->role == CELL && passed[k]->size >= 4 ? *(int *)passed[k]->pointer : 0;
+    for (struct object *each = first; size > 1 && size != step->arguments[k].value && each < objects + object_count; each++) {
+      byte *start = *each->variable;
+      int valid = 0;
+      if (each->of_test || each->type > VOID_TYPE || each->type == TEXT_TYPE || each->used > 1 || !in_heap(start)) continue;
+      while (valid < size && is_readable(start + valid)) valid += MAX(MIN(size - 1 - valid, GAP), 1);
+      if (valid >= size) each->used = size;
+    }
+  }
+}
+
 static void run_step(struct step *step) {
   struct operation *operation = operation_of(step);
   struct parameter *returned = &operation->parameters[RESULT];
-  int old_blocks = block_count, freed = freed_blocks;
+  int old_blocks = block_count, old_objects = object_count, freed = freed_blocks;
   long work = run.work, allocated = allocations, callbacks = farkas_callback_countdown;
   uint64_t state = learns_purity ? state_hash(old_blocks) : 0;
   word result = {0};
@@ -218,11 +241,12 @@ static void run_step(struct step *step) {
   int same = call(step, &result);
   int failed = returned->role == NUMBER ? returned->is_signed && result.number < 0 : returned->role == OBJECT && !result.pointer;
   int injected = failing_allocation > allocated && failing_allocation <= allocations;
-  effects[run.step] = (struct effect){allocations - allocated, callbacks - farkas_callback_countdown, failed,
+  effects[run.step] = (struct effect){allocations - allocated, callbacks - farkas_callback_countdown, failed, freed_blocks > freed,
       learns_purity && state != state_hash(old_blocks), run.work - work};
   run.failures += failed;
   update_objects(step, result, failed || injected, freed_blocks > freed);
   take_result(step, result, same);
+  if (!failed) measure_outputs(step, objects + old_objects);
   if (!failed) farkas_note(step->operation << 8 | (RESULT + (result.number != 0 && same)));
   if (observing) {
     for (int i = 0; i < object_count; i++) observe_object(&objects[i], step->releases);

@@ -178,6 +178,7 @@ static void add_observer(struct scenario *scenario, int key) {
   }
   if (!best_score || !insert_step(&longer, body, &best) || !add_releases(&longer) || !is_stable(&longer)) return;
   operation_of(&best)->best_observations++;
+  operation_of(&scenario->steps[key])->shows_effect |= best_score > 10;
   still_holds = still_observes, observer_at = body, observer_score = shown_by(&longer, body, &(uint64_t){0});
   if (observer_score > 8) shrink_arguments(&longer, body);
   if (serves_purpose(&longer) && is_stable(&longer)) copy(scenario, &longer);
@@ -205,7 +206,7 @@ static void print_steps(const struct scenario *scenario) {
     PRINT("%s[%d,%d,%d", step > scenario->steps ? "," : "", step->operation, step->id, step->times);
     FOR_PARAMETERS(step) {
       const struct argument *each = &step->arguments[k];
-      PRINT(",[%d,%d,%d,%d,%ld,", each->mode, each->counted, each->from, each->part, each->value);
+      PRINT(",[%d,%d,%d,%d,%ld,", each->mode, each->counted || parameter_of(step, k)->was_cell, each->from, each->part, each->value);
       print_bytes(each->bytes, has_bytes(step, k) ? each->size : 0);
     }
     PRINT("]");
@@ -222,6 +223,18 @@ static void print_test(const struct scenario *scenario, int key) {
   }
   PRINT("]");
   end_line();
+}
+
+/* Notes which functions change the state, and whether a check of the same step sees more than their result. */
+static void note_hidden_effects(const struct scenario *scenario) {
+  for (int at = 0; at < scenario->count; at++) {
+    struct operation *called = operation_of(&scenario->steps[at]);
+    called->hides_effect |= effects[at].changes_state;
+    called->shows_effect |= effects[at].frees || effects[at].callbacks > 0 || called->builds;
+    for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
+      called->shows_effect |= each->step == at && (each->part != RESULT || each->field != WHOLE || each->kind > NOT_NULL);
+    }
+  }
 }
 
 static void polish_test(long work) {
@@ -249,7 +262,9 @@ static void polish_test(long work) {
     add_observer(&scenario, key);
     lacks_checks = 0, has_effect = observer_score > 0 && observer_score < 12;
   }
-  if (is_stable(&scenario)) print_test(&scenario, key);
+  if (!is_stable(&scenario)) return;
+  note_hidden_effects(&scenario);
+  print_test(&scenario, key);
 }
 
 static void *wanted_place;

@@ -1,2 +1,2 @@
-/** Searches that call a function as its users would: after other calls, and with exact buffers. */
+/** Looks for faults with exact buffers, long strings and huge sizes. */
 package org.farkas.strategy.calls;

@@ -29,6 +29,7 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.language.Language;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.fuzz.Fuzzer;
 import org.farkas.testcase.fuzz.ImageFormat;
 import org.jspecify.annotations.NullMarked;
@@ -328,6 +329,11 @@ public final class FuzzSearch implements Search {
     shareTests(ready);
     seeds.forEach(ready.inputs()::addCallsOf);
     ImageFormat format = ready.inputs().format();
+    if (format.base().values().stream()
+        .anyMatch(it -> it.pointers().containsValue(new PointerTarget.Beyond()))) {
+      unavailable = true; // the layout has no room for an object that it needs
+      return;
+    }
     if (batches == 1) { // an easy function is done by now
       seeds.addAll(task.known().corpus().nearest(format.base().layout()));
     }

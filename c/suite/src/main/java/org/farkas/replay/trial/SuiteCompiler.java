@@ -40,7 +40,7 @@ public record SuiteCompiler(
     Path folder,
     Path scratch) {
   /** A test that took less than a second before has no use for the minute that users get. */
-  static final String SECONDS = "-DFARKAS_SECONDS=10";
+  static final String SECONDS = "-DFARKAS_SECONDS=4";
 
   /** What the program is built for. */
   public enum Variant {

@@ -37,6 +37,9 @@ record ConstructorSolver(OpenLibrary library) {
   private static final long LEAST_MILLIS = 1_000;
   private static final long MOST_MILLIS = 3_000;
 
+  /** How fast a file is opened. */
+  private static final long BYTES_PER_MILLI = 20;
+
   /** Returns seeds for the search, which decides which of them build an object. */
   List<Scenario> solve(Predicate<String> isBlocked, Budget time) {
     List<Scenario> seeds = new ArrayList<>();
@@ -48,7 +51,10 @@ record ConstructorSolver(OpenLibrary library) {
       library.files.stream()
           .filter(
               it ->
-                  time.remainingMillis() >= LEAST_MILLIS
+                  time.remainingMillis()
+                          >= LEAST_MILLIS
+                              + library.context.root().resolve(it.source().file()).toFile().length()
+                                  / BYTES_PER_MILLI
                       && it.symbols().defined().contains(each.name()))
           .findFirst()
           .ifPresent(it -> seeds.addAll(solve(each, it.source(), time)));

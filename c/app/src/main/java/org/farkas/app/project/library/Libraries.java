@@ -55,7 +55,10 @@ public final class Libraries {
         new Result(
             new ArrayList<>(),
             new LibraryCredit(
-                new Measurement(context.root()), new ArrayList<>(), new RecordedCalls()));
+                new Measurement(context.root()),
+                new ArrayList<>(),
+                new RecordedCalls(),
+                new ArrayList<>()));
     unjudged.forEach(it -> taken.add(it.unit()));
   }
 
@@ -153,7 +156,11 @@ public final class Libraries {
                 : context.whole());
     ProjectTexts texts = new ProjectTexts(context);
     long left = Math.max(millis / 3, time.remainingMillis());
-    LibraryGroups.of(files, context.sources().targets())
+    LibraryGroups.of(
+            files.stream()
+                .filter(it -> !(it.hasMain() && context.isForCeedling(it.source())))
+                .toList(),
+            context.sources().targets())
         .forEach(
             (target, group) ->
                 runOne(target, group, texts, left * slots(group) / Math.max(1, slots(files))));

@@ -63,6 +63,14 @@ public record LibraryContext(
     return folder.path();
   }
 
+  /**
+   * Ceedling compiles the sources of a Unity suite with its own flags, and leaves out a file with
+   * main().
+   */
+  boolean isForCeedling(ModuleSource source) {
+    return of(source).general().format().filter(it -> it.name().equals("unity")).isPresent();
+  }
+
   List<ModuleSource> candidates() {
     return LibraryGroups.candidates(sources.files.get(), sources.targets);
   }

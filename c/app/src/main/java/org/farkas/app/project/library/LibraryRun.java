@@ -100,11 +100,14 @@ final class LibraryRun {
       dropped.forEach(it -> record.functionOf(it).ifPresent(changed::add));
       if (!changed.isEmpty()) {
         BitSet wanted = seeds.slotsOf(it -> changed.contains(it) || !dropped.isEmpty());
-        search(
-            seeds,
-            wanted,
-            it -> changed.contains(it) && context.options().existing().isEmpty(),
-            millis);
+        credit
+            .unseen()
+            .addAll(
+                search(
+                    seeds,
+                    wanted,
+                    it -> changed.contains(it) && context.options().existing().isEmpty(),
+                    millis));
       }
       write();
     } else {
@@ -165,8 +168,10 @@ final class LibraryRun {
 
   /**
    * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
+   * Returns the functions whose effects no new test sees.
    */
-  private void search(LibrarySeeds seeds, BitSet wanted, Predicate<String> needsTest, long millis)
+  private List<String> search(
+      LibrarySeeds seeds, BitSet wanted, Predicate<String> needsTest, long millis)
       throws IOException {
     Budget time =
         context.options().deterministic()
@@ -179,6 +184,7 @@ final class LibraryRun {
             library.api,
             seeds.request(open(wanted), needsTest, record.scenarios(), millis));
     add(found);
+    List<String> unseen = found.unseen().stream().filter(needsTest).sorted().toList();
     Set<String> builders = found.builders();
     ToIntFunction<String> openSlots = name -> open(seeds.slotsOf(name::equals)).cardinality();
     List<Scenario> solved =
@@ -206,6 +212,7 @@ final class LibraryRun {
       add(found);
     }
     blockingType = library.api.mostNeeded(found.unmade(), openSlots).orElse("");
+    return unseen;
   }
 
   /** Returns the failing tests that the user lets it drop. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import org.farkas.app.project.kept.Draft;
 import org.farkas.app.run.CommittedSuite;
 import org.farkas.base.Activity;
 import org.farkas.base.DebugLog;
+import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -89,12 +91,17 @@ final class LibraryTrial {
               build.parts().stream().filter(it -> !build.ownParts().contains(it)).toList(),
               part -> {
                 String object = context.newFolder().resolve("plain.o").toString();
-                LibraryProgram.require(
-                    SuiteCompiler.run(
-                        compiler.command(part, List.of("-w", "-c", "-o", object)),
-                        beside.path(),
-                        context.scratch()),
-                    "it does not compile");
+                Function<String, ToolRun> compile =
+                    flag ->
+                        SuiteCompiler.run(
+                            compiler.command(part, List.of(flag, "-w", "-c", "-o", object)),
+                            beside.path(),
+                            context.scratch());
+                // The pattern shows uninitialised locals that the search has missed. Old compilers
+                // lack it.
+                if (!compile.apply("-ftrivial-auto-var-init=pattern").succeeded()) {
+                  LibraryProgram.require(compile.apply("-w"), "it does not compile");
+                }
                 return object;
               });
     }

@@ -63,9 +63,7 @@ final class OpenLibrary {
   private final StringBuilder variables = new StringBuilder();
   private final Optional<TestFramework> framework;
 
-  /**
-   * Ceedling compiles the sources with its own flags, so a Unity suite cannot redirect their calls.
-   */
+  /** Whether the suite can redirect the calls of the library. */
   private final boolean redirects;
 
   OpenLibrary(
@@ -82,7 +80,7 @@ final class OpenLibrary {
     this.toolchain = own.getFirst().flags().toolchain();
     this.framework =
         options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
-    this.redirects = framework.filter(it -> it.name().equals("unity")).isEmpty();
+    this.redirects = !context.isForCeedling(own.getFirst().source());
     this.exposed = PublicInterface.of(own, texts.installedHeaders(), context);
     for (LibraryOptions.Fixture each : given) {
       addFixture(each);

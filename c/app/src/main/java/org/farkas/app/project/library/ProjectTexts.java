@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.farkas.app.project.scope.TestFiles;
 import org.farkas.app.project.sources.PlainFolder;
 import org.farkas.base.ProjectFiles;
+import org.farkas.job.existing.ExistingOptions;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,10 +40,12 @@ final class ProjectTexts {
   private static final Pattern HEADER = Pattern.compile("[\\w-]++\\.h\\b");
 
   private final Path root;
+  private final boolean usesTests;
   private final List<Path> files = new ArrayList<>();
 
   ProjectTexts(LibraryContext context) {
     this.root = context.root();
+    this.usesTests = context.options().existing().map(ExistingOptions::recordsCalls).orElse(true);
     Path out = context.layout().resolve("");
     if (!context.sources().isTree()) {
       return;
@@ -75,8 +78,8 @@ final class ProjectTexts {
     return texts;
   }
 
-  private static boolean isOfUsers(String file) {
-    return TestFiles.isTest(Path.of(file)) || OF_USERS.matcher(file).matches();
+  private boolean isOfUsers(String file) {
+    return TestFiles.isTest(Path.of(file)) ? usesTests : OF_USERS.matcher(file).matches();
   }
 
   /** The names of the headers that the build installs. */

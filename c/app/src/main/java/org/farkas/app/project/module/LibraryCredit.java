@@ -13,18 +13,23 @@ import org.jspecify.annotations.NullMarked;
  * What the library suites give to the modules.
  *
  * @param calls the states that their tests reach near open targets
+ * @param unseen the functions whose effects their new tests cannot check
  */
 @NullMarked
 public record LibraryCredit(
-    Measurement coverage, List<ModuleReport.RankedFinding> findings, RecordedCalls calls) {
+    Measurement coverage,
+    List<ModuleReport.RankedFinding> findings,
+    RecordedCalls calls,
+    List<String> unseen) {
   /** The part that an executor needs for one module. */
   public record Packed(
       MeasurementFile coverage,
       List<ModuleReport.RankedFinding> findings,
-      List<RecordedCalls.OfFunction> calls) {
+      List<RecordedCalls.OfFunction> calls,
+      List<String> unseen) {
     public LibraryCredit at(Path root) {
       LibraryCredit credit =
-          new LibraryCredit(new Measurement(root), findings, new RecordedCalls());
+          new LibraryCredit(new Measurement(root), findings, new RecordedCalls(), unseen);
       coverage.addTo(credit.coverage);
       calls.forEach(it -> it.calls().forEach(call -> credit.calls.add(it.function(), call)));
       return credit;
@@ -35,7 +40,7 @@ public record LibraryCredit(
   public Packed packed(Set<Path> files, List<String> functions) {
     MeasurementFile file = MeasurementFile.of(coverage, Set.of());
     file.files().keySet().removeIf(it -> !files.contains(coverage.root().resolve(it)));
-    return new Packed(file, findings, calls.named(functions));
+    return new Packed(file, findings, calls.named(functions), unseen);
   }
 
   public String fingerprint() {

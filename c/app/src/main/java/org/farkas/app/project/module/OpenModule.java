@@ -92,6 +92,10 @@ public final class OpenModule implements ModuleCode {
   private @Nullable KeptSuite suite;
   private final TargetKeys keys;
   private final Set<String> direct;
+
+  /** By function, its targets that the project's own tests leave; empty without library tests. */
+  private final Map<String, Long> gaps;
+
   private @Nullable StoredRoles roles;
   private @Nullable String programHash;
 
@@ -126,7 +130,8 @@ public final class OpenModule implements ModuleCode {
 
     this.existing = options.otherTests(engine.source());
     this.helpers = StaticHelpers.of(engine.program());
-    this.direct = followsLibrary() ? testedDirectly() : Set.of();
+    this.gaps = options.library().isPresent() ? gapsWithoutLibrary() : Map.of();
+    this.direct = testedDirectly();
     this.coverage =
         new ModuleCoverage(
             ledger(Set.copyOf(functions)), ModuleCosts.of(engine.source().language()));
@@ -135,25 +140,30 @@ public final class OpenModule implements ModuleCode {
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
   }
 
-  private boolean followsLibrary() {
-    return options.library().isPresent() && options.existing().isEmpty();
+  private Map<String, Long> gapsWithoutLibrary() {
+    return targets().without(existing.orElseThrow(), Set.copyOf(functions)).targets().stream()
+        .collect(Collectors.groupingBy(Target::function, Collectors.counting()));
   }
 
   /**
    * The functions that get direct tests even if library tests cover them: those of numbers, whose
-   * limits and faults a solver finds best, and the smallest one, so that each file has its suite.
+   * limits and faults a solver finds best, those whose effects no caller sees, and the smallest
+   * one, so that each file has its suite.
    */
   private Set<String> testedDirectly() {
-    Map<String, Long> sizes =
-        targets().targets().stream()
-            .collect(Collectors.groupingBy(Target::function, Collectors.counting()));
-    List<String> all = functions.stream().filter(sizes::containsKey).toList();
+
+    List<String> all = functions.stream().filter(gaps::containsKey).toList();
     return Stream.concat(
-            all.stream().filter(it -> !helpers.isHelper(it) && takesNumbers(it)),
+            all.stream()
+                .filter(
+                    it ->
+                        !helpers.isHelper(it)
+                            && (takesNumbers(it)
+                                || options.library().orElseThrow().unseen().contains(it))),
             all.stream()
                 .min(
                     Comparator.comparing(helpers::isHelper)
-                        .thenComparing(it -> sizes.getOrDefault(it, 0L)))
+                        .thenComparing(it -> gaps.getOrDefault(it, 0L)))
                 .stream())
         .collect(Collectors.toSet());
   }
@@ -318,7 +328,8 @@ public final class OpenModule implements ModuleCode {
   /** Whether a function has targets that existing tests leave, or results of an earlier run. */
   boolean hasWork(String function) {
     return existing.isEmpty()
-        || followsLibrary()
+        || (options.library().isPresent() && options.existing().isEmpty())
+        || gaps.containsKey(function)
         || !ledger(scopeOf(function)).targets().isEmpty()
         || hasStoredResult(function)
         || suite().hasTestsOf(function);
