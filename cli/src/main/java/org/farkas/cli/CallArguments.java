@@ -40,7 +40,8 @@ final class CallArguments {
             new Preparations.Options(
                 setup,
                 settings.get(Options.PRECONDITION),
-                settings.get(Options.STRATEGY).equals(Strategies.DEFAULT)));
+                settings.has(Options.SAMPLES)
+                    && settings.get(Options.STRATEGY).equals(Strategies.DEFAULT)));
   }
 
   /** The types of arguments behind those of the parameters. */

@@ -19,7 +19,7 @@ class LikelyFaultsTest extends ProjectFixture {
         """
         #include <assert.h>
         #include <string.h>
-        struct stack { int top; int items[3]; };
+        #include "stack.h"
         void stack_init(struct stack *s) { s->top = 0; }
         void stack_push(struct stack *s, int x) { if (s->top <= 3) s->items[s->top++] = x; }
         struct ring { int items[4]; unsigned at; };
@@ -33,7 +33,15 @@ class LikelyFaultsTest extends ProjectFixture {
         int page_size(void);
         int last(void) { static const char page[8]; return page[page_size() - 1] ? 1 : 0; }
         """);
-    run("--strengthen=off", "--deterministic", "--format=sarif");
+    file(
+        "stack.h",
+"""
+struct stack { int top; int items[3]; };
+void stack_init(struct stack *s), stack_push(struct stack *s, int x);
+        int second(const unsigned char *data, size_t size), path(const char *name);
+        int get(int x, int *out);
+""");
+    run("--strengthen=off", "--deterministic", "--format=sarif", "--library=auto");
     Map<Integer, Integer> ranks = ranksByLine();
     assertThat(ranks).as(said()).containsAllEntriesOf(Map.of(5, 1, 9, 3, 10, 1, 11, 1, 12, 1));
     assertThat(ranks).containsEntry(13, 3).containsEntry(15, 3);

@@ -76,9 +76,11 @@ int list_add(struct list *l, int key), list_oldest(const struct list *l);
   void aSetUpCallMayReachWhatTheFunctionCannot() throws Exception {
     file(
         "s.h",
-        "struct st { int n; };\n"
-            + "void st_init(struct st *), st_add(struct st *);\n"
-            + "int st_full(struct st *);\n");
+"""
+struct st { int n; };
+void st_init(struct st *), st_add(struct st *);
+int st_full(struct st *);
+""");
     file(
         "s.c",
         """

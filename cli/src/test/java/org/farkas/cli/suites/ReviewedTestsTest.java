@@ -64,7 +64,7 @@ int scaled(unsigned short baud) { return baud / 16; }
             "farkas_returns(probe, ",
             "scaled(9600)");
     assertThat(suite.substring(suite.indexOf("void test_box_take")).split("\n}", -1)[0])
-        .contains("box_init(&b);", "(b.used), 10)", "box_free(&b);")
+        .contains("(b.used), 10)")
         .doesNotContain("b.room");
     assertPasses(SANITIZERS);
     write("unit.c", source.replace("f->on = 1;", "f->on = 1, f->fast = 0;"));
@@ -137,16 +137,20 @@ char *after(char *text, unsigned char n) { return text ? text : text + n * 0; }
           return 0;
         }
         """);
+    write("farkas.yaml", "library: auto\n");
     deliver();
 
+    assertThat(text("test_unit_library.c"))
+        .contains("for_null_area")
+        .containsPattern(
+            "counter_add\\(counter, ([1-9]\\d*)\\);\\s+expect_int\\(counter_total\\(counter\\),"
+                + " \\1\\)");
     assertThat(text("test_unit.c"))
         .contains(
-            "expect_int(counter_total(c), 3);",
-            "when_area_is_NULL",
             "when_flash_write_fails",
             "farkas_returns(flash_write, -1);",
             "expect_nth_call(flash_write, 2, farkas_with(offset, 248)")
-        .doesNotContain("c->total", "0xffff");
+        .doesNotContain("0xffff");
   }
 
   @InTier(Tier.ALL)

@@ -131,13 +131,21 @@ public final class ProjectSummary {
       return;
     }
     long covered = report.modules().stream().mapToLong(ModuleReport::coveredByLibrary).sum();
-    line(
-        "Through the public interface: %s, by %s"
-            .formatted(
-                Phrases.count(covered, "target"),
-                Phrases.count(
-                    report.libraries().stream().mapToInt(it -> it.passed().size()).sum(),
-                    "library test")));
+    List<String> suites =
+        report.libraries().stream()
+            .filter(it -> !it.passed().isEmpty())
+            .map(LibraryReport::suite)
+            .toList();
+    if (!suites.isEmpty()) {
+      line(
+          "Through the public interface: %s, by %s in %s"
+              .formatted(
+                  Phrases.count(covered, "target"),
+                  Phrases.count(
+                      report.libraries().stream().mapToInt(it -> it.passed().size()).sum(),
+                      "library test"),
+                  ShortList.of(suites, 1)));
+    }
     report.libraries().stream()
         .map(LibraryReport::blockingType)
         .filter(it -> !it.isEmpty())

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.app.committed.RecordFile;
 import org.farkas.app.project.library.Libraries;
 import org.farkas.app.project.library.LibraryContext;
@@ -108,10 +109,7 @@ final class ProjectLibraries {
             measured,
             project.all.stream().map(ModuleSource::name).collect(Collectors.toSet()),
             project.tree.isPresent(),
-            it ->
-                new ProjectModules(project)
-                    .open(linkable(project).getOrDefault(it.file(), it), List.of(), _ -> true)
-                    .engine()),
+            it -> open(project, linkable(project).getOrDefault(it.file(), it))),
         project.layout,
         options,
         it -> known.computeIfAbsent(it, project.optionsOf),
@@ -119,5 +117,13 @@ final class ProjectLibraries {
         project.user,
         whole,
         ScratchFolder.create());
+  }
+
+  private static ClangEngine open(CProject project, ModuleSource source) {
+    ModuleOptions options = project.optionsOf.apply(project.root().resolve(source.file()));
+    return project
+        .linked
+        .open(new ModuleRequest(project, source, options).program(), options)
+        .engine();
   }
 }

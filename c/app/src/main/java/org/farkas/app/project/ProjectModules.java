@@ -88,7 +88,14 @@ public record ProjectModules(CProject project) {
   public Open open(
       ModuleSource source, List<ModuleSource> others, Predicate<FunctionInfo> entries) {
     ModuleRequest request = request(source);
-    ModuleOptions options = request.options().only(entries);
+    SourceRequest asked = request.options().general().source();
+    ModuleOptions options =
+        request
+            .options()
+            .with(
+                asked.withEntries(
+                    asked.entries().with(asked.entries().preparations().withAutomatic())))
+            .only(entries);
     List<LinkPlan.Part> parts =
         others.stream()
             .filter(it -> !request.namedOthers().contains(it.file()))

@@ -60,6 +60,11 @@ public record CommittedSuite(Path tests, SuiteBuild build) {
     return build.parts().getFirst().source();
   }
 
+  /** What to install before it can be built. */
+  public Optional<String> missingFramework(Path scratch, Budget budget) {
+    return HostRunner.inSandbox(scratch, TEST_MILLIS, budget).missingFramework(tests, build);
+  }
+
   /** Builds the suite with the sources as they are now, and runs it. It changes no file. */
   public Outcome run(Budget budget) {
     return run(budget, _ -> false);

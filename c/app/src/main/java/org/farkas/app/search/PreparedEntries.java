@@ -62,7 +62,8 @@ public final class PreparedEntries {
             .optionsOf(each.name())
             .filter(
                 options ->
-                    !request.preparations().stored().isEmpty()
+                    options.automatic()
+                        || !request.preparations().stored().isEmpty()
                         || !options.setup().isEmpty()
                         || !program.companions().isEmpty())
             .ifPresent(options -> units.put(each, options));
@@ -93,7 +94,8 @@ public final class PreparedEntries {
     if (preparation.isEmpty()) {
       // Released versions chose automatic entries, which their tests still need.
       return stored(unit.name(), options.precondition(), "", PreparedEntry::automatic)
-          .filter(_ -> options.automatic() && counts.asked(unit.name()) <= 1)
+          .or(() -> automatic(unit, options))
+          .filter(_ -> counts.asked(unit.name()) <= 1)
           .stream()
           .toList();
     }
@@ -175,6 +177,32 @@ public final class PreparedEntries {
             0,
             false);
     return Preparation.of(entry, source).filter(each -> !isEmpty(each));
+  }
+
+  /** For {@code --samples} and {@code farkas diff}, calls also build what a test could assign. */
+  private Optional<PreparedEntry> automatic(FunctionInfo unit, Preparations.Options options) {
+    if (!options.automatic() || !calls.contains(unit)) {
+      return Optional.empty();
+    }
+    HandleTypes all = calls.handles();
+    PreparedEntry entry =
+        new PreparedEntry(
+            unit.name(),
+            "",
+            options.precondition(),
+            List.of(),
+            calls.constructors(argumentTypes(unit, all), all),
+            List.of(),
+            0,
+            true);
+    return Preparation.of(entry, source)
+        .flatMap(
+            it -> {
+              List<String> operations = calls.operations(it, false);
+              return operations.isEmpty()
+                  ? Optional.of(entry).filter(_ -> !isEmpty(it))
+                  : Optional.of(entry.withSteps(2, operations));
+            });
   }
 
   private static boolean isEmpty(Preparation preparation) {

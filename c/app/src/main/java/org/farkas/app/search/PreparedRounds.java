@@ -70,12 +70,16 @@ final class PreparedRounds {
     return gathered.result(account().undecided().isEmpty() || complete);
   }
 
-  /** An automatic entry only runs the stored tests that need it. */
+  /** An automatic entry gives tests, but no reasons for open targets. */
   private boolean automatic(Preparation entry) {
     List<InputVector> seeds = seedsOf(entry);
     if (!seeds.isEmpty()) {
       gathered.add(
           withoutFaultsOfPreparation(next.search(through(entry).with(account(), budget, seeds))));
+    } else if (budget.remainingMillis() >= 2 * MIN_MILLIS) {
+      gathered.add(
+          withoutFaultsOfPreparation(
+              next.search(through(entry).with(account(), Route.share(budget, 1, 2), seeds))));
     }
     return direct(budget, directSeeds(), "");
   }

@@ -30,9 +30,11 @@ import org.farkas.source.entries.HandleTypes;
 import org.farkas.source.entries.Preparation;
 import org.jspecify.annotations.NullMarked;
 
-/** Chooses the calls that build an opaque handle, or follow a setup function. Not thread-safe. */
+/** Chooses the calls of a prepared entry. Not thread-safe. */
 @NullMarked
 final class PublicCalls {
+
+  private static final long MAX_STRUCTURE_BYTES = 300L << 10;
 
   private final Program program;
   private final SourceModel source;
@@ -66,7 +68,12 @@ final class PublicCalls {
         api.stream()
             .filter(each -> !Destructors.contains(each))
             .flatMap(each -> Constructor.of(each).stream())
-            .filter(each -> !each.type().complete() && !each.function().defined())
+            .filter(this::storesItsResult)
+            .filter(
+                each ->
+                    each.type().complete()
+                        ? !each.form().inPlace() || fitsInPlace(each.type())
+                        : !each.function().defined())
             .toList();
   }
 
@@ -116,8 +123,9 @@ final class PublicCalls {
     FunctionInfo unit = preparation.last().function();
     Set<CType.Record> built =
         preparation.handles().stream().map(Preparation.Handle::type).collect(Collectors.toSet());
-    HandleTypes handles = new HandleTypes(Set.of());
-    Set<String> state = entry.setup().isEmpty() ? Set.of() : reach(unit.name()).variables();
+    HandleTypes handles = entry.automatic() ? handles() : new HandleTypes(Set.of());
+    Set<String> state =
+        entry.setup().isEmpty() && !entry.automatic() ? Set.of() : reach(unit.name()).variables();
     Predicate<FunctionInfo> changes =
         each ->
             !Destructors.contains(each)
@@ -160,5 +168,22 @@ final class PublicCalls {
   UnitReach reach(String function) {
     return reaches.computeIfAbsent(
         function, _ -> UnitReach.of(function, program.module(), graph, written, source));
+  }
+
+  /** A parameter like {@code struct item **items} may as well be an array that is only read. */
+  private boolean storesItsResult(Constructor each) {
+    return each.form() != Constructor.Form.STORES_POINTER
+        || !each.type().complete()
+        || (each.function().passedAsWritten()
+            && writes.through(each.function().name(), each.position()));
+  }
+
+  private static boolean fitsInPlace(CType.Record type) {
+    return !type.flexible() && type.sizeBytes() > 0 && type.sizeBytes() <= MAX_STRUCTURE_BYTES;
+  }
+
+  /** The handles of all types that have a constructor. */
+  HandleTypes handles() {
+    return HandleTypes.builtBy(constructors);
   }
 }

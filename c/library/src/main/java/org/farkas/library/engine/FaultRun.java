@@ -19,14 +19,16 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A fault that {@code meter.c} has reported.
  *
+ * @param afterCallback whether a callback or stub has returned a number before it
  * @param frames the places of the library, the innermost first
  */
 @NullMarked
-public record FaultRun(UndefinedKind kind, List<SourceSpan> frames) {
+public record FaultRun(UndefinedKind kind, boolean afterCallback, List<SourceSpan> frames) {
   private static final long TIMEOUT_MILLIS = 120_000;
   private static final Pattern LINE =
       Pattern.compile(
-          "(?m)^finding \\d+ - (\\w+)$(?:\\R(?!finding |@fault ).*)*+\\R@fault (\\d+) (.+)$");
+          "(?m)^finding \\d+ - (\\w+)$(?:\\R(?!finding |@fault ).*)*+\\R@fault (\\d+) ([01])"
+              + " (.+)$");
 
   /** By their numbers in {@code memory.h}. */
   private static final Map<String, UndefinedKind> KINDS =
@@ -63,11 +65,12 @@ public record FaultRun(UndefinedKind kind, List<SourceSpan> frames) {
                     "--no-debuginfod",
                     "--output-style=JSON",
                     "--obj=" + program));
-        command.addAll(List.of(each.group(3).split(" ", -1)));
+        command.addAll(List.of(each.group(4).split(" ", -1)));
         all.put(
             each.group(1),
             new FaultRun(
                 kind,
+                each.group(3).equals("1"),
                 RecordJson.tree(ToolRun.run(command, log, TIMEOUT_MILLIS).output())
                     .valueStream()
                     .flatMap(it -> it.path("Symbol").valueStream())

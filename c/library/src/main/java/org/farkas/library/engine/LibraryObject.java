@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Activity;
 import org.farkas.base.ToolRun;
@@ -55,6 +56,11 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
           OtherFile.RENAMES_MAIN);
 
+  /**
+   * With this comparison, clang 20 lets a program add zero to NULL. Earlier versions report that.
+   */
+  private static final Pattern NULL_PLUS_ZERO = Pattern.compile(" = icmp eq i1 (?=.*!nosanitize)");
+
   /** The decisions of a file. Its slots follow those of the files before it. */
   public record Marked(DecisionModel model, HitMarks marks, int firstSlot) {
     /** Its part of the slots of all files. */
@@ -80,10 +86,16 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
 
   /** A file without marks. */
   public static LibraryObject of(Path file, List<String> flags, Path scratch) throws IOException {
-    return compile(
-        file,
-        Stream.concat(flags.stream(), OF_LIBRARY.stream()).toList(),
-        scratch.resolve("checked.o"));
+    List<String> all = Stream.concat(flags.stream(), OF_LIBRARY.stream()).toList();
+    Path code = scratch.resolve("checked.ll");
+    run(file, all, List.of("-x", "c", "-S", "-emit-llvm", "-Xclang", "-disable-llvm-passes"), code);
+    Files.writeString(
+        code,
+        NULL_PLUS_ZERO
+            .matcher(Files.readString(code, StandardCharsets.ISO_8859_1))
+            .replaceAll(" = and i1 "),
+        StandardCharsets.ISO_8859_1);
+    return compile(code, all, List.of(), scratch.resolve("checked.o"));
   }
 
   /** Compiles a text without sanitizers; it has one byte in each char. */
@@ -105,19 +117,23 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
 
   private static LibraryObject compile(
       Path file, List<String> flags, List<String> last, Path object) throws IOException {
+    run(file, flags, last, object);
+    return new LibraryObject(object, Optional.empty(), SymbolTable.linkageOf(object));
+  }
+
+  private static void run(Path file, List<String> flags, List<String> last, Path object) {
     List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
     Stream.of(
             flags,
             BuildSettings.SEMANTICS_FLAGS,
             CHECKS,
             last,
-            List.of("-x", "c", "-c", file.toString(), "-o", object.toString()))
+            List.of("-c", file.toString(), "-o", object.toString()))
         .forEach(command::addAll);
     try (var _ = Activity.COMPILERS.start()) {
       LibraryProgram.require(
           ToolRun.run(command, Path.of(object + ".log"), NativeBuild.TIMEOUT_MILLIS),
           "it does not compile with sanitizers");
     }
-    return new LibraryObject(object, Optional.empty(), SymbolTable.linkageOf(object));
   }
 }

@@ -78,4 +78,20 @@ public record LibraryTest(
   public static LibraryTest unchecked(Scenario scenario) {
     return new LibraryTest(scenario, List.of(), scenario.operations().size() - 1, true, true);
   }
+
+  /**
+   * The test of one of its functions. It checks no members before that is called, so that one
+   * change fails few tests.
+   */
+  public LibraryTest about(String name) {
+    int first =
+        Math.max(
+            0, scenario.operations().stream().map(Scenario.Operation::name).toList().indexOf(name));
+    return new LibraryTest(
+        scenario,
+        checks.stream().filter(it -> it.member.isEmpty() || it.step >= first).toList(),
+        name.equals(function()) ? key : first,
+        keepsBlocks,
+        keepsState);
+  }
 }

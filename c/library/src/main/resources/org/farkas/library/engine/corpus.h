@@ -170,7 +170,7 @@ static void *fault_place(void) {
   return run.failed_allocation ?: run.frames[at];
 }
 
-/* Whether the last call has left a buffer whose end it was told. */
+/* Whether the last call has left a state, or a buffer whose end it was told. */
 static int ignores_length(const struct step *step) {
   int found = 0, numbers = 0;
   FOR_PARAMETERS(step) numbers += parameter_of(step, k)->role == NUMBER && parameter_of(step, k)->domain == OPEN;
@@ -179,6 +179,9 @@ static int ignores_length(const struct step *step) {
     found |= each->role == DATA && has_bytes(step, k) && elements[k] > 0
         && (each->partner >= 0 || (each->constant && types[each->type].is_text && step->arguments[k].value == 0))
         && (size_t)(run.address - values[k].pointer) <= (elements[k] + 1) * types[each->type].size;
+  }
+  FOR_PARAMETERS(step) {
+    if (passed[k] && types[passed[k]->type].is_state && passed[k]->of_test && step->arguments[k].mode == MADE && run.address == values[k].pointer + passed[k]->size) return 1;
   }
   return found && !numbers;
 }

@@ -56,6 +56,7 @@ int main(void) {
   read_input();
   prepare();
   now_millis();
+  if (settings.search_millis == 0) on_all_workers(replay), _exit(0);
   int restarts = on_all_workers(search), slots = 0;
   long searched = now_millis();
   choose_tests();

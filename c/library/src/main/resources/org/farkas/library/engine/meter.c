@@ -13,7 +13,8 @@ static unsigned short printed_for[1 << 22];
 
 /* FaultRun.java reads the line. */
 static _Noreturn void end_with(enum fault kind, const void *address, void **frames) {
-  dprintf(output, "\n@fault %d", kind);
+  extern long farkas_callback_countdown __attribute__((weak));
+  dprintf(output, "\n@fault %d %d", kind, &farkas_callback_countdown && farkas_callback_countdown);
   for (int i = 0; i < MAX_FRAMES; i++) dprintf(output, " 0x%lx", (long)frames[i]);
   dprintf(output, "\n");
   abort();

@@ -74,6 +74,8 @@ static void shrink_number(struct scenario *scenario, int at, int k) {
   const struct parameter *parameter = parameter_of(&scenario->steps[at], k);
   long *value = &scenario->steps[at].arguments[k].value;
   const long plain[] = {3 + k, 1, 0, 2, 8, 16, 64, 100, 256, 1000, 4096, -1, 100000};
+  /* A zero mostly hides what the call does. */
+  if (*value == 0 && parameter->role == NUMBER && parameter->domain == OPEN && operation_of(&scenario->steps[at])->purpose == CALL) try_value(scenario, at, k, 3);
   for (int i = 0; i < COUNT(plain) && parameter->domain == OPEN && (*value < 0 || *value > MAX(plain[i], 16)); i++) {
     if (fitted(parameter, plain[i]) == plain[i] && try_value(scenario, at, k, plain[i])) return;
   }

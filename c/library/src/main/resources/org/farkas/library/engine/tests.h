@@ -267,6 +267,14 @@ static void polish_test(long work) {
   print_test(&scenario, key);
 }
 
+static void replay(void) {
+  static struct scenario scenario;
+  for (int next; (next = NEXT(shared->next_seed)) < seed_count;) {
+    make_seed(&scenario, next);
+    if (is_stable(&scenario) && scenario.count) print_test(&scenario, 0);
+  }
+}
+
 static void *wanted_place;
 
 static int still_faults(struct scenario *scenario) {
@@ -281,6 +289,11 @@ static void polish_fault(int index) {
   shrink_steps(&scenario);
   for (int at = scenario.count - 1; at >= 0; at--) shrink_arguments(&scenario, at);
   if (!still_faults(&scenario)) return;
+  /* A string literal would have one more byte. */
+  struct step *last = &scenario.steps[scenario.count - 1];
+  FOR_PARAMETERS(last) {
+    if (has_bytes(last, k) && (parameter_of(last, k)->type == BYTES_TYPE || parameter_of(last, k)->type == VOID_TYPE)) last->arguments[k].value = elements[k];
+  }
   print_steps(&scenario);
   PRINT(",\"faults\":true");
   end_line();

@@ -28,7 +28,7 @@ public record Preparations(
    * What the user says about the tests of one function. A name is empty if it is not given.
    *
    * @param setup the function that every test calls first
-   * @param automatic whether stored {@linkplain PreparedEntry#automatic automatic} entries stay
+   * @param automatic whether new {@linkplain PreparedEntry#automatic automatic} entries are wanted
    */
   public record Options(String setup, String precondition, boolean automatic) {}
 
@@ -67,5 +67,10 @@ public record Preparations(
   /** Empty if the function gets no entries. */
   public Optional<Options> optionsOf(String function) {
     return function.equals("main") ? Optional.empty() : own.getOrDefault(function, general);
+  }
+
+  public Preparations withAutomatic() {
+    return new Preparations(
+        general.map(it -> new Options(it.setup, it.precondition, true)), own, entries, stored);
   }
 }

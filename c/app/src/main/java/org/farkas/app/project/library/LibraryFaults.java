@@ -5,9 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -15,8 +17,8 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.committed.RecordFile;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.base.DebugLog;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
@@ -45,8 +47,12 @@ record LibraryFaults(OpenLibrary library) {
   private static final Pattern KNOWS_SANITIZERS =
       Pattern.compile("__SANITIZE_ADDRESS__|address_sanitizer");
 
-  private String path(String ending) {
-    return ProjectLayout.TESTS + "/findings_" + library.unit + ending;
+  private String program() {
+    return ProjectLayout.TESTS + "/findings_" + library.unit + ".c";
+  }
+
+  private String scenarios() {
+    return RecordFile.FOLDER + "/" + library.unit + "_findings.json";
   }
 
   /** The findings among some new faults and those of earlier runs, one for each line. */
@@ -54,10 +60,11 @@ record LibraryFaults(OpenLibrary library) {
     LibraryContext context = library.context;
     SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
     Stream.concat(
-            RecordJson.tree(context.layout().resolve(path(".json")))
+            RecordJson.tree(context.layout().resolve(scenarios()))
                 .valueStream()
                 .flatMap(it -> CompactScenario.read(it, "").stream()),
-            fresh.stream())
+            fresh.stream()
+                .flatMap(it -> CompactScenario.read(CompactScenario.write(it, ""), "").stream()))
         .filter(it -> !it.operations().isEmpty() && it.operations().stream().allMatch(this::fits))
         .map(LibraryTest::unchecked)
         .forEach(
@@ -72,21 +79,22 @@ record LibraryFaults(OpenLibrary library) {
     Map<String, FaultRun> runs =
         FaultRun.of(library.buildChecked(LibraryTrial.CHECKED_HEAP + text));
     Map<SourceSpan, RankedFinding> best = new TreeMap<>();
+    Map<RankedFinding, LibraryTest> shownBy = new HashMap<>();
     tests.forEach(
         (name, test) ->
             Optional.ofNullable(runs.get("finding_" + name))
-                .flatMap(it -> finding("finding_" + name, test, it))
+                .flatMap(it -> finding(test, it))
                 .ifPresent(
-                    it ->
-                        best.merge(
-                            it.where(),
-                            it,
-                            BinaryOperator.minBy(Comparator.comparing(RankedFinding::rank)))));
-    tests
-        .keySet()
-        .removeIf(
-            name -> best.values().stream().noneMatch(it -> it.test().endsWith(" finding_" + name)));
-    best.values().forEach(it -> DebugLog.log("library fault: %s", it));
+                    it -> {
+                      shownBy.putIfAbsent(it, test);
+                      best.merge(
+                          it.where(),
+                          it,
+                          BinaryOperator.minBy(Comparator.comparing(RankedFinding::rank)));
+                    }));
+    tests.clear();
+    best.values()
+        .forEach(it -> tests.put(name(it.where()), Objects.requireNonNull(shownBy.get(it))));
     store(tests);
     return List.copyOf(best.values());
   }
@@ -106,23 +114,30 @@ record LibraryFaults(OpenLibrary library) {
 
   private void store(SequencedMap<String, LibraryTest> tests) {
     EditableFiles files = library.context.files();
+    boolean commits = library.context.options().writesSuites();
     if (tests.isEmpty()) {
-      Stream.of(".c", ".json").map(this::path).forEach(files::discard);
+      Stream.of(program(), scenarios()).limit(commits ? 2 : 1).forEach(files::discard);
       return;
     }
     files.replace(
         new OutputFile(
-            path(".c"), library.printCalls(tests).getBytes(StandardCharsets.ISO_8859_1), false));
-    files.replace(
-        OutputFile.text(
-            path(".json"),
-            tests.values().stream()
-                .map(it -> CompactScenario.write(it.scenario(), "").toString())
-                .collect(Collectors.joining(",\n", "[", "]\n")),
-            false));
+            program(), library.printCalls(tests).getBytes(StandardCharsets.ISO_8859_1), false));
+    if (commits) {
+      files.replace(
+          OutputFile.text(
+              scenarios(),
+              tests.values().stream()
+                  .map(it -> CompactScenario.write(it.scenario(), "").toString())
+                  .collect(Collectors.joining(",\n", "[", "]\n")),
+              false));
+    }
   }
 
-  private Optional<RankedFinding> finding(String name, LibraryTest test, FaultRun run) {
+  private static String name(SourceSpan where) {
+    return ("at_" + where.file() + "_" + where.line()).replaceAll("\\W", "_");
+  }
+
+  private Optional<RankedFinding> finding(LibraryTest test, FaultRun run) {
     return run.frames().stream()
         .filter(it -> Path.of(it.file()).startsWith(library.context.root()))
         .findFirst()
@@ -136,14 +151,27 @@ record LibraryFaults(OpenLibrary library) {
                 new RankedFinding(
                     run.kind().label(),
                     library.context.layout().portable(it),
-                    "in a call of %s; see %s".formatted(test.function(), path(".c")),
-                    rank(test.scenario().operations(), run.kind()),
+                    "in a call of %s%s; see %s"
+                        .formatted(
+                            test.function(),
+                            test.scenario().operations().stream()
+                                    .anyMatch(step -> step.name().equals("farkas_fail_allocation"))
+                                ? ", after a failed allocation"
+                                : "",
+                            program()),
+                    rank(
+                        test.scenario().operations(),
+                        run.kind(),
+                        (run.afterCallback() && !library.hasAllItsCode())
+                            || library.hasStubVariables()),
                     test.function(),
-                    ReportBuilder.LIBRARY + name));
+                    ReportBuilder.LIBRARY
+                        + "finding_"
+                        + name(library.context.layout().portable(it))));
   }
 
   /** The calls are shrunk, so the fault needs whatever is unusual in them. */
-  private Rank rank(List<Scenario.Operation> steps, UndefinedKind kind) {
+  private Rank rank(List<Scenario.Operation> steps, UndefinedKind kind, boolean usesStubs) {
     List<ScenarioValue> values =
         steps.stream().flatMap(it -> it.arguments().values().stream()).toList();
     DoubleSummaryStatistics numbers =
@@ -162,7 +190,7 @@ record LibraryFaults(OpenLibrary library) {
             .toList();
     if (Math.max(numbers.getMax(), -numbers.getMin()) >= EXTREME) {
       return Rank.EXTREME;
-    } else if (purposes.contains(Purpose.FAIL_CALLBACK) || !library.hasAllItsCode()) {
+    } else if (purposes.contains(Purpose.FAIL_CALLBACK) || usesStubs) {
       return Rank.STUB;
     } else if (purposes.contains(Purpose.FAIL_ALLOCATION)) {
       return Rank.FAULT;

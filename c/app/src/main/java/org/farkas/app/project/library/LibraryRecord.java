@@ -101,6 +101,18 @@ final class LibraryRecord {
         .findFirst();
   }
 
+  Optional<Scenario> scenarioOf(String test) {
+    return before.sections().stream()
+        .flatMap(
+            it ->
+                it.entries().stream()
+                    .filter(each -> each.name().equals(test))
+                    .flatMap(
+                        each ->
+                            CompactScenario.read(each.scenario(), it.function().name()).stream()))
+        .findFirst();
+  }
+
   Stream<Scenario> scenarios() {
     return before.sections().stream()
         .flatMap(

@@ -31,6 +31,7 @@ import org.farkas.app.project.kept.Draft;
 import org.farkas.app.project.module.LibraryCredit;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.requirements.TestLink;
+import org.farkas.app.run.CommittedSuite;
 import org.farkas.app.run.StoredLibrary;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -84,6 +85,12 @@ final class LibraryRun {
         .isPresent()) {
       throw LibraryProgram.failure("its suite is for another framework");
     }
+    Optional<String> missing =
+        new CommittedSuite(context.tests(), suite.build())
+            .missingFramework(context.scratch(), context.whole());
+    if (missing.isPresent()) {
+      throw LibraryProgram.failure(missing.get());
+    }
     this.team = Ownership.of(suite.text(), before);
     this.trial = new LibraryTrial(library, suite);
   }
@@ -91,9 +98,12 @@ final class LibraryRun {
   /** Credits the passing tests of the suite as it stands afterwards. */
   LibraryReport run(LibrarySeeds seeds, long millis, LibraryCredit credit) throws IOException {
     Measurement into = credit.coverage();
-    Set<String> dropped = judge();
-    if (changes.isEmpty() && context.options().writesSuites()) {
+    Set<String> dropped = new HashSet<>(judge());
+    if ((changes.isEmpty() || !dropped.isEmpty()) && context.options().writesSuites()) {
       record.remove(team.deleted(), true);
+      if (!dropped.isEmpty()) {
+        dropped.removeAll(recordAgain(Set.copyOf(dropped), seeds));
+      }
       record.remove(dropped, false);
       suite = suite.with(suite.text().without(dropped));
       Set<String> changed = record.changedFunctions();
@@ -124,6 +134,9 @@ final class LibraryRun {
             it -> new ReachedStates(library, trial.plainObjects).record(added, slots, it.calls())),
         task -> optional(task, credit));
     slots.keySet().forEach(into::pass);
+    changes.stream()
+        .filter(ModuleReport.Change::compared)
+        .forEach(it -> into.fail(it.test(), it.difference()));
     into.alwaysName(
         _ ->
             TestLink.ofSuite(
@@ -159,6 +172,58 @@ final class LibraryRun {
       DebugLog.failure("a step after the library search", e);
       return false;
     }
+  }
+
+  /**
+   * Gives failing tests new expectations, under their names and in their places. Returns those that
+   * pass now.
+   */
+  private Set<String> recordAgain(Set<String> names, LibrarySeeds seeds) throws IOException {
+    List<String> known =
+        names.stream().filter(it -> record.scenarioOf(it).isPresent()).sorted().toList();
+    Path engine = library.engine();
+    SequencedMap<String, LibraryTest> tests = new LinkedHashMap<>();
+    Map<String, LibraryTest> runs = new HashMap<>();
+    LibrarySearch.run(
+            engine,
+            library.api,
+            seeds.replay(known.stream().flatMap(it -> record.scenarioOf(it).stream()).toList()))
+        .tests()
+        .forEach(it -> runs.put(callsOf(it.scenario()), it));
+    for (String name : known) {
+      Optional.ofNullable(runs.get(callsOf(record.scenarioOf(name).orElseThrow())))
+          .map(it -> it.about(record.functionOf(name).orElseThrow()))
+          .filter(LibraryTest::checksSomething)
+          .ifPresent(it -> tests.put(name.replaceFirst("^test_", ""), it));
+    }
+    Draft printed = library.print(tests);
+    Set<String> again = new HashSet<>(printed.text().tests());
+    Draft merged =
+        suite.merged(
+            printed,
+            new SuiteMerge.Request(
+                Set.copyOf(again),
+                names,
+                again.stream().collect(Collectors.toMap(it -> it, it -> it)),
+                team.code(),
+                SuiteMerge.Support.UPDATE));
+    NavigableMap<String, BitSet> passed = again.isEmpty() ? slots : trial.run(merged).slots();
+    if (again.isEmpty() || !passed.keySet().containsAll(slots.keySet())) {
+      return Set.of();
+    }
+    suite = merged;
+    slots = passed;
+    again.retainAll(passed.keySet());
+    return again;
+  }
+
+  /** Whether a result has a variable depends on its checks. */
+  private static String callsOf(Scenario scenario) {
+    return scenario.operations().stream()
+            .map(it -> it.name() + it.times() + new TreeMap<>(it.arguments()))
+            .toList()
+        + ""
+        + new TreeMap<>(scenario.objects());
   }
 
   private BitSet open(BitSet some) {
@@ -241,9 +306,7 @@ final class LibraryRun {
             .filter(it -> !it.edited() && context.options().policy().accepts(it))
             .toList();
     changes.removeAll(accepted);
-    if (changes.isEmpty()) {
-      ModuleReport.Change.accepted(stored.get().file(), accepted).forEach(context.user()::note);
-    }
+    ModuleReport.Change.accepted(stored.get().file(), accepted).forEach(context.user()::note);
     boolean isCurrent =
         stored.get().build().parts().stream()
                 .map(SuiteBuild.Part::source)
@@ -272,6 +335,7 @@ final class LibraryRun {
     List<String> order = library.api.operations().stream().map(ApiOperation::name).toList();
     for (LibraryTest each :
         found.tests().stream()
+            .map(it -> it.about(it.function()))
             .filter(LibraryTest::checksSomething)
             .sorted(Comparator.comparingInt(it -> order.indexOf(it.function())))
             .toList()) {

@@ -3,6 +3,7 @@ package org.farkas.app.project.library;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -81,7 +82,7 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             millis * 5 / 6,
             Math.min(1_500, 20L * wanted.cardinality()) + millis / 5,
             200 + millis / 6),
-        library.marks().mapToInt(it -> it.firstSlot() + it.marks().slots()).max().orElse(0),
+        slots(),
         wanted,
         needsTest,
         Stream.concat(own.strings.stream(), library.examples.strings.stream())
@@ -99,5 +100,21 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
                 library.examples.orders.stream()
                     .map(it -> LibrarySearch.scenario(it, new LinkedHashMap<>())))
             .toList());
+  }
+
+  private int slots() {
+    return library.marks().mapToInt(it -> it.firstSlot() + it.marks().slots()).max().orElse(0);
+  }
+
+  /** Without time for a search, the engine prints what each seed shows. */
+  LibrarySearch.Request replay(List<Scenario> scenarios) {
+    return new LibrarySearch.Request(
+        new LibrarySearch.Limits(0, 1, true, 0, 0, 0),
+        slots(),
+        new BitSet(),
+        _ -> false,
+        List.of(),
+        List.of(),
+        scenarios);
   }
 }

@@ -315,9 +315,13 @@ final class OpenLibrary {
         .toList();
   }
 
-  /** Whether no function or variable of the project is a stub. */
+  /** Whether no function of the project is a stub. */
   boolean hasAllItsCode() {
-    return missing.isEmpty() && variables.isEmpty();
+    return missing.isEmpty();
+  }
+
+  boolean hasStubVariables() {
+    return !variables.isEmpty();
   }
 
   private static String asBytes(String text) {

@@ -43,7 +43,12 @@ public record LibraryCredit(
     return new Packed(file, findings, calls.named(functions), unseen);
   }
 
+  /** While library tests fail, no other tests are searched for their targets. */
+  boolean hasFailures() {
+    return !coverage.run(false).failed().isEmpty();
+  }
+
   public String fingerprint() {
-    return coverage.fingerprint() + findings;
+    return coverage.fingerprint() + findings + hasFailures();
   }
 }

@@ -192,6 +192,8 @@ final class ModuleVerdicts {
       return OpenReason.onlyMeasured();
     } else if (options.policy().checks()) {
       return OpenReason.onlyChecked();
+    } else if (module.waitsForLibrary()) {
+      return new OpenReason.OtherBound("it is not searched while library tests fail");
     }
     String function = target.function();
     if (!module.isCallable(function)

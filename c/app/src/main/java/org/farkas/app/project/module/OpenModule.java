@@ -56,6 +56,7 @@ public final class OpenModule implements ModuleCode {
 
   private static final long SEEDS_MILLIS = 600_000;
   private static final int MANY_TARGETS = 60;
+  private static final int FEW_TARGETS = 20;
 
   final String name;
 
@@ -168,9 +169,17 @@ public final class OpenModule implements ModuleCode {
         .collect(Collectors.toSet());
   }
 
+  /** A small function may also take arrays of them. */
   private boolean takesNumbers(String function) {
     List<CType> types = engine.source().function(function).orElseThrow().type().parameters();
-    return !types.isEmpty() && types.stream().allMatch(CType::isNumber);
+    return !types.isEmpty()
+        && types.stream()
+            .allMatch(
+                it ->
+                    it.isNumber()
+                        || (gaps.getOrDefault(function, 0L) <= FEW_TARGETS
+                            && it instanceof CType.Pointer data
+                            && data.pointee().isNumber()));
   }
 
   /** The faults that library tests reach in the files of its functions. */
@@ -209,9 +218,16 @@ public final class OpenModule implements ModuleCode {
                 settled.addAll(all.preview(run.usable()).newlyCovered());
               });
       settled.addAll(checks ? reviewed.knownOpen() : Set.of());
+      if (!checks && waitsForLibrary()) {
+        settled.addAll(all.targets());
+      }
     } else if (checks) {
       settled.addAll(targets().targets());
     }
+  }
+
+  boolean waitsForLibrary() {
+    return options.library().filter(LibraryCredit::hasFailures).isPresent();
   }
 
   KeptSuite suite() {
