@@ -94,8 +94,7 @@ public final class Options {
       text("scope", "SCOPE", CODE, C)
           .help(
               "Cover the function, also its static callees (default), or all.",
-              "The values are function, static and all. Only callees with source count. For"
-                  + " test-comp, the default is all.");
+              "Only callees with source count. For" + " test-comp, the default is all.");
   public static final Option<String> POSTCONDITION =
       text("postcondition", "FUNCTION", CODE, C, NOT_CPP)
           .help(
@@ -142,8 +141,7 @@ public final class Options {
       text("library", "auto|on|off", RUN, PROJECT, C, NOT_CPP, SAME_RESULTS)
           .help(
               "First test a library through its public headers.",
-              "With auto (default), a new output folder gets library suites, unless you give"
-                  + " --callees or --strategy.");
+              "By default, only new output folders get this.");
   public static final Option<String> FIXTURES =
       text("fixtures", "FILE:FUNCTION", RUN, LIST, PROJECT, C, NOT_CPP, SAME_RESULTS)
           .help("Build an object for library tests (repeatable).");

@@ -220,7 +220,8 @@ final class EngineInput {
                 : 0;
         plain(
             Mode.VALUE,
-            LibraryTest.capacity(Objects.requireNonNull(value)),
+            LibraryTest.capacity(
+                Objects.requireNonNull(value), api.sizeOf(api.types().get(parameter.type()))),
             LibraryTest.contents(value).replaceAll("(?s).", "$0" + "\0".repeat(padding)));
       }
       case null, default -> plain(Mode.UNSET, 0, "");

@@ -149,13 +149,14 @@ final class EngineOutput {
             case OBJECT, VARIABLE ->
                 object(place, parameter, new ScenarioValue.Members(new LinkedHashMap<>()));
             case DATA, ANY, STREAM -> {
-              ScenarioValue bytes = new ScenarioValue.Bytes(argument.path(5).asText(), value);
-              String contents = LibraryTest.contents(bytes);
-              boolean narrow = api.sizeOf(api.types().get(parameter.type())) == 1;
+              long width = api.sizeOf(api.types().get(parameter.type()));
+              String hexadecimal = argument.path(5).asText();
+              ScenarioValue bytes =
+                  new ScenarioValue.Bytes(
+                      hexadecimal, Math.max(value * width, hexadecimal.length() / 2));
+              boolean narrow = width == 1;
               ScenarioValue data =
-                  narrow && contents.matches("[ -~\\s]*")
-                      ? new ScenarioValue.Text(contents, value)
-                      : bytes;
+                  narrow ? new ScenarioValue.Text(LibraryTest.contents(bytes), value) : bytes;
               yield narrow && parameter.isConstant() && value == 0 && !hasEnd
                   ? data
                   : object(place, parameter, data);

@@ -62,10 +62,11 @@ public record LibraryTest(
   }
 
   /** Its number of elements if zeros follow the contents; else 0. */
-  public static long capacity(ScenarioValue value) {
+  public static long capacity(ScenarioValue value, long elementBytes) {
     return switch (value) {
       case ScenarioValue.Text it -> it.length();
-      case ScenarioValue.Bytes it -> it.length();
+      case ScenarioValue.Bytes it ->
+          it.length() > it.hexadecimal().length() / 2 ? it.length() / elementBytes : 0;
       default -> 0;
     };
   }

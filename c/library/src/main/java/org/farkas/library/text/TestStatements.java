@@ -207,7 +207,7 @@ public final class TestStatements {
       }
       default -> {
         String initialiser = ValueText.initialiser(data, type);
-        long capacity = LibraryTest.capacity(value);
+        long capacity = LibraryTest.capacity(value, type.sizeBytes());
         boolean needsEnd =
             capacity == 0
                 && initialiser.startsWith("{")

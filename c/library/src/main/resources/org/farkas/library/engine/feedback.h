@@ -12,6 +12,7 @@ enum { MAX_WORK = 500000, MAX_OPERAND = 32 };
 static struct {
   int active, step, touched_count, oddities, failures;
   long work;
+  uint64_t path; /* a hash of its slots in order */
   enum fault fault;
   const void *address;
   void *frames[MAX_FRAMES], *failed_allocation;
@@ -81,6 +82,7 @@ void __farkas_step(unsigned slot) {
   if (in_call[slot].call != started_calls) in_call[slot].call = started_calls, in_call[slot].count = 0;
   if (++in_call[slot].count == 3) note_detail(slot);
   hit(slot);
+  run.path = run.path * 31 + slot;
   if (++run.work > MAX_WORK) fail(UNUSABLE, 0);
   if (latest) {
     /* The slots of a decision are neighbours. */

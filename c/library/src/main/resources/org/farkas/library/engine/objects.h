@@ -31,7 +31,10 @@ static struct observations {
 #define ITEM_AREA ((byte *)0x500010000000)
 enum { ITEM_BYTES = 1000, ITEM_AREA_BYTES = 5 * ITEMS * ITEM_BYTES };
 
-static byte *first_item(void) { return ITEM_AREA + (1 + layout.spacing / 3) * ITEM_BYTES; }
+/* Moves the items and the heap. */
+static int address_shift;
+
+static byte *first_item(void) { return ITEM_AREA + (1 + address_shift + layout.spacing / 3) * ITEM_BYTES; }
 static int item_distance(void) { return (1 + layout.spacing / 16) * ITEM_BYTES; }
 
 void *farkas_item(int number) {

@@ -269,6 +269,7 @@ static void reset(enum variation variation) {
   }
   reset_heap();
   layout = layouts[variation];
+  heap_used = 16 * address_shift;
   observing = variation == QUICK ? 0 : &observed[variation];
   farkas_observing = variation != QUICK;
   observed[variation].count = object_count = allocations = failing_allocation = errno = 0;

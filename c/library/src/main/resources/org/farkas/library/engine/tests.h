@@ -237,6 +237,18 @@ static void note_hidden_effects(const struct scenario *scenario) {
   }
 }
 
+/* A table that hashes pointers may look stable in three layouts, but not in many. */
+static int ignores_addresses(struct scenario *scenario) {
+  int same = execute(scenario, FIRST);
+  uint64_t path = run.path;
+  for (int i = 1; i <= 16 && same; i++) {
+    address_shift = mix(i) % (3 * ITEMS);
+    same = execute(scenario, FIRST) && run.path == path;
+  }
+  address_shift = 0;
+  return same;
+}
+
 static void polish_test(long work) {
   static struct scenario scenario, whole;
   unpack(&whole, current->entry);
@@ -262,7 +274,7 @@ static void polish_test(long work) {
     add_observer(&scenario, key);
     lacks_checks = 0, has_effect = observer_score > 0 && observer_score < 12;
   }
-  if (!is_stable(&scenario)) return;
+  if (!ignores_addresses(&scenario) || !is_stable(&scenario)) return;
   note_hidden_effects(&scenario);
   print_test(&scenario, key);
 }

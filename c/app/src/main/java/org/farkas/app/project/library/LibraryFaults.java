@@ -28,6 +28,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.library.api.ApiOperation;
 import org.farkas.library.api.ApiOperation.Purpose;
 import org.farkas.library.api.ApiParameter;
+import org.farkas.library.api.FakeFunction;
 import org.farkas.library.engine.FaultRun;
 import org.farkas.library.text.LibraryTest;
 import org.farkas.replay.store.CompactScenario;
@@ -63,8 +64,7 @@ record LibraryFaults(OpenLibrary library) {
             RecordJson.tree(context.layout().resolve(scenarios()))
                 .valueStream()
                 .flatMap(it -> CompactScenario.read(it, "").stream()),
-            fresh.stream()
-                .flatMap(it -> CompactScenario.read(CompactScenario.write(it, ""), "").stream()))
+            fresh.stream())
         .filter(it -> !it.operations().isEmpty() && it.operations().stream().allMatch(this::fits))
         .map(LibraryTest::unchecked)
         .forEach(
@@ -193,7 +193,14 @@ record LibraryFaults(OpenLibrary library) {
     } else if (purposes.contains(Purpose.FAIL_CALLBACK) || usesStubs) {
       return Rank.STUB;
     } else if (purposes.contains(Purpose.FAIL_ALLOCATION)) {
-      return Rank.FAULT;
+      // A library may demand an allocator that never fails.
+      return library.api.fakes().stream()
+              .anyMatch(
+                  it ->
+                      it.kind() == FakeFunction.Kind.ALLOCATE
+                          && values.contains(new ScenarioValue.Callback(it.name())))
+          ? Rank.STUB
+          : Rank.FAULT;
     } else if (numbers.getMin() < 0
         || purposes.contains(Purpose.LITERAL)
         || kind == UndefinedKind.SHIFT_AMOUNT) {
