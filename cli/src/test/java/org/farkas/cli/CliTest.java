@@ -120,7 +120,7 @@ class CliTest {
                 List.of("-I", "include", "-DX=--all"),
                 new MarkRequest(Set.of(), Optional.empty(), true),
                 EntryRequest.DIRECT.with(
-                    Preparations.chosenFor(new Preparations.Options("", "", true))),
+                    Preparations.chosenFor(new Preparations.Options("", "", false))),
                 true,
                 true));
   }

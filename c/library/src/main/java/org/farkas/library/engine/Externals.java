@@ -34,7 +34,7 @@ public final class Externals {
               "(remainder|nextafter|nan|erfc?|[lt]gamma|(__)?is(nan|inf))[fl]?",
               "_{0,2}(sig)?(set|long)jmp|abort|exit|__assert_fail|pthread_once|sched_yield",
               // What compilers and the instrumentation call.
-              "__(asan|sanitizer|farkas|start|stop|atomic|cpu|stack_chk)_\\w+|__[a-z]+[sdtx][ifc]\\d?",
+              "__(asan|ubsan|sanitizer|farkas|start|stop|atomic|cpu|stack_chk)_\\w+|__[a-z]+[sdtx][ifc]\\d?",
               "_GLOBAL_OFFSET_TABLE_|__tls_get_addr|farkas_\\w+"));
 
   /** By the ending of the stub's name in {@code system.c}, or among the fakes. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Linkage symbols) {
-  /** Null pointers and the types of callbacks are left to the processor. */
+  /** A trap would not tell a null pointer from a misaligned one. */
   private static final List<String> CHECKS =
       List.of(
           "-w",
@@ -41,8 +41,9 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
           "-fno-common",
           "-fbracket-depth=100000",
           "-fsanitize=address,undefined",
-          "-fno-sanitize=function,null",
           "-fsanitize-trap=undefined",
+          "-fno-sanitize-trap=null",
+          "-fno-sanitize-recover=null",
           "-fsanitize-address-use-after-return=never",
           "-fno-sanitize-address-use-after-scope",
           "-fno-sanitize-address-globals-dead-stripping",

@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 public record SupportText(LibraryApi api, String preamble, boolean hasSystemStubs) {
   /** What the public headers and the supporting code may rely on. */
   public static final String STANDARD_HEADERS =
-      Stream.of("stddef", "stdint", "stdio", "stdlib", "string")
+      Stream.of("errno", "stddef", "stdint", "stdio", "stdlib", "string")
           .map("#include <%s.h>\n"::formatted)
           .collect(Collectors.joining());
 
@@ -72,7 +72,7 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
 
   /** The statements that prepare the surroundings for the next test. */
   public List<String> resets() {
-    List<String> all = new ArrayList<>();
+    List<String> all = new ArrayList<>(List.of("errno = 0;"));
     if (!api.fakes().isEmpty()) {
       all.addAll(List.of("farkas_callback_countdown = 0;", "farkas_calls();"));
     }

@@ -18,6 +18,8 @@ static _Noreturn __attribute__((noinline)) void fail(enum fault kind, const void
   fail_at(kind, address, 0, __builtin_frame_address(0));
 }
 
+void __ubsan_handle_type_mismatch_v1_abort(void) { fail(NULL_POINTER, 0); }
+
 /* The trap of UndefinedBehaviorSanitizer holds the number of clang's handler. */
 static enum fault trapped(const byte *code) {
   if (memcmp(code, "\x67\x0f\xb9", 3)) return UNDEFINED;

@@ -1,5 +1,4 @@
 /* Stubs for the operating system: there are no files or variables, and time and chance repeat. */
-#include <errno.h>
 #include <time.h>
 
 static uint32_t farkas_chance;
