@@ -8,8 +8,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param suite the test file, relative to the output folder
  * @param passed the names of the tests that have passed
- * @param blockingType the type that most functions need and the search could not build; may be
- *     empty
+ * @param blockingType of the types that the search could not build, the one that blocks the most
+ *     open targets; may be empty
  */
 @NullMarked
 public record LibraryReport(

@@ -212,7 +212,6 @@ class CampaignTest extends ProjectFixture {
     assertEqualToALocalRun(said, "exit 2");
   }
 
-  /** The Spark module is on no class path of ours. */
   @Test
   void executorsGetWhatTheLibraryTestsHaveReached() throws Exception {
     CaseArchive.parse(
@@ -225,6 +224,7 @@ class CampaignTest extends ProjectFixture {
     assertEqualToALocalRun(said, "exit 0");
   }
 
+  /** The Spark module is on no class path of ours. */
   @Test
   void onlyShortTasksArePackedAndNotTheLastOnes() throws Exception {
     URL jar = CHECKOUT.resolve("spark/target/farkas-spark.jar").toUri().toURL();

@@ -94,7 +94,7 @@ public final class Options {
       text("scope", "SCOPE", CODE, C)
           .help(
               "Cover the function, also its static callees (default), or all.",
-              "Only callees with source count. For" + " test-comp, the default is all.");
+              "Only callees with source count. For test-comp, the default is all.");
   public static final Option<String> POSTCONDITION =
       text("postcondition", "FUNCTION", CODE, C, NOT_CPP)
           .help(

@@ -297,7 +297,7 @@ public final class CProject implements Project, AutoCloseable {
     long startMillis = whole.nowMillis();
     libraries = ProjectLibraries.run(this, libraryOptions, given, whole);
     ProjectOptions left =
-        libraries.isEmpty() ? given : given.without(whole.nowMillis() - startMillis);
+        given.cluster().isPresent() ? given : given.without(whole.nowMillis() - startMillis);
     order = ModuleOrder.of(modules, layout, left);
     ProjectJob.Outcome outcome = new ProjectJob(this, left, user, whole).run();
     ExitStatus status = outcome.status().and(header);

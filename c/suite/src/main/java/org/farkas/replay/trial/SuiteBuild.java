@@ -373,12 +373,7 @@ public record SuiteBuild(
     return parts.subList(1, parts.size());
   }
 
-  /** The build with another file in place of that with the tests, and without a framework. */
-  public SuiteBuild withTests(Path file) {
-    return withPart(0, file);
-  }
-
-  /** The same for any part. */
+  /** The build with another file in place of one part, and without a framework. */
   public SuiteBuild withPart(int index, Path file) {
     List<Part> all = new ArrayList<>(parts);
     all.set(index, new Part(file.toString(), parts.get(index).flags()));

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -286,5 +287,24 @@ public final class SuiteText {
 
   private List<String> code() {
     return pieces().filter(it -> !it.isComment()).map(it -> it.tokens().code()).toList();
+  }
+
+  /** The same with statements at the start of each test, by its name. */
+  public SuiteText startingTestsWith(UnaryOperator<String> statements) {
+    return map(
+        piece ->
+            testOf(piece)
+                .map(
+                    test -> {
+                      int open = piece.tokens().next(0, "{");
+                      return piece
+                          .tokens()
+                          .replaced(
+                              i ->
+                                  i == open
+                                      ? "{ " + statements.apply(test)
+                                      : piece.tokens().text(i));
+                    })
+                .orElse(piece.text()));
   }
 }

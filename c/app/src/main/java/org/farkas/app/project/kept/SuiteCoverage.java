@@ -104,22 +104,7 @@ final class SuiteCoverage {
         program.userFiles().stream().map(SuiteCoverage::fileName).collect(Collectors.toSet());
     held.removeIf(it -> it.matches("unity.*\\.h"));
     Map<String, String> files =
-        text.map(
-                piece ->
-                    text.testOf(piece)
-                        .map(
-                            test -> {
-                              int open = piece.tokens().next(0, "{");
-                              return piece
-                                  .tokens()
-                                  .replaced(
-                                      i ->
-                                          i == open
-                                              ? "{ __farkas_test(%d);".formatted(numbers.get(test))
-                                              : piece.tokens().text(i));
-                            })
-                        .orElse(piece.text()))
-            .texts();
+        text.startingTestsWith(test -> "__farkas_test(%d);".formatted(numbers.get(test))).texts();
     files.replaceAll(
         (name, each) ->
             (name.endsWith(".c") ? "" : "extern \"C\" ")

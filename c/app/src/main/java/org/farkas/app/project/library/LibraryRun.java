@@ -37,6 +37,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
+import org.farkas.job.Suggestions;
 import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFile;
 import org.farkas.library.api.ApiOperation;
@@ -170,6 +171,13 @@ final class LibraryRun {
       return context.run(step, input);
     } catch (DiagnosticException e) {
       DebugLog.failure("a step after the library search", e);
+      if (!context.whole().cancelled()) {
+        context
+            .user()
+            .note(
+                "warning: the findings or reached states of %s are missing: %s"
+                    .formatted(library.unit, context.layout().portable(e.diagnostic().message())));
+      }
       return false;
     }
   }
@@ -289,6 +297,13 @@ final class LibraryRun {
     }
     LibraryTrial.Result result = trial.run(suite);
     slots = result.slots();
+    if (!result.onlyPlain().isEmpty()) {
+      context
+          .user()
+          .note(
+              "warning: %s: these tests fail only under sanitizers, and earn no coverage: %s"
+                  .formatted(stored.get().file(), Suggestions.listing(result.onlyPlain())));
+    }
     UnaryOperator<String> function = test -> record.functionOf(test).orElse(library.unit);
     result
         .failed()

@@ -1,5 +1,6 @@
 package org.farkas.app.project.library;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -53,13 +54,15 @@ final class LibraryTrial {
    * What became of the tests, by their names.
    *
    * @param slots of those that have passed in both runs
+   * @param onlyPlain those that have passed only without sanitizers
    */
   record Result(
       Map<String, String> failed,
       Map<String, String> notBuilt,
-      NavigableMap<String, BitSet> slots) {
+      NavigableMap<String, BitSet> slots,
+      List<String> onlyPlain) {
     static Result empty() {
-      return new Result(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+      return new Result(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
     }
   }
 
@@ -116,6 +119,9 @@ final class LibraryTrial {
           List.of(false, true),
           instrumented -> run(suite, instrumented, instrumented ? measured : result));
     }
+    result.slots.keySet().stream()
+        .filter(it -> !measured.slots.containsKey(it))
+        .forEach(result.onlyPlain::add);
     result.slots.keySet().retainAll(measured.slots.keySet());
     result.slots.replaceAll(measured.slots::getOrDefault);
     Stream.of(result.failed, result.notBuilt, measured.failed, measured.notBuilt)
@@ -191,22 +197,10 @@ final class LibraryTrial {
   /** Each test tells {@code meter.c} when it starts and ends. */
   private static SuiteText numbered(SuiteText text, List<String> names) {
     Map<String, String> files =
-        text.map(
-                piece ->
-                    text.testOf(piece)
-                        .map(
-                            test -> {
-                              int open = piece.tokens().next(0, "{");
-                              return piece
-                                  .tokens()
-                                  .replaced(
-                                      i ->
-                                          i == open
-                                              ? "{ char farkas_scope __attribute__((cleanup(__farkas_flush))); __farkas_test(%d);"
-                                                  .formatted(names.indexOf(test) + 1)
-                                              : piece.tokens().text(i));
-                            })
-                        .orElse(piece.text()))
+        text.startingTestsWith(
+                test ->
+                    "char farkas_scope __attribute__((cleanup(__farkas_flush))); __farkas_test(%d);"
+                        .formatted(names.indexOf(test) + 1))
             .texts();
     files.replaceAll(
         (name, each) ->
