@@ -28,6 +28,8 @@ import org.farkas.frontend.clang.instrument.CallMarker;
 import org.farkas.frontend.clang.instrument.CallMarks;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Site;
+import org.farkas.frontend.clang.mutants.Change;
+import org.farkas.frontend.clang.mutants.MutantFinder;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
@@ -45,6 +47,7 @@ import org.jspecify.annotations.NullMarked;
  * @param text preprocessed, with one byte a char
  * @param flags with which clang compiles that text
  * @param calls the marks that record calls, if they are wanted
+ * @param mutants empty unless they are wanted
  */
 @NullMarked
 public record MeasuredSource(
@@ -53,7 +56,8 @@ public record MeasuredSource(
     List<Site> sites,
     Language language,
     List<String> flags,
-    Optional<CallMarks> calls) {
+    Optional<CallMarks> calls,
+    List<Change> mutants) {
 
   /** The decisions of the functions that are measured. */
   public record Model(
@@ -101,10 +105,21 @@ public record MeasuredSource(
       List<String> flags,
       Set<Decision.Kind> marks,
       Predicate<Path> measured,
-      boolean recordsCalls) {}
+      boolean recordsCalls,
+      boolean findsMutants) {
+    public Request(
+        Path file,
+        Language language,
+        List<String> flags,
+        Set<Decision.Kind> marks,
+        Predicate<Path> measured,
+        boolean recordsCalls) {
+      this(file, language, flags, marks, measured, recordsCalls, false);
+    }
+  }
 
   public MeasuredSource withoutCalls() {
-    return new MeasuredSource(model, text, sites, language, flags, Optional.empty());
+    return new MeasuredSource(model, text, sites, language, flags, Optional.empty(), mutants);
   }
 
   /**
@@ -176,7 +191,8 @@ public record MeasuredSource(
     List<Definition> functions = List.of(new Definition(name, name, places.whereNamed(node)));
     Model model =
         new Model(file, functions, finder.decisions(), finder.conditions(), finder.switches());
-    return new MeasuredSource(model, text, finder.sites(), Language.C, List.of(), Optional.empty());
+    return new MeasuredSource(
+        model, text, finder.sites(), Language.C, List.of(), Optional.empty(), List.of());
   }
 
   private static MeasuredSource of(
@@ -190,6 +206,8 @@ public record MeasuredSource(
         cpp
             ? DecisionFinder.ofCpp(original, text, request.marks())
             : new DecisionFinder(original, text, request.marks(), false);
+    MutantFinder mutants = new MutantFinder(original, text, request.findsMutants());
+    finder.observe(mutants::look);
     List<Definition> functions = new ArrayList<>();
     List<AstNode> all = cpp ? new CppDeclarations(unit).definitions() : definitions(unit);
     List<AstNode> measured = new ArrayList<>();
@@ -201,6 +219,7 @@ public record MeasuredSource(
         String name = cpp ? qualified + " " + functions.size() : qualified;
         functions.add(new Definition(name, qualified, where));
         finder.function(name, node);
+        mutants.function(name, node);
         measured.add(node);
       }
     }
@@ -212,7 +231,8 @@ public record MeasuredSource(
         request.recordsCalls()
             ? callMarks(new CallMarker(unit, text, cpp, all), model, measured)
             : Optional.empty();
-    return new MeasuredSource(model, text, finder.sites(), request.language(), flags, calls);
+    return new MeasuredSource(
+        model, text, finder.sites(), request.language(), flags, calls, mutants.changes());
   }
 
   private static Optional<CallMarks> callMarks(

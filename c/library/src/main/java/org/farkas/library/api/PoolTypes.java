@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.exec.library.LengthNames;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -141,9 +142,20 @@ final class PoolTypes {
                             || (members.size() <= FEW_MEMBERS
                                 && usedMembers.contains(it.name())
                                 && !it.name().matches("(?i).*(ref|alloc|capacity).*")))
-                        && isCheckable(it))
+                        && (isCheckable(it) || (!isPrivate && hasLength(it, members))))
             .limit(MAX_FIELDS)
             .toList());
+  }
+
+  /** Whether a member points to bytes, and the next one holds their number. */
+  private static boolean hasLength(CType.Field field, List<CType.Field> all) {
+    int next = all.indexOf(field) + 1;
+    return field.type() instanceof CType.Pointer it
+        && it.pointee().isByte()
+        && next < Math.min(all.size(), MAX_FIELDS)
+        && all.get(next).type().isInteger()
+        && isCheckable(all.get(next))
+        && LengthNames.isLength(all.get(next).name());
   }
 
   private static boolean isCheckable(CType.Field field) {

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -56,9 +57,9 @@ final class EngineInput {
         limits.searchMillis(),
         limits.patienceMillis(),
         limits.polishMillis(),
-        request.slots());
-    IntStream.range(0, request.slots())
-        .forEach(i -> input.out.write(flag(request.wanted().get(i))));
+        limits.strengthenMillis());
+    input.flags(request.wanted(), request.slots());
+    input.flags(request.mutants(), request.mutants().length());
     input.list(api.types(), input::type);
     input.list(
         api.operations(),
@@ -79,6 +80,11 @@ final class EngineInput {
 
   private static int flag(boolean value) {
     return value ? 1 : 0;
+  }
+
+  private void flags(BitSet set, int count) {
+    numbers(count);
+    IntStream.range(0, count).forEach(i -> out.write(flag(set.get(i))));
   }
 
   private void numbers(long... all) {
@@ -109,7 +115,7 @@ final class EngineInput {
         field -> {
           Role role =
               switch (field.type()) {
-                case CType.Pointer _ -> Role.OBJECT;
+                case CType.Pointer it -> it.pointee().isChar() ? Role.OBJECT : Role.LENGTH;
                 case CType.Array _ -> Role.DATA;
                 case CType.Floating _ -> Role.REAL;
                 default -> Role.NUMBER;

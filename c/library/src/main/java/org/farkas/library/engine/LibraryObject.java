@@ -11,12 +11,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Activity;
+import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.instrument.HitMarks;
+import org.farkas.frontend.clang.mutants.MutatedText;
+import org.farkas.ir.MutantSwitch;
 import org.farkas.model.DecisionModel;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.run.SymbolTable;
@@ -55,6 +59,18 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
           "-gdwarf-4",
           "-gline-tables-only",
           "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
+          OtherFile.RENAMES_MAIN);
+
+  private static final List<String> OF_MUTANTS =
+      List.of(
+          "-fno-sanitize=undefined",
+          "-mllvm",
+          "-asan-instrument-reads=0",
+          "-fsanitize-coverage=func,inline-bool-flag,trace-cmp",
+          "-g0",
+          "-ferror-limit=0",
+          "-Ulinux",
+          "-Uunix",
           OtherFile.RENAMES_MAIN);
 
   /**
@@ -99,6 +115,42 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
     return compile(code, all, List.of(), scratch.resolve("checked.o"));
   }
 
+  /**
+   * Compiles a file with its mutants, whose numbers follow those of the files before it. Only
+   * writes are checked, to protect the search. Empty if clang refuses the text, or the time runs
+   * out.
+   */
+  public static Optional<Path> mutated(
+      MeasuredSource source, int firstNumber, Budget time, Path scratch) throws IOException {
+    MutatedText text =
+        MutatedText.declaring(
+            "extern _Bool __farkas_switch_on(int);\n#define %s(k) __farkas_switch_on(%d + k)\n"
+                .formatted(MutantSwitch.FUNCTION, firstNumber),
+            source.text(),
+            source.mutants());
+    // memory.h knows its variables by the name of this file.
+    Path file = scratch.resolve("farkas_mutated.c");
+    Path object = scratch.resolve("mutated.o");
+    while (!time.over()) {
+      Files.writeString(file, text.forSuites(), StandardCharsets.ISO_8859_1);
+      ToolRun run =
+          clang(
+              file,
+              source.flags(),
+              OF_MUTANTS,
+              object,
+              Math.min(time.remainingMillis(), NativeBuild.TIMEOUT_MILLIS));
+      if (run.succeeded()) {
+        return Optional.of(object);
+      } else if (!text.dropRefused(run.output())) {
+        DebugLog.log(
+            "the mutants of %s do not compile: %.300s", source.model().file(), run.output());
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Compiles a text without sanitizers; it has one byte in each char. */
   public static Path plain(String text, List<String> flags, Path scratch) throws IOException {
     Path file = Files.writeString(scratch.resolve("plain.c"), text, StandardCharsets.ISO_8859_1);
@@ -123,6 +175,13 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
   }
 
   private static void run(Path file, List<String> flags, List<String> last, Path object) {
+    LibraryProgram.require(
+        clang(file, flags, last, object, NativeBuild.TIMEOUT_MILLIS),
+        "it does not compile with sanitizers");
+  }
+
+  private static ToolRun clang(
+      Path file, List<String> flags, List<String> last, Path object, long timeoutMillis) {
     List<String> command = new ArrayList<>(List.of(ClangTools.unpacked().clang().toString()));
     Stream.of(
             flags,
@@ -132,9 +191,7 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
             List.of("-c", file.toString(), "-o", object.toString()))
         .forEach(command::addAll);
     try (var _ = Activity.COMPILERS.start()) {
-      LibraryProgram.require(
-          ToolRun.run(command, Path.of(object + ".log"), NativeBuild.TIMEOUT_MILLIS),
-          "it does not compile with sanitizers");
+      return ToolRun.run(command, Path.of(object + ".log"), timeoutMillis);
     }
   }
 }

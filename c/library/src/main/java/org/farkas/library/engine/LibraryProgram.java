@@ -20,6 +20,7 @@ import org.farkas.base.Resources;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.driver.BuildToolchain;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.library.text.SupportText;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.replay.trial.SuiteBuild;
@@ -48,7 +49,8 @@ public final class LibraryProgram {
               "release.h",
               "shrink.h",
               "corpus.h",
-              "tests.h")
+              "tests.h",
+              "mutants.h")
           .collect(Collectors.toMap(it -> it, it -> Resources.text(LibraryProgram.class, it)));
 
   private static final List<String> RUNTIME_FLAGS =
@@ -75,6 +77,7 @@ public final class LibraryProgram {
   private final Path joined;
   private final Map<String, String> replacements;
   private final Set<String> defined = new HashSet<>();
+  private List<String> mutated = List.of();
 
   /**
    * Joins the objects.
@@ -87,16 +90,40 @@ public final class LibraryProgram {
     this.replacements = new TreeMap<>(replacements);
     this.joined = scratch.resolve("library.o");
     objects.forEach(it -> defined.addAll(it.symbols().defined()));
+    join(objects.stream().map(LibraryObject::object).toList(), joined);
+  }
+
+  private void join(List<Path> objects, Path into) {
     List<String> command =
         new ArrayList<>(
-            List.of(ClangTools.unpacked().linker().toString(), "-r", "-o", joined.toString()));
+            List.of(ClangTools.unpacked().linker().toString(), "-r", "-o", into.toString()));
     Stream.concat(INTERCEPTED.stream(), this.replacements.keySet().stream())
         .filter(it -> !defined.contains(it))
         .forEach(it -> command.add("--wrap=" + it));
-    objects.forEach(it -> command.add(it.object().toString()));
+    objects.forEach(it -> command.add(it.toString()));
     require(
         ToolRun.run(command, scratch.resolve("join.log"), NativeBuild.TIMEOUT_MILLIS),
         "its files cannot be linked together");
+  }
+
+  /** Adds a second copy of the library to the search. Its symbols get a prefix. */
+  public void addMutants(List<Path> objects) throws IOException {
+    Path copy = scratch.resolve("mutated.o");
+    join(objects, copy);
+    Path names =
+        Files.write(
+            scratch.resolve("mutated.txt"),
+            defined.stream().sorted().map(it -> it + " " + SupportText.MUTATED + it).toList());
+    require(
+        ToolRun.run(
+            List.of(
+                ClangTools.unpacked().objcopy().toString(),
+                "--redefine-syms=" + names,
+                copy.toString()),
+            scratch.resolve("join.log"),
+            NativeBuild.TIMEOUT_MILLIS),
+        "its mutants cannot be linked");
+    mutated = List.of(copy.toString());
   }
 
   /** Throws the failure of a tool. */
@@ -156,7 +183,9 @@ public final class LibraryProgram {
         .allMatch(it -> defined.contains(it) || Externals.isHarmless(it))) {
       return Optional.empty();
     }
-    return Optional.of(link(calls.object(), inputs("engine.c", it -> it), toolchain));
+    List<String> inputs = inputs("engine.c", it -> it);
+    inputs.addAll(mutated);
+    return Optional.of(link(calls.object(), inputs, toolchain));
   }
 
   /** Links a program that enters the sandbox. It lies beside its first object. */

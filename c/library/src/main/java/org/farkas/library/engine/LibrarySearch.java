@@ -50,12 +50,18 @@ public final class LibrarySearch {
       boolean counted,
       long searchMillis,
       long patienceMillis,
-      long polishMillis) {}
+      long polishMillis,
+      long strengthenMillis) {
+    long allMillis() {
+      return searchMillis + polishMillis + strengthenMillis;
+    }
+  }
 
   /**
    * What it starts from. Texts have one byte in each char.
    *
    * @param wanted the slots that need tests
+   * @param mutants those that need tests
    * @param needsTest whether a function needs tests that show each of its outputs
    * @param words parts of inputs
    * @param samples whole inputs
@@ -65,6 +71,7 @@ public final class LibrarySearch {
       Limits limits,
       int slots,
       BitSet wanted,
+      BitSet mutants,
       Predicate<String> needsTest,
       Collection<String> words,
       Collection<String> samples,
@@ -77,13 +84,17 @@ public final class LibrarySearch {
    * @param unmade the types of which no test has an object
    * @param builders the functions that have made an object
    * @param unseen the functions that change a state which no test sees
+   * @param killed the mutants that a test kills, and those that were not wanted
+   * @param survivors the other mutants that a scenario reaches
    */
   public record Result(
       List<LibraryTest> tests,
       List<Scenario> faults,
       List<PoolType> unmade,
       Set<String> builders,
-      Set<String> unseen) {}
+      Set<String> unseen,
+      BitSet killed,
+      BitSet survivors) {}
 
   public static Scenario scenario(
       List<Scenario.Operation> steps, SequencedMap<String, ScenarioValue> objects) {
@@ -109,8 +120,7 @@ public final class LibrarySearch {
               engine.resolveSibling(""),
               input,
               engine.resolveSibling("output"),
-              (limits.searchMillis() + limits.polishMillis()) * (limits.counted() ? SLOWEST : 1)
-                  + MARGIN_MILLIS);
+              limits.allMillis() * (limits.counted() ? SLOWEST : 1) + MARGIN_MILLIS);
     }
     LibraryProgram.require(run, "its search cannot run");
     Result result =
@@ -119,7 +129,9 @@ public final class LibrarySearch {
             new ArrayList<>(),
             new ArrayList<>(),
             new HashSet<>(),
-            new HashSet<>());
+            new HashSet<>(),
+            new BitSet(),
+            new BitSet());
     for (JsonNode line :
         run.output()
             .lines()
@@ -132,6 +144,11 @@ public final class LibrarySearch {
         result.faults.add(EngineOutput.test(api, line).scenario());
       } else if (line.has("statistics")) {
         DebugLog.log("library search: %s", line.path("statistics").asText());
+        String mutants = line.path("mutants").asText();
+        for (int i = 0; i < mutants.length(); i++) {
+          result.killed.set(i, mutants.charAt(i) == 'k');
+          result.survivors.set(i, mutants.charAt(i) == 's');
+        }
         IntStream.range(0, api.types().size())
             .filter(i -> !line.path("made").path(i).asBoolean())
             .mapToObj(api.types()::get)

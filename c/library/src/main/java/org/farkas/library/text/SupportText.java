@@ -29,6 +29,9 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
           .map("#include <%s.h>\n"::formatted)
           .collect(Collectors.joining());
 
+  /** The prefix of the symbols in the copy of a library that has its mutants. */
+  public static final String MUTATED = "farkas_mutated_";
+
   private static final String OF_ENGINE =
       """
       typedef union { long number; double real; void *pointer; } farkas_word;
@@ -36,7 +39,7 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
       void *farkas_reallocarray(void *, size_t, size_t);
       void farkas_free(void *), farkas_fail_allocation(int), farkas_note(long), farkas_unusable(void);
       long farkas_item_number(const void *);
-      extern int farkas_observing;
+      extern int farkas_observing, farkas_mutating;
       #define abort farkas_unusable
       """;
 
@@ -98,6 +101,11 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
     List<String> names = new ArrayList<>();
     for (ApiOperation each : api.operations()) {
       names.add("farkas_thunk" + names.size());
+      if (isOfLibrary(each)) {
+        out.append(
+            "extern __typeof__(%1$s) %2$s%1$s __attribute__((weak));\n"
+                .formatted(each.name(), MUTATED));
+      }
       out.append(
           "__attribute__((no_sanitize(\"address\", \"undefined\"))) static void %s(farkas_word *farkas_in, farkas_word *farkas_out) { %s }\n"
               .formatted(names.getLast(), thunk(each)));
@@ -105,6 +113,11 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
     return out
         + "void (*const farkas_thunks[])(farkas_word *, farkas_word *) = {%s};\nvoid *const farkas_callbacks[] = {%s};\n"
             .formatted(String.join(", ", names), String.join(", ", api.callbacks()));
+  }
+
+  private static boolean isOfLibrary(ApiOperation operation) {
+    return operation.purpose() == ApiOperation.Purpose.CALL
+        || operation.purpose() == ApiOperation.Purpose.FIXTURE;
   }
 
   private static String member(ApiParameter parameter) {
@@ -123,6 +136,11 @@ public record SupportText(LibraryApi api, String preamble, boolean hasSystemStub
     }
     String list = String.join(", ", arguments);
     String value = operation.isStructure() ? "{" + list + "}" : operation.name() + "(" + list + ")";
+    if (isOfLibrary(operation)) {
+      value =
+          "farkas_mutating && %1$s%2$s ? %1$s%3$s : %3$s"
+              .formatted(MUTATED, operation.name(), value);
+    }
     ApiParameter result = operation.result();
     if (result.role() == Role.NOTHING) {
       return value + ";";

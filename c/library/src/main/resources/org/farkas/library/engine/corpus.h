@@ -275,13 +275,18 @@ static enum mutation choose_mutation(void) {
   return chosen;
 }
 
+/* Notes the comparisons and effects of an entry, which guide its changes. */
+static void trace_parent(struct scenario *parent, const struct entry *entry) {
+  unpack(parent, entry);
+  parent->count = body_size(parent);
+  while (recorded_count) recorded[--recorded_count]->seen = 0;
+  tracing = 1, execute(parent, QUICK), tracing = 0;
+  for (int i = 0; i < parent->count; i++) parent_effects[parent->steps[i].id] = effects[i];
+}
+
 static void change_entry(struct entry *entry) {
   static struct scenario parent, child;
-  unpack(&parent, entry);
-  parent.count = body_size(&parent);
-  while (recorded_count) recorded[--recorded_count]->seen = 0;
-  tracing = 1, execute(&parent, QUICK), tracing = 0;
-  for (int i = 0; i < parent.count; i++) parent_effects[parent.steps[i].id] = effects[i];
+  trace_parent(&parent, entry);
   for (int runs = 0; unshared_work < WORK_PER_PICK || runs < 8; runs++) {
     enum mutation first = choose_mutation();
     long before = unshared_work;

@@ -15,6 +15,7 @@
 #include "shrink.h"
 #include "corpus.h"
 #include "tests.h"
+#include "mutants.h"
 
 #include <sys/wait.h>
 
@@ -47,6 +48,7 @@ static void prepare(void) {
     each->initial = memcpy(share(each->size), each->start, each->size);
   }
   in_call = calloc(slot_count, sizeof *in_call);
+  nearness = calloc(mutant_count, 1), reached_mutants = calloc(mutant_count, sizeof *reached_mutants);
   prepare_items();
   stdin = fopencookie(0, "r", (cookie_io_functions_t){refuse_input});
   stdout = stderr = fopencookie(0, "w", (cookie_io_functions_t){0, discard_output});
@@ -62,10 +64,15 @@ int main(void) {
   choose_tests();
   polish_end = searched + settings.polish_millis;
   restarts += on_all_workers(polish);
+  strengthen_start = now_millis();
+  if (mutant_count) restarts += on_all_workers(strengthen);
   for (int i = 0; i < slot_count; i++) slots += cheapest[i] != 0;
   PRINT("{\"statistics\":\"%d of %d slots; %ld runs (%ld faulted, %ld leaked, %ld unstable) and %d entries in %ld ms; ",
       slots, slot_count, shared->runs, shared->failed_runs, shared->leaking, shared->unstable, shared->entry_count, searched);
-  PRINT("%d tests in %ld ms; %d restarts\",\"made\":[", test_count, now_millis() - searched, restarts);
+  PRINT("%d tests in %ld ms; %d for mutants in %ld ms; %d restarts\",\"mutants\":\"", test_count, strengthen_start - searched,
+      shared->killer_count, now_millis() - strengthen_start, restarts);
+  for (int i = 0; i < mutant_count; i++) PRINT("%c", mutants[i].is_killed ? 'k' : mutants[i].witness ? 's' : '-');
+  PRINT("\",\"made\":[");
   for (int i = 0; i < type_count; i++) PRINT("%s%d", i ? "," : "", types[i].was_made);
   PRINT("],\"builds\":[");
   for (int i = 0; i < operation_count; i++) PRINT("%s%d", i ? "," : "", operations[i].builds);

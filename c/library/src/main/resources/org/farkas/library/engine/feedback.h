@@ -32,7 +32,7 @@ static _Noreturn void end_with(enum fault kind, const void *address, void **fram
   _longjmp(run_start, 1);
 }
 
-static long started_runs;
+static long started_runs, work_limit = MAX_WORK;
 
 static void on_signal(int signal, siginfo_t *cause, void *context) {
   static long runs_at_tick;
@@ -83,7 +83,7 @@ void __farkas_step(unsigned slot) {
   if (++in_call[slot].count == 3) note_detail(slot);
   hit(slot);
   run.path = run.path * 31 + slot;
-  if (++run.work > MAX_WORK) fail(UNUSABLE, 0);
+  if (++run.work > work_limit) fail(UNUSABLE, 0);
   if (latest) {
     /* The slots of a decision are neighbours. */
     latest->near |= !cheapest[slot + 1] || !cheapest[slot - (slot > 0)];
@@ -120,7 +120,34 @@ static void compared(const void *left, size_t left_size, const void *right, size
   }
 }
 
+/* With this, the thunks call the copy of the library that has the mutants. */
+int farkas_mutating;
+enum { NO_MUTANT = -1 };
+static int active_mutant, mutant_step;
+
+/* The living mutants that the last run without a mutant has reached, and for each its kinds of nearness. */
+static int *reached_mutants, reached_count;
+static byte *nearness;
+static unsigned before_comparison[8], before_count;
+
+_Bool __farkas_switch_on(int number) {
+  if (!run.active) return 0;
+  if (++run.work > work_limit) fail(UNUSABLE, 0);
+  if (number == active_mutant) return mutant_step = MIN(mutant_step, run.step), 1;
+  if (active_mutant == NO_MUTANT && !mutants[number].is_killed) {
+    if (!nearness[number]) nearness[number] = 1 << REACHED, reached_mutants[reached_count++] = number;
+    before_comparison[before_count++ % COUNT(before_comparison)] = number;
+  }
+  return 0;
+}
+
+static void note_nearness(long difference) {
+  int kind = difference == 0 ? EQUAL : difference == 1 ? ONE_MORE : difference == -1 ? ONE_LESS : difference > 0 ? FAR_MORE : FAR_LESS;
+  for (before_count = MIN(before_count, COUNT(before_comparison)); before_count;) nearness[before_comparison[--before_count]] |= 1 << kind;
+}
+
 #define COMPARED(width, constant, value, other) \
+  if (before_count) note_nearness(extended((long)a - b, 8 * width, 1)); \
   if (a == b && a - 2ul < 1ul << 32) note_detail((uintptr_t)__builtin_return_address(0)); \
   if (tracing) compared_numbers(__builtin_return_address(0), width, constant, value, other);
 #define COMPARES(width, type) \

@@ -53,8 +53,8 @@ static struct layout {
 static struct variable {
   byte *start, *initial;
   size_t size;
-  int of_test;
-} variables[4096];
+  int of_test, of_mutants;
+} variables[8192];
 static int variable_count;
 
 static inline signed char *shadow(const void *address) {
@@ -215,8 +215,8 @@ void __asan_handle_no_return(void) { clear_stack(__builtin_frame_address(0)); }
 struct global {
   byte *start;
   size_t size, size_with_red_zone;
-  const char *name;
-  size_t unused[4];
+  const char *name, *file;
+  size_t unused[3];
 };
 
 void __asan_register_globals(const struct global *all, size_t count) {
@@ -224,7 +224,8 @@ void __asan_register_globals(const struct global *all, size_t count) {
     memset(shadow(each->start), RED_ZONE, each->size_with_red_zone / 8);
     make_valid(each->start, each->size);
     if (each->start >= __data_start && variable_count < COUNT(variables)) {
-      variables[variable_count++] = (struct variable){each->start, 0, each->size, !strncmp(each->name, "farkas_", 7)};
+      variables[variable_count++] = (struct variable){each->start, 0, each->size, !strncmp(each->name, "farkas_", 7),
+          strstr(each->file, "/farkas_mutated.") != 0};
     }
   }
 }

@@ -78,6 +78,15 @@ struct entry {
   int *goals;
 };
 
+/* How near to equal the operands of the comparison after a mutant are. */
+enum { REACHED, EQUAL, ONE_MORE, ONE_LESS, FAR_MORE, FAR_LESS, NEARNESS_KINDS };
+
+static struct mutant {
+  int is_killed, turns;
+  unsigned tries[NEARNESS_KINDS];
+  struct entry *witness; /* a scenario that reaches it */
+} *mutants;
+
 enum { MAX_ENTRIES = 1 << 17, MAX_FAULTS = 64 };
 #define ARENA ((byte *)0x510000000000)
 #define ARENA_BYTES (768l << 20)
@@ -85,14 +94,14 @@ enum { MAX_ENTRIES = 1 << 17, MAX_FAULTS = 64 };
 /* Workers take no locks, because one may die at any time. A lost update costs only a little work. */
 static struct shared {
   long used, runs, failed_runs, work, last_gain, reached, reached_at_gain, leaking, unstable;
-  int entry_count, next_seed, next_test, output_count;
+  int entry_count, next_seed, next_test, next_challenger, killer_count, output_count;
   struct entry *entries[MAX_ENTRIES];
   const text *outputs[256];
   struct { void *place; int cost; struct entry *entry; } faults[MAX_FAULTS];
 } *const shared = (void *)ARENA;
 
-static struct { long seed, workers, counted, search_millis, patience_millis, polish_millis; } settings;
-static int slot_count, goal_count, type_count, operation_count, word_count, sample_count, example_count, seed_count;
+static struct { long seed, workers, counted, search_millis, patience_millis, polish_millis, strengthen_millis; } settings;
+static int slot_count, goal_count, type_count, operation_count, word_count, sample_count, example_count, seed_count, mutant_count;
 static struct type *types;
 static struct operation *operations;
 static text *words, *samples;
@@ -179,6 +188,10 @@ static void unpack(struct scenario *scenario, const struct entry *entry) {
   }
 }
 
+static long extended(long value, int bits, int is_signed) {
+  return is_signed ? value << (64 - bits) >> (64 - bits) : (long)((uint64_t)value << (64 - bits) >> (64 - bits));
+}
+
 static uint64_t random_state;
 
 static uint64_t mix(uint64_t z) {
@@ -234,6 +247,9 @@ static void read_input(void) {
   for (int i = 0; i < sizeof settings / sizeof(long); i++) ((long *)&settings)[i] = read_number();
   text slots = read_text();
   wanted = slots.bytes, slot_count = slots.size, goal_count = slot_count + 2 * NOTES;
+  text alive = read_text();
+  mutant_count = alive.size, mutants = share(mutant_count * sizeof *mutants);
+  for (int i = 0; i < mutant_count; i++) mutants[i].is_killed = !alive.bytes[i];
   READ_ARRAY(types, type_count) {
     read_numbers(&each->size, &each->field_count);
     for (int i = 0; i < each->field_count; i++) read_numbers(&each->fields[i].role, &each->fields[i].is_signed);

@@ -107,10 +107,6 @@ static uint64_t hash(const byte *bytes, size_t size) {
   return sum + checksum(bytes, size);
 }
 
-static long extended(long value, int bits, int is_signed) {
-  return is_signed ? value << (64 - bits) >> (64 - bits) : (long)((uint64_t)value << (64 - bits) >> (64 - bits));
-}
-
 /* -1 if no NUL ends it in valid memory. */
 static int terminated_length(const byte *start) {
   for (int i = 0; is_readable(start + i); i++) {
@@ -172,6 +168,16 @@ static int without_last_zeros(const byte *bytes, int size) {
   return size;
 }
 
+/* The next field holds the number of the bytes. */
+static void observe_bytes(struct object *object, int index, const byte *at, int quietly) {
+  const struct field *fields = &types[object->type].fields[index];
+  const byte *start = *(byte **)(at + fields[0].offset);
+  unsigned long size = 0, valid = 0;
+  memcpy(&size, at + fields[1].offset, fields[1].size);
+  while (valid < size && size <= MAX_CAPACITY && is_readable(start + valid)) valid += MAX(MIN(size - 1 - valid, GAP), 1);
+  if (size > 0 && valid >= size && has_changed(object, index, start, size) && !quietly) observe(object->id, object->part, index, HAS_BYTES, 0, start, size);
+}
+
 /* Observes what has changed in an object; with `quietly`, it only takes note. */
 static void observe_object(struct object *object, int quietly) {
   const struct type *type = &types[object->type];
@@ -196,7 +202,8 @@ static void observe_object(struct object *object, int quietly) {
     }
     for (int i = 0; i < type->field_count && is_readable(at) && is_readable(at + type->size - 1); i++) {
       struct field field = type->fields[i];
-      if (has_changed(object, i, at + field.offset, field.size) && !quietly) observe_field(object, i, field, at + field.offset);
+      if (field.role == LENGTH) observe_bytes(object, i, at, quietly);
+      else if (has_changed(object, i, at + field.offset, field.size) && !quietly) observe_field(object, i, field, at + field.offset);
     }
   }
 }
@@ -221,7 +228,7 @@ static uint64_t state_hash(int count) {
   uint64_t sum = farkas_device_checksum();
   for (struct block *each = blocks; each < blocks + count; each++) sum = sum * 31 + each->live * hash(each->start, MIN(each->size, 1 << 16));
   for (struct variable *each = variables; each < variables + variable_count; each++) {
-    if (!each->of_test) sum = sum * 31 + hash(each->start, each->size);
+    if (!each->of_test && !each->of_mutants) sum = sum * 31 + hash(each->start, each->size);
   }
   return sum;
 }

@@ -183,7 +183,7 @@ static void update_objects(struct step *step, word result, int failed, int freed
       long count = cell ? extended(*(long *)cell->pointer, 8 * cell->size, 0) : returned->role == NUMBER && returned->domain == OPEN ? result.number : 0;
       object->used = count > 1 && count < elements[k] ? count * types[parameter->type].size : object->size;
       shows = is_new && step->arguments[k].size == 0 && *(byte *)object->pointer;
-      if (shows || !types[parameter->type].is_text && parameter->partner < 0) parameter->is_written = 1;
+      if (!farkas_mutating && (shows || !types[parameter->type].is_text && parameter->partner < 0)) parameter->is_written = 1;
     } else if (parameter->role == CELL) {
       shows = step->arguments[k].value == 0 && *(byte *)object->pointer;
     } else if (parameter->role == VARIABLE) {
@@ -258,15 +258,18 @@ static void run_step(struct step *step) {
 static long unshared_work;
 
 static void reset(enum variation variation) {
+  static int was_mutating;
   for (int i = 0; i < run.touched_count; i++) counts[touched[i]] = 0;
   for (int i = 0; i < object_count; i++) {
     if (objects[i].stream) fclose(objects[i].stream);
   }
   memset(&run, 0, sizeof run);
   for (struct variable *each = variables; each < variables + variable_count; each++) {
+    if (each->of_mutants && !was_mutating) continue;
     memcpy(each->start, each->initial, each->size);
     run.work += each->size / 512;
   }
+  was_mutating = farkas_mutating, mutant_step = MAX_STEPS, before_count = 0;
   reset_heap();
   layout = layouts[variation];
   heap_used = 16 * address_shift;
@@ -292,7 +295,7 @@ static int execute(struct scenario *scenario, enum variation variation) {
   }
   run.active = 0;
   run.work += 100 + heap_used / (observing ? 128 : 512) + 20 * block_count + (run.fault ? 300 : 0);
-  unshared_work += run.work;
+  unshared_work += run.work + (observing ? 200 * run.step : 0) * farkas_mutating;
   return !run.fault;
 }
 
@@ -309,13 +312,12 @@ static int is_repeated(const struct observation *one, const struct observations 
   return 0;
 }
 
-/* Whether a pointer is valid in the other variations too. */
-static int is_seen_in_all(const struct observation *one) {
-  int count = 0;
-  for (const struct observations *others = &observed[SECOND]; others <= &observed[ZEROS]; others++) {
-    for (int i = 0; i < others->count; i++) count += !memcmp(&others->all[i], one, 4) && others->all[i].kind != IS_NULL;
+/* Whether a pointer is valid in another run too. */
+static int is_seen(const struct observation *one, const struct observations *others) {
+  for (int i = 0; i < others->count; i++) {
+    if (!memcmp(&others->all[i], one, 4) && others->all[i].kind != IS_NULL) return 1;
   }
-  return count == 2;
+  return 0;
 }
 
 /*
@@ -337,7 +339,7 @@ static int is_stable(struct scenario *scenario) {
     int is_zero = each->field != WHOLE && each->value == 0 && each->size == 0;
     if (!is_repeated(each, &observed[SECOND]) || !(is_zero || is_repeated(each, &observed[ZEROS]))) {
       if (each->kind == CALLS || (is_result && each->kind < IS_TEXT)) return 0;
-      if (!is_result || !is_seen_in_all(each)) continue;
+      if (!is_result || !is_seen(each, &observed[SECOND]) || !is_seen(each, &observed[ZEROS])) continue;
       each->kind = NOT_NULL, each->size = 0;
     }
     observing->all[kept++] = *each;

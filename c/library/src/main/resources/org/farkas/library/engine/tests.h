@@ -4,6 +4,7 @@
 static struct test {
   struct entry *entry;
   int purpose_count, *purpose;
+  struct entry *polished;
 } *tests, *current;
 static int test_count, allowed_flaws;
 static long polish_end;
@@ -25,10 +26,10 @@ static void take_details(struct test *test, byte *taken) {
   }
 }
 
-/* The shortest inputs hide many mistakes, so a third more tests have the most details for their cost. */
+/* The shortest inputs hide many mistakes, so without mutants a third more tests have the most details for their cost. */
 static void add_detailed_tests(void) {
   byte *taken = share(goal_count);
-  int most = test_count + test_count / 3 + MIN(test_count, 20);
+  int most = mutant_count ? 0 : test_count + test_count / 3 + MIN(test_count, 20);
   for (int i = 0; i < test_count && tests[i].entry->cost < FAILURE_COST; i++) take_details(&tests[i], taken);
   for (int price = 4; price < 600; price += price / 2) {
     for (int i = 0; i < MIN(shared->entry_count, MAX_ENTRIES) && test_count < MIN(most, goal_count); i++) {
@@ -157,6 +158,10 @@ static int rate_observer(const struct scenario *scenario, int key, const struct 
   return execute(&draft, FIRST) && (shown_by(&draft, key, &before), before != after) ? 4 * score + 8 : MAX(score / 4, lacks_checks);
 }
 
+static int is_subject(const struct object *object) {
+  return !types[object->type].is_data && !object->parameter->by_value && object->state == LIVE && is_readable(*object->variable);
+}
+
 /* Adds the call that shows most of what the key step has done. */
 static void add_observer(struct scenario *scenario, int key) {
   static struct scenario longer;
@@ -167,7 +172,7 @@ static void add_observer(struct scenario *scenario, int key) {
   longer.count = body;
   if (!execute(&longer, QUICK)) return;
   for (struct object *each = objects + object_count; each-- > objects && count < COUNT(subjects);) {
-    if (!types[each->type].is_data && !each->parameter->by_value && each->state == LIVE && is_readable(*each->variable)) subjects[count++] = *each;
+    if (is_subject(each)) subjects[count++] = *each;
   }
   for (int i = 0; i < OBSERVER_TRIES * count * operation_count && may_shrink(); i++) {
     struct operation *called = &operations[i / count % operation_count];
@@ -214,9 +219,9 @@ static void print_steps(const struct scenario *scenario) {
   PRINT("]");
 }
 
-static void print_test(const struct scenario *scenario, int key) {
+static void print_test(const struct scenario *scenario, int key, long order) {
   print_steps(scenario);
-  PRINT(",\"order\":%ld,\"key\":%d,\"keepsBlocks\":%d,\"keepsState\":%d,\"checks\":[", current - tests, key, live_blocks > 0, has_changed_variables());
+  PRINT(",\"order\":%ld,\"key\":%d,\"keepsBlocks\":%d,\"keepsState\":%d,\"checks\":[", order, key, live_blocks > 0, has_changed_variables());
   for (struct observation *each = observing->all; each < observing->all + observing->count; each++) {
     PRINT("%s[%d,%d,%d,%d,%d,%ld,%d,", each > observing->all ? "," : "", each->step, each->id, each->part, each->field, each->kind, each->value, each->size);
     print_bytes(each->bytes, each->kind == HAS_CHECKSUM ? 0 : each->size);
@@ -276,14 +281,15 @@ static void polish_test(long work) {
   }
   if (!ignores_addresses(&scenario) || !is_stable(&scenario)) return;
   note_hidden_effects(&scenario);
-  print_test(&scenario, key);
+  print_test(&scenario, key, current - tests);
+  current->polished = pack(&scenario), current->polished->cost = cost_of(&scenario);
 }
 
 static void replay(void) {
   static struct scenario scenario;
   for (int next; (next = NEXT(shared->next_seed)) < seed_count;) {
     make_seed(&scenario, next);
-    if (is_stable(&scenario) && scenario.count) print_test(&scenario, 0);
+    if (is_stable(&scenario) && scenario.count) print_test(&scenario, 0, next);
   }
 }
 

@@ -133,8 +133,7 @@ public final class Libraries {
         options.totalMillis().isPresent()
             ? (long) (SHARE * options.totalMillis().getAsLong())
             : DEFAULT_MILLIS;
-    Budget time =
-        options.deterministic() ? context.whole().ofWork(millis) : context.whole().slice(millis);
+    Budget time = context.time(millis);
     List<ModuleSource> candidates = context.candidates();
     if (!context.isForThisMachine(candidates)) {
       if (isAsked()) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -97,7 +98,11 @@ public record LibraryComparison(Draft suite, List<Failure> failures) {
                 engine,
                 old.api,
                 seeds.request(
-                    seeds.slotsOf(_ -> true), functions::contains, Stream.empty(), millis))
+                    seeds.slotsOf(_ -> true),
+                    new BitSet(),
+                    functions::contains,
+                    Stream.empty(),
+                    millis))
             .tests()) {
       if (!Collections.disjoint(called(each), functions)
           && called(each).stream().noneMatch(it -> it.startsWith("farkas_fail_"))) {

@@ -59,6 +59,10 @@ public record LibraryContext(
     folder.close();
   }
 
+  Budget time(long millis) {
+    return options.deterministic() ? whole.ofWork(millis) : whole.slice(millis);
+  }
+
   Path scratch() {
     return folder.path();
   }

@@ -54,7 +54,9 @@ record LibraryFile(
                         absoluteFlags(it, context),
                         context.of(it).general().criterion().onRequest(),
                         context.sources().measured(),
-                        context.options().writesSuites()),
+                        context.options().writesSuites(),
+                        context.options().writesSuites()
+                            && context.of(it).general().work().strengthen()),
                     context.newFolder());
               }
             });

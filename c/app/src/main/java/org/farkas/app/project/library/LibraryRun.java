@@ -241,22 +241,22 @@ final class LibraryRun {
 
   /**
    * If the search stalls before a constructor, it goes on with the arguments that a solver finds.
-   * Returns the functions whose effects no new test sees.
+   * Returns the functions whose effects the new tests do not show well.
    */
   private List<String> search(
       LibrarySeeds seeds, BitSet wanted, Predicate<String> needsTest, long millis)
       throws IOException {
-    Budget time =
-        context.options().deterministic()
-            ? context.whole().ofWork(millis)
-            : context.whole().slice(millis);
+    Budget time = context.time(millis);
+    LibraryMutants mutants = LibraryMutants.build(library, needsTest, millis);
     Path engine = library.engine();
     LibrarySearch.Result found =
         LibrarySearch.run(
             engine,
             library.api,
-            seeds.request(open(wanted), needsTest, record.scenarios(), millis));
+            seeds.request(
+                open(wanted), mutants.unreached(), needsTest, record.scenarios(), millis));
     add(found);
+    mutants.take(found);
     List<String> unseen = found.unseen().stream().filter(needsTest).sorted().toList();
     Set<String> builders = found.builders();
     ToIntFunction<String> openSlots = name -> open(seeds.slotsOf(name::equals)).cardinality();
@@ -278,14 +278,16 @@ final class LibraryRun {
               library.api,
               seeds.request(
                   wanted,
+                  mutants.unreached(),
                   needsTest.and(it -> !tested.contains(it)),
                   Stream.concat(
                       solved.stream(), added.values().stream().map(LibraryTest::scenario)),
                   time.remainingMillis()));
       add(found);
+      mutants.take(found);
     }
     blockingType = library.api.mostNeeded(found.unmade(), openSlots).orElse("");
-    return unseen;
+    return Stream.concat(unseen.stream(), mutants.weaklyTested().stream()).distinct().toList();
   }
 
   /** Returns the failing tests that the user lets it drop. */

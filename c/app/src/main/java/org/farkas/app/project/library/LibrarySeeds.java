@@ -28,6 +28,8 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   /** Without a total budget, a search has this long for each slot that it wants. */
   private static final long MILLIS_PER_SLOT = 30;
 
+  private static final long MILLIS_PER_MUTANT = 10;
+
   /** The slots of some functions, without those that the project's own tests cover. */
   BitSet slotsOf(Predicate<String> functions) {
     BitSet all = new BitSet();
@@ -59,7 +61,11 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   }
 
   LibrarySearch.Request request(
-      BitSet wanted, Predicate<String> needsTest, Stream<Scenario> stored, long mostMillis) {
+      BitSet wanted,
+      BitSet mutants,
+      Predicate<String> needsTest,
+      Stream<Scenario> stored,
+      long mostMillis) {
     ProjectOptions options = library.context.options();
     long millis =
         Math.max(500, Math.min(mostMillis, 2_000 + MILLIS_PER_SLOT * wanted.cardinality()));
@@ -81,9 +87,11 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
             options.deterministic(),
             millis * 5 / 6,
             Math.min(1_500, 20L * wanted.cardinality()) + millis / 5,
-            200 + millis / 6),
+            200 + millis / 6,
+            Math.min(mostMillis / 2, 300 + MILLIS_PER_MUTANT * mutants.cardinality())),
         slots(),
         wanted,
+        mutants,
         needsTest,
         Stream.concat(own.strings.stream(), library.examples.strings.stream())
             .filter(it -> !it.isEmpty() && it.length() <= MAX_WORD)
@@ -109,8 +117,9 @@ record LibrarySeeds(OpenLibrary library, ProjectTexts texts) {
   /** Without time for a search, the engine prints what each seed shows. */
   LibrarySearch.Request replay(List<Scenario> scenarios) {
     return new LibrarySearch.Request(
-        new LibrarySearch.Limits(0, 1, true, 0, 0, 0),
+        new LibrarySearch.Limits(0, 1, true, 0, 0, 0, 0),
         slots(),
+        new BitSet(),
         new BitSet(),
         _ -> false,
         List.of(),

@@ -148,8 +148,8 @@ public final class OpenModule implements ModuleCode {
 
   /**
    * The functions that get direct tests even if library tests cover them: those of numbers, whose
-   * limits and faults a solver finds best, those whose effects no caller sees, and the smallest
-   * one, so that each file has its suite.
+   * limits and faults a solver finds best, those whose effects library tests do not show well, and
+   * the smallest one, so that each file has its suite.
    */
   private Set<String> testedDirectly() {
 
@@ -158,9 +158,8 @@ public final class OpenModule implements ModuleCode {
             all.stream()
                 .filter(
                     it ->
-                        !helpers.isHelper(it)
-                            && (takesNumbers(it)
-                                || options.library().orElseThrow().unseen().contains(it))),
+                        (!helpers.isHelper(it) && takesNumbers(it))
+                            || options.library().orElseThrow().unseen().contains(it)),
             all.stream()
                 .min(
                     Comparator.comparing(helpers::isHelper)

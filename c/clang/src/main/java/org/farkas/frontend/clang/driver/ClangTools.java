@@ -64,6 +64,11 @@ public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
     return executable(resource("llvm-symbolizer"));
   }
 
+  /** Unpacks {@code llvm-objcopy}. */
+  public Path objcopy() throws IOException {
+    return executable(resource("llvm-objcopy"));
+  }
+
   private static synchronized void prepareCacheOnce() {
     if (tools == null) {
       prepareCache();

@@ -95,6 +95,19 @@ public final class MutatedText {
         C_SWITCH);
   }
 
+  /** The text of a C file that only {@link #forSuites} writes, after its own declaration. */
+  public static MutatedText declaring(String declaration, String text, List<Change> changes) {
+    return new MutatedText(
+        text,
+        "",
+        changes,
+        List.of(),
+        each -> text.substring(each.start(), each.end()),
+        (sites, declared) ->
+            Instrumenter.instrument(text, sites, List.of(), List.of(), 0, declared),
+        declaration);
+  }
+
   /** The text of a C++ file. */
   public static MutatedText ofCpp(
       String text,

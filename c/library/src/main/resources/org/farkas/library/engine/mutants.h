@@ -1,0 +1,197 @@
+/*
+ * Runs scenarios on the mutants of the library, which a second copy of it holds. The chosen tests
+ * run first. Then a search adds tests for the mutants that have survived them.
+ */
+enum { MAX_VICTIMS = 6, MAX_KILLER_COST = 900, TRIES_PER_WITNESS = 12 };
+
+/* The observations that a mutant must change, and the cost of the run that has made them. */
+static struct observations expected;
+static long expected_work;
+
+/* The mutants that the current scenario kills, and the step that reaches the first of them. */
+static int victims[MAX_VICTIMS], victim_count, victim_step;
+
+/* A mutant is tried less often after this many scenarios have reached it in the same way. */
+static int persistence = 8;
+static long strengthen_start;
+
+static int run_mutant(const struct scenario *scenario, int number) {
+  static struct scenario same;
+  copy(&same, scenario);
+  while (number == NO_MUTANT && reached_count) nearness[reached_mutants[--reached_count]] = 0;
+  work_limit = number == NO_MUTANT ? 8 * MAX_WORK : 4 * expected_work + 20000;
+  farkas_mutating = 1, active_mutant = number;
+  int passes = execute(&same, FIRST) && same.count == scenario->count;
+  farkas_mutating = 0, work_limit = MAX_WORK;
+  return passes;
+}
+
+static int shows_expected(void) {
+  for (int i = 0; i < expected.count; i++) {
+    if (!is_repeated(&expected.all[i], observing) && !(expected.all[i].kind == NOT_NULL && is_seen(&expected.all[i], observing))) return 0;
+  }
+  return 1;
+}
+
+static void expect_last_run(void) { memcpy(&expected, observing, (byte *)&observing->all[observing->count] - (byte *)observing); }
+
+/* Notes which mutants a scenario reaches. With `checked`, the last run has the checks of its test. */
+static int reach_mutants(const struct scenario *scenario, int checked) {
+  if (checked) expect_last_run();
+  if (!run_mutant(scenario, NO_MUTANT)) return 0;
+  if (!checked) expect_last_run();
+  expected_work = run.work;
+  return shows_expected();
+}
+
+/* A suite without sanitizers may not notice an invalid access. */
+static int kills(const struct scenario *scenario, int number, int checks_leaks) {
+  if (run_mutant(scenario, number)) return !shows_expected() || (checks_leaks && leaked_blocks() > 0);
+  return run.fault != OUT_OF_BOUNDS && run.fault != USE_AFTER_FREE && run.fault != BEYOND_ARGUMENT && run.fault != UNDEFINED;
+}
+
+static int is_worth_a_try(int number) {
+  int worth = 0;
+  for (int kind = 0; kind < NEARNESS_KINDS; kind++) {
+    unsigned *tries = &mutants[number].tries[kind], beyond = 1 + *tries / persistence;
+    if (nearness[number] >> kind & 1 && one_in(beyond * beyond * beyond)) worth = 1, ++*tries;
+  }
+  return worth;
+}
+
+/* Runs the mutants that a test reaches. Its last run has its checks. */
+static void challenge(const struct scenario *scenario, struct entry *entry) {
+  int checks_leaks = live_blocks == 0;
+  if (!reach_mutants(scenario, 1)) return;
+  for (int i = 0; i < reached_count; i++) {
+    struct mutant *each = &mutants[reached_mutants[i]];
+    if (each->is_killed || !is_worth_a_try(reached_mutants[i])) continue;
+    if (!each->witness || entry->cost < each->witness->cost) each->witness = entry;
+    each->is_killed |= kills(scenario, reached_mutants[i], checks_leaks);
+  }
+}
+
+static int kills_victims(struct scenario *scenario) {
+  if (!execute(scenario, QUICK) || run.failures + run.oddities > allowed_flaws || leaked_blocks() || !reach_mutants(scenario, 0)) return 0;
+  for (int i = 0; i < victim_count; i++) {
+    if (!nearness[victims[i]] || !kills(scenario, victims[i], 0)) return 0;
+  }
+  return 1;
+}
+
+/* Keeps the victims that the checks of a test would notice. */
+static int confirm_victims(struct scenario *scenario) {
+  int count = 0;
+  if (!is_stable(scenario) || !reach_mutants(scenario, 1)) return 0;
+  for (int i = 0; i < victim_count; i++) {
+    if (mutants[victims[i]].is_killed || !kills(scenario, victims[i], 0)) continue;
+    if (count == 0) victim_step = mutant_step;
+    victims[count++] = victims[i];
+  }
+  return victim_count = count;
+}
+
+static void add_killer(struct scenario *scenario) {
+  if (!add_releases(scenario)) return;
+  allowed_flaws = run.failures + run.oddities;
+  if (!confirm_victims(scenario)) return;
+  still_holds = kills_victims, shrink_limit = unshared_work + 12 * WORK_PER_PICK;
+  shrink_steps(scenario);
+  for (int at = scenario->count - 1; at >= 0; at--) shrink_arguments(scenario, at);
+  if (!ignores_addresses(scenario) || !confirm_victims(scenario) || !is_stable(scenario)) return;
+  for (int i = 0; i < victim_count; i++) mutants[victims[i]].is_killed = 1;
+  print_test(scenario, MIN(victim_step, scenario->count - 1), test_count + NEXT(shared->killer_count));
+  struct entry *entry = pack(scenario);
+  entry->cost = cost_of(scenario);
+  challenge(scenario, entry);
+  shared->last_gain = now_millis();
+}
+
+/* Tries a scenario without releases. One that comes nearer to a mutant's limit becomes its witness. */
+static void try_killer(struct scenario *scenario) {
+  if (!scenario->count || !execute(scenario, QUICK) || run.oddities) return;
+  int cost = cost_of(scenario);
+  struct entry *entry = 0;
+  if (cost % FAILURE_COST > MAX_KILLER_COST || !reach_mutants(scenario, 0)) return;
+  victim_count = 0;
+  for (int i = 0; i < reached_count && victim_count < MAX_VICTIMS; i++) {
+    struct mutant *each = &mutants[reached_mutants[i]];
+    int is_new = !each->witness || (nearness[reached_mutants[i]] & 1 << EQUAL && !each->tries[EQUAL]);
+    /* An injected failure is worth only what no plain test reaches. */
+    if (each->is_killed || (cost >= FAILURE_COST && each->witness && each->witness->cost < FAILURE_COST)) continue;
+    if (!is_worth_a_try(reached_mutants[i])) continue;
+    if (is_new && shared->used < ARENA_BYTES / 8 * 7) each->witness = entry = entry ?: pack(scenario), entry->cost = cost;
+    if (kills(scenario, reached_mutants[i], 0)) victims[victim_count++] = reached_mutants[i];
+  }
+  if (victim_count) add_killer(scenario);
+}
+
+static void append_observer(struct scenario *scenario) {
+  struct step step;
+  for (int tries = execute(scenario, QUICK) && object_count ? 2 * operation_count : 0; tries > 0; tries--) {
+    struct object *object = &objects[below(object_count)];
+    if (is_subject(object) && make_observer(scenario, &operations[below(operation_count)], object, &step)) {
+      insert_step(scenario, scenario->count, &step);
+      return;
+    }
+  }
+}
+
+/* Of a few survivors, the one that has had the fewest turns. */
+static struct mutant *pick_survivor(void) {
+  struct mutant *best = 0;
+  for (int tries = 0, found = 0; tries < 2000 && found < 3; tries++) {
+    struct mutant *each = &mutants[below(mutant_count)];
+    if (each->is_killed || !each->witness) continue;
+    if (found++ == 0 || each->turns < best->turns) best = each;
+  }
+  return best;
+}
+
+static void vary(struct entry *entry) {
+  static struct scenario parent, child;
+  trace_parent(&parent, entry);
+  for (int i = 0; i < TRIES_PER_WITNESS; i++) {
+    copy(&child, &parent);
+    for (int more = i == 0 ? 0 : 1 + below(3); more > 0; more--) {
+      enum mutation next = one_in(3) ? COMPARE : below(FAIL);
+      mutate(&child, next);
+    }
+    /* Another entry's calls may show the effect. */
+    if (i > 0 && one_in(3)) cross(&child, child.count);
+    if (one_in(2)) append_observer(&child);
+    try_killer(&child);
+  }
+}
+
+static void challenge_tests(void) {
+  static struct scenario scenario;
+  for (int next; (next = NEXT(shared->next_challenger)) < test_count;) {
+    long spent = now_millis() - strengthen_start;
+    if (spent > settings.strengthen_millis) return;
+    /* The tests have half of the time. */
+    persistence = 2 * spent * test_count > settings.strengthen_millis * (next + 8) ? MAX(persistence / 2, 1) : MIN(persistence + 1, 64);
+    if (!tests[next].polished) continue;
+    unpack(&scenario, tests[next].polished);
+    if (is_stable(&scenario)) challenge(&scenario, tests[next].polished);
+  }
+}
+
+static void strengthen(void) {
+  static struct scenario scenario;
+  pid_t parent = getppid();
+  challenge_tests();
+  shared->last_gain = now_millis();
+  for (persistence = 6; getppid() == parent && shared->entry_count && shared->killer_count < test_count / 2 + 60;) {
+    long now = now_millis();
+    struct mutant *survivor = pick_survivor();
+    if (!survivor || now - strengthen_start >= settings.strengthen_millis || now - shared->last_gain > settings.strengthen_millis / 4) return;
+    survivor->turns++;
+    vary(survivor->witness);
+    for (int i = 0; i < TRIES_PER_WITNESS / 2; i++) {
+      unpack(&scenario, pick_entry());
+      scenario.count = body_size(&scenario);
+      try_killer(&scenario);
+    }
+  }
+}
