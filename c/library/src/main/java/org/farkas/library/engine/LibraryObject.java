@@ -89,9 +89,8 @@ public record LibraryObject(Path object, Optional<Marked> marked, SymbolTable.Li
   public static LibraryObject of(MeasuredSource source, Marked marked, Path scratch)
       throws IOException {
     String text =
-        marked.marks().stepDeclarations()
-            + "#define __farkas_step(slot) __farkas_step(%d + slot)\n".formatted(marked.firstSlot())
-            + marked.marks().instrumentSteps(source.text(), source.sites());
+        marked.marks().stepDeclarations(marked.firstSlot())
+            + marked.marks().instrumentSteps(source.text(), source.sites(), /* cpp= */ false);
     Path file = Files.writeString(scratch.resolve("marked.c"), text, StandardCharsets.ISO_8859_1);
     LibraryObject plain =
         of(

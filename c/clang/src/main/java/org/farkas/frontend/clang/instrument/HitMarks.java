@@ -124,14 +124,15 @@ public final class HitMarks {
         .orElseGet(() -> Instrumenter.wrapped(text, marked, cpp, declared));
   }
 
-  /** Instruments a C text that will follow the {@link #stepDeclarations}. It gets no new lines. */
-  public String instrumentSteps(String text, List<Site> sites) {
-    return Instrumenter.wrapped(text, sites.stream().flatMap(this::marked).toList(), false, "");
+  /** Instruments a text that will follow the {@link #stepDeclarations}. It gets no new lines. */
+  public String instrumentSteps(String text, List<Site> sites, boolean cpp) {
+    return Instrumenter.wrapped(text, sites.stream().flatMap(this::marked).toList(), cpp, "");
   }
 
-  /** Lets each mark pass its slot to {@code __farkas_step}, in place of setting a flag. */
-  public String stepDeclarations() {
-    return declarations(Resources.text(HitMarks.class, "steps.h"));
+  /** Lets each mark pass its slot, plus an offset, to {@code __farkas_step}. It sets no flag. */
+  public String stepDeclarations(int firstSlot) {
+    return declarations(
+        Resources.text(HitMarks.class, "steps.h").replace("FIRST_SLOT", String.valueOf(firstSlot)));
   }
 
   private String declarations(String header) {

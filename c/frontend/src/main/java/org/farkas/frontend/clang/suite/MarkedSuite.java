@@ -71,8 +71,8 @@ public record MarkedSuite(Path file, Set<Integer> decisions, Set<Integer> switch
         new HitMarks(
             new MeasuredSource.Model(
                 model.file(), model.functions(), model.decisions(), model.conditions(), switches));
-    String marked = hits.instrumentSteps(expanded, match.sites);
-    Path file = includes.write(suite, marked, match.sites, hits.stepDeclarations(), folder);
+    String marked = hits.instrumentSteps(expanded, match.sites, /* cpp= */ false);
+    Path file = includes.write(suite, marked, match.sites, hits.stepDeclarations(0), folder);
     hits.unmarked().map(Decision::id).forEach(match.decisions::remove);
     Set<Integer> switchIds = match.switches.keySet();
     return Optional.of(
